@@ -160,8 +160,8 @@ public sealed class DuesScene(IServiceProvider services, ShiftedClock clock)
         return id;
     }
 
-    public Task<Refusal?> SignAsync(Actor by, string entry, FundState from = FundState.Pending) =>
-        Get<FundService>().Sign(by, entry, new(NewId(), from, true));
+    public Task<Refusal?> SignAsync(Actor actor, string entry, FundState from = FundState.Pending) =>
+        Get<FundService>().Sign(actor, entry, new(NewId(), from, true));
 
     private async Task<Actor> PersonAsync(string node, string name, Category category, Relation relation, Role[] roles)
     {

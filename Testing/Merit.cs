@@ -14,7 +14,7 @@ public static class Merit
     public static Task ConfirmAsync(
         HubDatabase database,
         string node,
-        string by,
+        string actorId,
         string period = "2020-H1",
         params int?[] scores
     ) =>
@@ -24,7 +24,7 @@ public static class Merit
                 Period.Parse(period)!.Value,
                 ScoreOf(scores.Length > 0 ? scores : [60, 60, 60, 60, 60, 60]),
                 proposesAudit: false,
-                by,
+                actorId,
                 DateTimeOffset.UnixEpoch
             )
         );

@@ -49,13 +49,13 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
             .First<string>(
                 $"select member from office where node = {parent} and role = 'Secretary' and ended_at is null"
             );
-        if (secretary is not null && await organisation.Actor(secretary, default) is { } by)
+        if (secretary is not null && await organisation.Actor(secretary, default) is { } actor)
         {
             await services.GetRequiredService<DutyBooks>().Settle();
             await services
                 .GetRequiredService<AssessmentService>()
                 .Confirm(
-                    by,
+                    actor,
                     parent,
                     new ConfirmAssessments(
                         "demo-assessment",
@@ -67,7 +67,7 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
 
     private void Judge()
     {
-        var (period, by) = (Period.Of(Cycle.HalfYear, Today).Previous, _secretaries[_headquarters.Id]);
+        var (period, actorId) = (Period.Of(Cycle.HalfYear, Today).Previous, _secretaries[_headquarters.Id]);
         string[] criteria =
         [
             .. Scheme.Default.Criteria.Where(static it => it.Figures.Length == 0).Select(static it => it.Name),
@@ -79,7 +79,7 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
             $"assessment_judgement (node, period, sector, criterion, version, score, fact, judged_by, at)",
             judged.Index(),
             it =>
-                $"{it.Item.Id}, {period.Id}, '', {it.Item.Name}, 1, {65 + (5 * (it.Index % 7))}, {it.Item.Fact}, {by}, {period.Ends(Calendar)}"
+                $"{it.Item.Id}, {period.Id}, '', {it.Item.Name}, 1, {65 + (5 * (it.Index % 7))}, {it.Item.Fact}, {actorId}, {period.Ends(Calendar)}"
         );
     }
 

@@ -95,7 +95,7 @@ internal sealed class DemoCases(IServiceProvider services)
     /// </param>
     private async Task<(string Id, Actor Reviewer)> AppealAsync(
         int days,
-        Actor by,
+        Actor actor,
         int level,
         DecisionKind kind,
         string subject,
@@ -105,11 +105,11 @@ internal sealed class DemoCases(IServiceProvider services)
         var appeals = Ago<AppealService>(days);
         var typed = new TypedDecision(
             kind,
-            (await appeals.Choices(by)).Bodies[level].Id,
+            (await appeals.Choices(actor)).Bodies[level].Id,
             kind == DecisionKind.Sanction ? new DateOnly(2019, 4, 18) : DemoTime.Today(services).AddDays(-40),
             null
         );
-        var (refusal, id) = await appeals.File(by, new FileAppeal(Request, null, typed, subject, text));
+        var (refusal, id) = await appeals.File(actor, new FileAppeal(Request, null, typed, subject, text));
         var file = await services.GetRequiredService<CaseService>().Open(CaseCaller.Hub, id)
             ?? throw new InvalidOperationException($"The demo's appeal was refused: {refusal?.Rule}.");
         return (id, await ActorAsync((file.Handler ?? file.Officers[0]).Member));
@@ -117,14 +117,14 @@ internal sealed class DemoCases(IServiceProvider services)
 
     private Task<Refusal?> TakeAsync(
         double days,
-        Actor by,
+        Actor actor,
         string id,
         CaseStep step,
         string? text = null,
         WrittenAnswer? answer = null
     ) =>
         Ago<CaseService>(days)
-            .Take(CaseCaller.Of(by), id, new TakeCaseStep(Request, step, text, Readers.All, null, answer));
+            .Take(CaseCaller.Of(actor), id, new TakeCaseStep(Request, step, text, Readers.All, null, answer));
 
     private async Task<Actor> ActorAsync(string member) => (await _organisation.Actor(member, default))!;
 

@@ -64,11 +64,11 @@ internal sealed class DemoContacts(RosterPlan plan, RosterMember member, DateTim
     private string SecretaryOf(string node) =>
         plan.Offices.First(it => it.Node == node && it.Role == Role.Secretary).Member;
 
-    private Changes Link(string id, string enterprise, string name, string by) =>
+    private Changes Link(string id, string enterprise, string name, string actorId) =>
         new Changes().Must(
             $"""
             insert into enterprise_contact (id, enterprise, name, link, given_by, given_at, until)
-            values ({id}, {enterprise}, {name}, {Unknown()}, {by}, {now.AddDays(-40)}, {now.AddDays(320)})
+            values ({id}, {enterprise}, {name}, {Unknown()}, {actorId}, {now.AddDays(-40)}, {now.AddDays(320)})
             """
         );
 

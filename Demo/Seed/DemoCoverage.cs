@@ -24,7 +24,7 @@ internal static class DemoCoverage
         var now = clock.GetUtcNow().WholeMilliseconds();
         var today = calendar.DateOf(now);
         var root = plan.Nodes.First(static node => node.Parent is null);
-        var by = plan.Offices.First(office => office.Node == root.Id && office.Role == Role.Secretary).Member;
+        var actorId = plan.Offices.First(office => office.Node == root.Id && office.Role == Role.Secretary).Member;
         var members = plan.Members.Count(static member => Rights.IsPartyMember(member.Category));
         var registered = plan.Members.Count(static member =>
             Rights.IsPartyMember(member.Category) && member.Relation == Relation.Registered
@@ -41,7 +41,7 @@ internal static class DemoCoverage
             today.AddDays(-Days),
             today.AddDays(120),
             "年度组织工作要点",
-            by,
+            actorId,
             now.AddDays(-Days),
             registered - Gained,
             members,
@@ -66,7 +66,7 @@ internal static class DemoCoverage
                     "组织生活规范、服务骑手有台账，经评选授予",
                     now.AddDays(-200),
                     now.AddDays(500),
-                    by
+                    actorId
                 )
             );
         }

@@ -171,10 +171,10 @@ internal sealed class DemoHistory(HubDatabase database, RosterPlan plan, TimePro
 
     private Changes Leave(DateTimeOffset at)
     {
-        var (change, by) = ("u-demo-leaver", SecretaryOf(_branch.Parent));
+        var (change, actorId) = ("u-demo-leaver", SecretaryOf(_branch.Parent));
         return new Changes()
             .Write(
-                new OutsideFounded(at, by),
+                new OutsideFounded(at, actorId),
                 new StandingChange(
                     Leaver,
                     0,
@@ -184,7 +184,7 @@ internal sealed class DemoHistory(HubDatabase database, RosterPlan plan, TimePro
                     at,
                     "roster",
                     change,
-                    by
+                    actorId
                 )
             )
             .Must(
@@ -193,7 +193,7 @@ internal sealed class DemoHistory(HubDatabase database, RosterPlan plan, TimePro
                     changed_at, version, decided_at)
                 values ({change}, {RosterChangeKind.End}, {RosterChangeState.Done}, {Confirmation.Nobody}, {Leaver}, {_branch.Id}, '',
                     {EndReason.TransferredOut}, '退休后转到居住地社区',
-                        {HubCalendar.Usual.DateOf(at)}, {by}, {at}, {at}, 0, {at})
+                        {HubCalendar.Usual.DateOf(at)}, {actorId}, {at}, {at}, 0, {at})
                 """
             )
             .Must(

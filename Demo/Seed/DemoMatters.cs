@@ -47,10 +47,10 @@ internal static class DemoMatters
                 )
             );
 
-        async Task CorrectAsync(int days, Actor by, CorrectionField field, string wanted, string reason) =>
+        async Task CorrectAsync(int days, Actor actor, CorrectionField field, string wanted, string reason) =>
             await ActivatorUtilities
                 .CreateInstance<CorrectionService>(services, Commands(days))
-                .File(by.Member, new FileCorrection($"demo-{field}", field, wanted, reason));
+                .File(actor.Member, new FileCorrection($"demo-{field}", field, wanted, reason));
 
         async Task DeclareAsync(int days, string id, Declare request) =>
             await ActivatorUtilities

@@ -168,7 +168,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
                 var seq = await gathering.TellAsync(at, command);
                 await gathering.TellAsync(
                     at.AddSeconds(20),
-                    people.Except([command.By]).Take(likes).Select(who => new React(who, seq, Liked, On: true))
+                    people.Except([command.Actor]).Take(likes).Select(who => new React(who, seq, Liked, On: true))
                 );
             }
 

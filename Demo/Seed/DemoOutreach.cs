@@ -163,7 +163,7 @@ internal static class DemoOutreach
             var officer = plan.Members.First(it =>
                 it.Id == SecretaryOf(plan, branch.Kind == NodeKind.Group ? branch.Parent! : branch.Id)
             );
-            var by = new Actor(
+            var actor = new Actor(
                 officer.Id,
                 officer.Name,
                 officer.Category,
@@ -175,7 +175,7 @@ internal static class DemoOutreach
             changes
                 .Must(
                     PocketService.Sought(
-                        by,
+                        actor,
                         member.Id,
                         OutreachWay.Invitation,
                         "",

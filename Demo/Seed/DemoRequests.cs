@@ -85,14 +85,14 @@ internal sealed class DemoRequests(IServiceProvider services)
         );
     }
 
-    private Task<CommandOutcome> FileAsync(Actor by, int service, string text, string request, double daysAgo) =>
+    private Task<CommandOutcome> FileAsync(Actor actor, int service, string text, string request, double daysAgo) =>
         ActivatorUtilities
             .CreateInstance<ServiceRequests>(
                 services,
                 ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(services, daysAgo))
             )
             .File(
-                by,
+                actor,
                 new FileServiceRequest(
                     request,
                     DemoDirectory.ServiceId(service),

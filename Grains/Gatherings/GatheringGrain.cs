@@ -34,7 +34,7 @@ internal sealed class GatheringGrain(
         await Turn.Load(cancellationToken);
 
     public async Task<SummonAnswer> Summon(
-        Actor by,
+        Actor actor,
         GatheringCharter charter,
         TimeSpan length,
         Proceedings? plan = null
@@ -46,33 +46,33 @@ internal sealed class GatheringGrain(
             OpensAt = charter.OpensAt.WholeMilliseconds(),
             SummonedAt = clock.Now(),
         };
-        var refusal = SummonsRules.Validate(Id, by, requested, length, isRepeat: Turn.State is not null)
-            ?? await Found(by, requested, length, plan ?? Proceedings.None);
+        var refusal = SummonsRules.Validate(Id, actor, requested, length, isRepeat: Turn.State is not null)
+            ?? await Found(actor, requested, length, plan ?? Proceedings.None);
         return refusal is null && Turn.State is { } room
             ? new SummonAnswer(null, room.ToBrief())
             : new SummonAnswer(refusal ?? Rulebook.Uncertain, null);
     }
 
-    public async Task<Refusal?> Start(Actor by)
+    public async Task<Refusal?> Start(Actor actor)
     {
-        if (KnownTo(by) is not { } room)
+        if (KnownTo(actor) is not { } room)
         {
             return Turn.Missing;
         }
 
-        return room.Planning.AuthorizeStart(by) ?? (room.IsOpen ? null : await Open(startedBy: by));
+        return room.Planning.AuthorizeStart(actor) ?? (room.IsOpen ? null : await Open(startedBy: actor));
     }
 
-    public async Task<Refusal?> Reopen(Actor by)
+    public async Task<Refusal?> Reopen(Actor actor)
     {
-        if (KnownTo(by) is not { } known)
+        if (KnownTo(actor) is not { } known)
         {
             return Turn.Missing;
         }
 
         if (known.IsOpen)
         {
-            return PlanRules.MayLead(known.Charter, by) ? null : RightRefusals.OfficerOnly;
+            return PlanRules.MayLead(known.Charter, actor) ? null : RightRefusals.OfficerOnly;
         }
 
         if (AskReopen(known) is { } refused)
@@ -91,13 +91,13 @@ internal sealed class GatheringGrain(
                 }
 
                 await Reader.ReadForReopening(room);
-                room.Reopening.Reopen(by, draft);
+                room.Reopening.Reopen(actor, draft);
                 return null;
             },
             static refusal => refusal
         );
 
-        Refusal? AskReopen(Room room) => ReopenRules.Validate(by, room.Charter, room.Terms, room.IsEnteredLate, Now);
+        Refusal? AskReopen(Room room) => ReopenRules.Validate(actor, room.Charter, room.Terms, room.IsEnteredLate, Now);
     }
 
     public async Task Reread()
@@ -111,9 +111,9 @@ internal sealed class GatheringGrain(
         Turn.Submit(node, commands, id, Prepare);
 
     /// <summary>Votes run in the room's own turns, so attendance can't change between the gate and the opening.</summary>
-    public async Task<VoteAnswer> Conduct(Actor by, VoteOrder order)
+    public async Task<VoteAnswer> Conduct(Actor actor, VoteOrder order)
     {
-        if (KnownTo(by) is not { } known)
+        if (KnownTo(actor) is not { } known)
         {
             return Turn.Missing;
         }
@@ -124,35 +124,35 @@ internal sealed class GatheringGrain(
         }
 
         return await Turn.Run<VoteAnswer>(
-            async (room, draft) => await Clerk.Decide(room, draft, by, order),
+            async (room, draft) => await Clerk.Decide(room, draft, actor, order),
             static refusal => refusal
         );
     }
 
-    public async Task<SplitAnswer> Split(Actor by, SplitRequest request, bool preview)
+    public async Task<SplitAnswer> Split(Actor actor, SplitRequest request, bool preview)
     {
-        if (KnownTo(by) is not { } hall)
+        if (KnownTo(actor) is not { } hall)
         {
             return new SplitAnswer(Turn.Missing, []);
         }
 
-        if (hall.Splitting.ValidateSplit(by, request) is { } wrong)
+        if (hall.Splitting.ValidateSplit(actor, request) is { } wrong)
         {
             return new SplitAnswer(wrong, []);
         }
 
-        var (refusal, groups) = hall.Splitting.Plan(by, request, await Reader.Units(hall, request.By!.Value));
+        var (refusal, groups) = hall.Splitting.Plan(actor, request, await Reader.Units(hall, request.By!.Value));
         if (refusal is null && !preview)
         {
-            refusal = await Turn.Run((room, draft) => room.Splitting.Split(by, request, groups, draft));
+            refusal = await Turn.Run((room, draft) => room.Splitting.Split(actor, request, groups, draft));
         }
 
         return new SplitAnswer(refusal, Array.ConvertAll(groups, static it => new GroupSize(it.Name, it.Seats.Length)));
     }
 
-    public Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record = null) =>
+    public Task<SignAnswer> Sign(Actor actor, int version, string remarks, string? reason, MinutesRecord? record = null) =>
         Turn.Run(
-            (room, draft) => ValueTask.FromResult(new Signing(room, draft).Sign(by, version, remarks, reason, record)),
+            (room, draft) => ValueTask.FromResult(new Signing(room, draft).Sign(actor, version, remarks, reason, record)),
             static refusal => new SignAnswer(refusal, null)
         );
 
@@ -231,13 +231,13 @@ internal sealed class GatheringGrain(
                 : new RosterPage([], null, new Counts(0, 0, 0, 0, 0, 0))
         );
 
-    public async Task<MeetingVotes?> Votes(Actor by) => (await ReadableBy(by))?.VoteAccess.VotesFor(by);
+    public async Task<MeetingVotes?> Votes(Actor actor) => (await ReadableBy(actor))?.VoteAccess.VotesFor(actor);
 
-    public async Task<VoteNames?> VoteNames(Actor by, string vote) =>
-        (await ReadableBy(by))?.VoteAccess.NamesFor(by, vote);
+    public async Task<VoteNames?> VoteNames(Actor actor, string vote) =>
+        (await ReadableBy(actor))?.VoteAccess.NamesFor(actor, vote);
 
-    public async Task<ChairDesk?> ChairDesk(Actor by) =>
-        KnownTo(by) is { } room && room.VoteAccess.RunsVotes(by) ? await Clerk.Desk(room, Now) : null;
+    public async Task<ChairDesk?> ChairDesk(Actor actor) =>
+        KnownTo(actor) is { } room && room.VoteAccess.RunsVotes(actor) ? await Clerk.Desk(room, Now) : null;
 
     public async Task<Room?> Load(Room? discarded, bool takesFence, CancellationToken cancellation)
     {
@@ -326,12 +326,12 @@ internal sealed class GatheringGrain(
         }
     }
 
-    private Room? KnownTo(Actor by) => Turn.State is { } room && room.Knows(by) ? room : null;
+    private Room? KnownTo(Actor actor) => Turn.State is { } room && room.Knows(actor) ? room : null;
 
-    private async ValueTask<Room?> ReadableBy(Actor by) =>
-        KnownTo(by) is { } room && !await Reader.HadLapsedByTheEnd(room, by) ? room : null;
+    private async ValueTask<Room?> ReadableBy(Actor actor) =>
+        KnownTo(actor) is { } room && !await Reader.HadLapsedByTheEnd(room, actor) ? room : null;
 
-    private async Task<Refusal?> Found(Actor by, GatheringCharter request, TimeSpan length, Proceedings plan)
+    private async Task<Refusal?> Found(Actor actor, GatheringCharter request, TimeSpan length, Proceedings plan)
     {
         if (Turn.State is null)
         {
@@ -343,7 +343,7 @@ internal sealed class GatheringGrain(
         }
 
         return await Turn.Load() is not { } room ? Turn.Missing
-            : !SummonsRules.IsRepeatOf(room.Charter, by, request) ? Rulebook.Conflict
+            : !SummonsRules.IsRepeatOf(room.Charter, actor, request) ? Rulebook.Conflict
             : room.Terms.State != GatheringState.Planned ? null
             : room.Charter.OpensAt <= Now ? await Open()
             : await Turn.Change(static (_, draft) => draft.News.Add(("planned", null)));
@@ -373,7 +373,7 @@ internal sealed class GatheringGrain(
 
         RoomAnswer AdmitAndDecide(RoomCommand command, Draft draft)
         {
-            if (newcomers.FirstOrDefault(line => line.Member == command.By.Member) is { } own)
+            if (newcomers.FirstOrDefault(line => line.Member == command.Actor.Member) is { } own)
             {
                 room.RollCall.Admit(own, draft);
             }

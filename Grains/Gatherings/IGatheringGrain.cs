@@ -40,15 +40,15 @@ public interface IGatheringGrain : IRoomGrain
 {
     /// <summary>Plans or opens the gathering. Idempotent by id: the same charter again answers the same.</summary>
     [Alias("summon"), ResponseTimeout(LongCalls.Max)]
-    Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null);
+    Task<SummonAnswer> Summon(Actor actor, GatheringCharter charter, TimeSpan length, Proceedings? plan = null);
 
     /// <summary>Opens a planned meeting now. One that is open already stays as it is.</summary>
     [Alias("start"), ResponseTimeout(LongCalls.Max)]
-    Task<Refusal?> Start(Actor by);
+    Task<Refusal?> Start(Actor actor);
 
     /// <summary>Lets a meeting go on that has just ended. One that is open stays as it is.</summary>
     [Alias("reopen")]
-    Task<Refusal?> Reopen(Actor by);
+    Task<Refusal?> Reopen(Actor actor);
 
     /// <summary>It was voided or restored outside the room: reads itself again, tells its people and pays their points.</summary>
     [Alias("reread")]
@@ -64,23 +64,23 @@ public interface IGatheringGrain : IRoomGrain
     /// Signs the draft, or with a reason writes a new signed version (amendment). Idempotent by version.
     /// </summary>
     [Alias("sign")]
-    Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record = null);
+    Task<SignAnswer> Sign(Actor actor, int version, string remarks, string? reason, MinutesRecord? record = null);
 
     /// <summary>Takes one step in running a vote.</summary>
     [Alias("conduct")]
-    Task<VoteAnswer> Conduct(Actor by, VoteOrder order);
+    Task<VoteAnswer> Conduct(Actor actor, VoteOrder order);
 
     /// <summary>Null if the meeting is not for this person.</summary>
     [Alias("votes")]
-    Task<MeetingVotes?> Votes(Actor by);
+    Task<MeetingVotes?> Votes(Actor actor);
 
     /// <summary>Null unless the person may see who voted how.</summary>
     [Alias("vote-names")]
-    Task<VoteNames?> VoteNames(Actor by, string vote);
+    Task<VoteNames?> VoteNames(Actor actor, string vote);
 
     /// <summary>Null for everyone but the chair.</summary>
     [Alias("chair-desk")]
-    Task<ChairDesk?> ChairDesk(Actor by);
+    Task<ChairDesk?> ChairDesk(Actor actor);
 
     /// <summary>
     /// Passes <see cref="SoundPackets"/> on to the web nodes if they are of this person's open microphone. It does not
@@ -91,7 +91,7 @@ public interface IGatheringGrain : IRoomGrain
 
     /// <summary>Splits those present into groups, or with <paramref name="preview"/> only says how it would.</summary>
     [Alias("split")]
-    Task<SplitAnswer> Split(Actor by, SplitRequest request, bool preview);
+    Task<SplitAnswer> Split(Actor actor, SplitRequest request, bool preview);
 
     /// <summary>
     /// Does what is due (open, warn, close, end intervals, pay awards); woken by the clock, so that a restart forgets

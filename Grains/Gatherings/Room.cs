@@ -116,11 +116,11 @@ public sealed class Room : IConversationHost, ISteeredRoom
             : Phase.Planned;
         var answer =
             (Charter.Trial && IsOver) || !command.During.HasFlag(phase)
-                ? Refuse(Knows(command.By) ? GatheringRefusals.NotOpen : Rulebook.NotFound)
-            : CheckOwner(command) is { } reset ? Refuse(Knows(command.By) ? reset : Rulebook.NotFound)
-            : command is IOrder && !IsOfficer(command.By) && !Planning.IsByClerk(command) ? RefuseOrder(command.By)
+                ? Refuse(Knows(command.Actor) ? GatheringRefusals.NotOpen : Rulebook.NotFound)
+            : CheckOwner(command) is { } reset ? Refuse(Knows(command.Actor) ? reset : Rulebook.NotFound)
+            : command is IOrder && !IsOfficer(command.Actor) && !Planning.IsByClerk(command) ? RefuseOrder(command.Actor)
             : Agenda.WaitsForPeople(command)
-                ? Refuse(Knows(command.By) ? GatheringRefusals.TwoThirds : Rulebook.NotFound)
+                ? Refuse(Knows(command.Actor) ? GatheringRefusals.TwoThirds : Rulebook.NotFound)
             : command.DecideIn(this, draft);
         if (answer.Refusal is null)
         {
@@ -218,9 +218,9 @@ public sealed class Room : IConversationHost, ISteeredRoom
     private Refusal? CheckOwner(RoomCommand command) =>
         command switch
         {
-            IBallot => command.By.CheckOwner(),
+            IBallot => command.Actor.CheckOwner(),
             Exit or ExcuseMember => null,
-            _ when IsOpen || command is IOrder => RosterScope.CheckOwner(Charter, command.By),
+            _ when IsOpen || command is IOrder => RosterScope.CheckOwner(Charter, command.Actor),
             _ => null,
         };
 

@@ -1,12 +1,12 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// What a member or officer asks of a room. The web node has authenticated <see cref="By"/> and read its standing;
+/// What a member or officer asks of a room. The web node has authenticated <see cref="Actor"/> and read its standing;
 /// the grain decides. A batch that is sent again is recognised by its <see cref="BatchId"/>. Only the activation
 /// remembers that, so a command should also do no harm when it is decided twice.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("room-command")]
-public abstract record RoomCommand([property: Id(0)] Actor By)
+public abstract record RoomCommand([property: Id(0)] Actor Actor)
 {
     /// <summary>When in a gathering's life it may be given.</summary>
     internal virtual Phase During => Phase.Open;

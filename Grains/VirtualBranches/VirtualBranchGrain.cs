@@ -26,7 +26,7 @@ internal sealed class VirtualBranchGrain(
 
     private string Id => this.GetPrimaryKeyString();
 
-    public async Task<CommandOutcome> Submit(Actor by, VirtualCommand command)
+    public async Task<CommandOutcome> Submit(Actor actor, VirtualCommand command)
     {
         if (!OutsideTree.IsId(Id))
         {
@@ -35,12 +35,12 @@ internal sealed class VirtualBranchGrain(
 
         if (command is CastVote vote)
         {
-            var refusal = await Vote(by, vote);
+            var refusal = await Vote(actor, vote);
             return new CommandOutcome(refusal, refusal is null ? "voted" : "");
         }
 
-        return await commands.RunFor(by.Member, command.RequestId, SubjectOf(Id, command), async now =>
-            Followed(await Decide(by, command, now))
+        return await commands.RunFor(actor.Member, command.RequestId, SubjectOf(Id, command), async now =>
+            Followed(await Decide(actor, command, now))
         );
     }
 
@@ -48,11 +48,11 @@ internal sealed class VirtualBranchGrain(
         await _state.Current() is { Election: { } election }
         && (await queries.Tally(Id, election))?.HasVoted(member) == true;
 
-    public async Task Seen(Actor by)
+    public async Task Seen(Actor actor)
     {
         if (
             await _state.Current() is { IsRunning: true } row
-            && Rules(row, Nobody, [], clock.Now()).SeeSecretary(by) is { } changes
+            && Rules(row, Nobody, [], clock.Now()).SeeSecretary(actor) is { } changes
         )
         {
             await commands.Run(Followed(changes));
@@ -78,7 +78,7 @@ internal sealed class VirtualBranchGrain(
     /// <summary>
     /// A retry is recognised by its receipt: in the seal while the election runs, and for a day after it.
     /// </summary>
-    private async Task<Refusal?> Vote(Actor by, CastVote vote)
+    private async Task<Refusal?> Vote(Actor actor, CastVote vote)
     {
         if (vote.RequestId is not { } request || !RequestId.IsValid(request))
         {
@@ -90,26 +90,26 @@ internal sealed class VirtualBranchGrain(
             return Rulebook.NotFound;
         }
 
-        var rules = Rules(row, await queries.Place(Id, by.Member), [], clock.Now());
-        if (rules.AuthorizeElector(by) is { } refusal)
+        var rules = Rules(row, await queries.Place(Id, actor.Member), [], clock.Now());
+        if (rules.AuthorizeElector(actor) is { } refusal)
         {
-            return await queries.LastElection(Id) is { } last && await boxes.HasTaken(last, by.Member, request)
+            return await queries.LastElection(Id) is { } last && await boxes.HasTaken(last, actor.Member, request)
                 ? null
                 : refusal;
         }
 
         var turnout = await queries.Turnout(Id, row.Election!);
-        return turnout.Tally?.HasTaken(by.Member, request) == true
+        return turnout.Tally?.HasTaken(actor.Member, request) == true
             ? null
-            : await commands.Run(Followed(rules.Vote(by, request, vote.Candidate ?? "", turnout)));
+            : await commands.Run(Followed(rules.Vote(actor, request, vote.Candidate ?? "", turnout)));
     }
 
-    private async Task<Changes> Decide(Actor by, VirtualCommand command, DateTimeOffset now)
+    private async Task<Changes> Decide(Actor actor, VirtualCommand command, DateTimeOffset now)
     {
         var row = await _state.Current();
         if (command is FoundVirtual found)
         {
-            return row is null ? await service.Found(Id, by, found, now) : Rulebook.Conflict;
+            return row is null ? await service.Found(Id, actor, found, now) : Rulebook.Conflict;
         }
 
         if (row is not { IsRunning: true })
@@ -122,11 +122,11 @@ internal sealed class VirtualBranchGrain(
         {
             AnswerRequest answer => answer.Member ?? "",
             OfferPost { Member: { } heir } => heir,
-            _ => by.Member,
+            _ => actor.Member,
         };
         return command is MoveCounty { County: { } county } && !await service.IsCounty(county)
             ? VirtualRefusals.County
-            : Rules(row, await queries.Place(Id, about), await queries.Texts(now), now).Decide(by, command);
+            : Rules(row, await queries.Place(Id, about), await queries.Texts(now), now).Decide(actor, command);
     }
 
     private VirtualRules Rules(

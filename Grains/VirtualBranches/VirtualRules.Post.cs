@@ -4,57 +4,57 @@ namespace Grains.VirtualBranches;
 internal sealed partial class VirtualRules
 {
     // Here the place is that of the member to whom it is offered.
-    private Changes Offer(Actor by, string? heir) =>
-        !Leads(by) ? VirtualRefusals.LeaderOnly
+    private Changes Offer(Actor actor, string? heir) =>
+        !Leads(actor) ? VirtualRefusals.LeaderOnly
         : row.Election is not null ? VirtualRefusals.Electing
         : heir is not null && (heir == row.Secretary || !place.Member) ? VirtualRefusals.Heir
-        : Done(by, heir is null ? "kept" : "offered", VirtualActions.Offer, heir ?? "", heir, row.Heir)
+        : Done(actor, heir is null ? "kept" : "offered", VirtualActions.Offer, heir ?? "", heir, row.Heir)
             .Save(row, Seen(row) with { Heir = heir });
 
-    private Changes Accept(Actor by, long pledge) =>
-        row.Heir != by.Member || !place.Member ? VirtualRefusals.Offer
+    private Changes Accept(Actor actor, long pledge) =>
+        row.Heir != actor.Member || !place.Member ? VirtualRefusals.Offer
         : row.Election is not null ? VirtualRefusals.Electing
-        : (AuthorizeLeader(row.Kind, by) ?? ValidatePledge(pledge)) is { } refusal ? refusal
-        : Done(by, "accepted", VirtualActions.HandOver, $"{row.Secretary} > {by.Member}")
-            .Save(row, Seen(row) with { Secretary = by.Member, Heir = null })
-            .PassPost(row, by.Member, now)
-            .Sign(row, by.Member, SignedText.Pledge, pledge, now);
+        : (AuthorizeLeader(row.Kind, actor) ?? ValidatePledge(pledge)) is { } refusal ? refusal
+        : Done(actor, "accepted", VirtualActions.HandOver, $"{row.Secretary} > {actor.Member}")
+            .Save(row, Seen(row) with { Secretary = actor.Member, Heir = null })
+            .PassPost(row, actor.Member, now)
+            .Sign(row, actor.Member, SignedText.Pledge, pledge, now);
 
-    private Changes Stand(Actor by, long pledge)
+    private Changes Stand(Actor actor, long pledge)
     {
-        if (AuthorizeElector(by) is { } notYours)
+        if (AuthorizeElector(actor) is { } notYours)
         {
             return notYours;
         }
 
         var election = row.Election!;
         var free = Enumerable.Range(0, election.Places.Count + 1).Except(election.Places.Values).First();
-        return election.Candidates.Contains(by.Member) ? new Changes().Answer("stands")
-            : (AuthorizeLeader(row.Kind, by) ?? ValidatePledge(pledge)) is { } refusal ? refusal
+        return election.Candidates.Contains(actor.Member) ? new Changes().Answer("stands")
+            : (AuthorizeLeader(row.Kind, actor) ?? ValidatePledge(pledge)) is { } refusal ? refusal
             : free >= VirtualBranchLimits.MaxCandidates ? VirtualRefusals.Candidates
-            : Done(by, "stands", VirtualActions.Stand, election.Id)
+            : Done(actor, "stands", VirtualActions.Stand, election.Id)
                 .Save(row, row)
                 .Must(
                     $"""
                     insert into virtual_candidate (election, member, at, place)
-                        values ({election.Id}, {by.Member}, {now}, {free})
+                        values ({election.Id}, {actor.Member}, {now}, {free})
                     on conflict (election, member) do update set withdrawn = 0
                     """
                 )
-                .Sign(row, by.Member, SignedText.Pledge, pledge, now);
+                .Sign(row, actor.Member, SignedText.Pledge, pledge, now);
     }
 
     /// <summary>
     /// An elector's ballot. It is neither audited nor recorded as a command, because that would say who voted and when.
     /// </summary>
-    public Changes Vote(Actor by, string request, string candidate, VirtualTurnout turnout)
+    public Changes Vote(Actor actor, string request, string candidate, VirtualTurnout turnout)
     {
         var election = row.Election!;
         if (
             (
-                turnout.Tally?.HasVoted(by.Member) == true ? VirtualRefusals.Voted
+                turnout.Tally?.HasVoted(actor.Member) == true ? VirtualRefusals.Voted
                 : !election.Candidates.Contains(candidate) ? VirtualRefusals.Candidate
-                : by.CheckOwner()
+                : actor.CheckOwner()
             ) is
             { } refusal
         )
@@ -62,18 +62,18 @@ internal sealed partial class VirtualRules
             return refusal;
         }
 
-        var changes = Told(new Changes(), [by.Member]);
+        var changes = Told(new Changes(), [actor.Member]);
         if (turnout.Tally is not { } tally)
         {
             (election, tally) = (election with { ClosesAt = now + options.ElectionLength }, election.EmptyTally());
             changes.Prolong(election);
         }
 
-        tally.Add(by.Member, request, [election.Places[candidate]]);
+        tally.Add(actor.Member, request, [election.Places[candidate]]);
         changes.Must(
             $"update virtual_election set ballots = {tally.Ballots} where id = {election.Id} and closed_at is null"
         );
-        return turnout.Waiting.All(member => member == by.Member)
+        return turnout.Waiting.All(member => member == actor.Member)
             ? changes.Then(Settle(election, tally))
             : changes
                 .Save(row, row with { DueAt = election.ClosesAt })
@@ -103,8 +103,8 @@ internal sealed partial class VirtualRules
     }
 
     /// <summary>A sign of life that is worth writing down; null: it is too soon.</summary>
-    public Changes? SeeSecretary(Actor by) =>
-        Leads(by) && now - row.SeenAt >= VirtualBranchLimits.SeenEvery ? new Changes().Save(row, Seen(row)) : null;
+    public Changes? SeeSecretary(Actor actor) =>
+        Leads(actor) && now - row.SeenAt >= VirtualBranchLimits.SeenEvery ? new Changes().Save(row, Seen(row)) : null;
 
     private Changes OpenElection(Changes changes, VirtualBranchRow after, string cause)
     {
@@ -151,10 +151,10 @@ internal sealed partial class VirtualRules
         int VotesOf(string candidate) => tally.Counts[election.Places[candidate]];
     }
 
-    public Refusal? AuthorizeElector(Actor by) =>
+    public Refusal? AuthorizeElector(Actor actor) =>
         !place.Member ? VirtualRefusals.NotMember
         : row.Election is null || now >= row.Election.ClosesAt ? VirtualRefusals.Election
-        : !Rights.IsPartyMember(by.Category) ? RightRefusals.NotMember
+        : !Rights.IsPartyMember(actor.Category) ? RightRefusals.NotMember
         : place.Elector ? null
         : VirtualRefusals.Elector;
 

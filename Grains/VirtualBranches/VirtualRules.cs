@@ -15,33 +15,33 @@ internal sealed partial class VirtualRules(
     DateTimeOffset now
 )
 {
-    public Changes Decide(Actor by, VirtualCommand command) =>
+    public Changes Decide(Actor actor, VirtualCommand command) =>
         command switch
         {
-            JoinVirtual join => Join(by, join),
-            TakeBackRequest => !applicants.Contains(by.Member)
+            JoinVirtual join => Join(actor, join),
+            TakeBackRequest => !applicants.Contains(actor.Member)
                 ? VirtualRefusals.Request
-                : Done(by, "taken-back", VirtualActions.TakeBack).Save(row, row).DropRequest(row.Node, by.Member),
-            AnswerRequest answer => Answer(by, answer),
-            LeaveVirtual => Leave(by),
-            SignTexts sign => Sign(by, sign),
-            ChangeVirtual change => Change(by, change),
-            OfferPost offer => Offer(by, offer.Member),
-            AcceptPost accept => Accept(by, accept.Pledge),
-            StandForPost stand => Stand(by, stand.Pledge),
-            MoveCounty move => Move(by, move),
-            SuperviseVirtual supervise => Supervise(by, supervise),
+                : Done(actor, "taken-back", VirtualActions.TakeBack).Save(row, row).DropRequest(row.Node, actor.Member),
+            AnswerRequest answer => Answer(actor, answer),
+            LeaveVirtual => Leave(actor),
+            SignTexts sign => Sign(actor, sign),
+            ChangeVirtual change => Change(actor, change),
+            OfferPost offer => Offer(actor, offer.Member),
+            AcceptPost accept => Accept(actor, accept.Pledge),
+            StandForPost stand => Stand(actor, stand.Pledge),
+            MoveCounty move => Move(actor, move),
+            SuperviseVirtual supervise => Supervise(actor, supervise),
             _ => Rulebook.Invalid,
         };
 
-    private Changes Join(Actor by, JoinVirtual join)
+    private Changes Join(Actor actor, JoinVirtual join)
     {
-        if (place.Member || (applicants.Contains(by.Member) && !row.OpenJoining))
+        if (place.Member || (applicants.Contains(actor.Member) && !row.OpenJoining))
         {
             return new Changes().Answer(place.Member ? "joined" : "requested");
         }
 
-        var refusal = AuthorizeBelonging(row.Kind, by, options)
+        var refusal = AuthorizeBelonging(row.Kind, actor, options)
             ?? (
                 row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
                 : row.Kind == NodeKind.Virtual && !Signs(SignedText.Rules, join.Rules) ? VirtualRefusals.Texts
@@ -52,42 +52,42 @@ internal sealed partial class VirtualRules(
             ? refusal
             : (
                 row.OpenJoining
-                    ? Enter(Done(by, "joined", VirtualActions.Join), by.Member, seen: by.Member == row.Secretary)
-                    : Done(by, "requested", VirtualActions.Ask)
+                    ? Enter(Done(actor, "joined", VirtualActions.Join), actor.Member, seen: actor.Member == row.Secretary)
+                    : Done(actor, "requested", VirtualActions.Ask)
                         .Save(row, row)
-                        .Request(row.Node, by.Member, now)
+                        .Request(row.Node, actor.Member, now)
                         .Then(
                             new FlowNotice(Flow.VirtualJoin, FlowEvent.Asked, row.Name, Page).Send(
                                 [row.Secretary],
-                                by.Member,
+                                actor.Member,
                                 now
                             )
                         )
-            ).Sign(row, by.Member, SignedText.Rules, join.Rules, now);
+            ).Sign(row, actor.Member, SignedText.Rules, join.Rules, now);
     }
 
     // Here the place is that of the one who asked.
-    private Changes Answer(Actor by, AnswerRequest answer)
+    private Changes Answer(Actor actor, AnswerRequest answer)
     {
         var member = answer.Member ?? "";
-        var notice = new FlowNotice(Flow.VirtualJoin, answer.Agree, row.Name, Page).Send([member], by.Member, now);
-        return !Leads(by) ? VirtualRefusals.LeaderOnly
+        var notice = new FlowNotice(Flow.VirtualJoin, answer.Agree, row.Name, Page).Send([member], actor.Member, now);
+        return !Leads(actor) ? VirtualRefusals.LeaderOnly
             : !applicants.Contains(member) ? VirtualRefusals.Request
             : !answer.Agree
-                ? Done(by, "refused", VirtualActions.Refuse, member, member)
+                ? Done(actor, "refused", VirtualActions.Refuse, member, member)
                     .Save(row, Seen(row))
                     .DropRequest(row.Node, member)
                     .Then(notice)
             : row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
             : place.Memberships >= options.Most ? VirtualRefusals.TooMany
-            : Enter(Done(by, "agreed", VirtualActions.Agree, member, member), member, seen: true).Then(notice);
+            : Enter(Done(actor, "agreed", VirtualActions.Agree, member, member), member, seen: true).Then(notice);
     }
 
     private string Page => $"/groups/{row.Node}";
 
-    private Changes Leave(Actor by)
+    private Changes Leave(Actor actor)
     {
-        var member = by.Member;
+        var member = actor.Member;
         if (!place.Member)
         {
             return new Changes().Answer("left");
@@ -96,12 +96,12 @@ internal sealed partial class VirtualRules(
         var after = row with { Members = row.Members - 1, Heir = row.Heir == member ? null : row.Heir };
         if (after.Members == 0)
         {
-            return Done(by, "closed", VirtualActions.Close)
+            return Done(actor, "closed", VirtualActions.Close)
                 .Leave(row.Node, member, now)
                 .End(row, after with { State = VirtualState.Closed }, now);
         }
 
-        var left = Done(by, "left", VirtualActions.Leave).Leave(row.Node, member, now);
+        var left = Done(actor, "left", VirtualActions.Leave).Leave(row.Node, member, now);
         if (row.Secretary == member)
         {
             var vacant = after with { Secretary = null, Heir = null };
@@ -112,17 +112,17 @@ internal sealed partial class VirtualRules(
         return left.Save(row, after with { DueAt = row.Election is not null ? now : row.DueAt });
     }
 
-    private Changes Sign(Actor by, SignTexts sign) =>
+    private Changes Sign(Actor actor, SignTexts sign) =>
         !place.Member ? VirtualRefusals.NotMember
         : (sign.Rules == 0 && sign.Pledge == 0)
         || (sign.Rules != 0 && !Signs(SignedText.Rules, sign.Rules))
         || (sign.Pledge != 0 && !Signs(SignedText.Pledge, sign.Pledge))
             ? VirtualRefusals.Texts
-        : Done(by, "signed", VirtualActions.Sign, $"rules {sign.Rules}, pledge {sign.Pledge}")
-            .Sign(row, by.Member, SignedText.Rules, sign.Rules, now)
-            .Sign(row, by.Member, SignedText.Pledge, sign.Pledge, now);
+        : Done(actor, "signed", VirtualActions.Sign, $"rules {sign.Rules}, pledge {sign.Pledge}")
+            .Sign(row, actor.Member, SignedText.Rules, sign.Rules, now)
+            .Sign(row, actor.Member, SignedText.Pledge, sign.Pledge, now);
 
-    private Changes Change(Actor by, ChangeVirtual request)
+    private Changes Change(Actor actor, ChangeVirtual request)
     {
         var stored = request with
         {
@@ -134,9 +134,9 @@ internal sealed partial class VirtualRules(
         };
         var clash = Edits.Merge(request, stored, out var change);
         var (name, topic, about) = Cleaned(change.Name, change.Topic, change.About);
-        return !Leads(by) ? VirtualRefusals.LeaderOnly
+        return !Leads(actor) ? VirtualRefusals.LeaderOnly
             : (clash ?? ValidateWords(name, topic, about)) is { } refusal ? refusal
-            : Done(by, "changed", VirtualActions.Change)
+            : Done(actor, "changed", VirtualActions.Change)
                 .Save(
                     row,
                     Seen(row) with
@@ -150,28 +150,28 @@ internal sealed partial class VirtualRules(
                 );
     }
 
-    private Changes Move(Actor by, MoveCounty move)
+    private Changes Move(Actor actor, MoveCounty move)
     {
-        var reason = Texts.Read(() => move.Reason, required: !Leads(by));
-        return !row.IsUnder(by) && !(Leads(by) && row.Kind == NodeKind.Virtual) ? VirtualRefusals.LeaderOnly
+        var reason = Texts.Read(() => move.Reason, required: !Leads(actor));
+        return !row.IsUnder(actor) && !(Leads(actor) && row.Kind == NodeKind.Virtual) ? VirtualRefusals.LeaderOnly
             : reason is null ? VirtualRefusals.Reason
             : move.County == row.County ? new Changes().Answer("moved")
-            : Done(by, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
+            : Done(actor, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
                 .Save(row, row with { County = move.County })
                 .Must(
                     $"""
                     insert into county_move (node, version, at, from_county, to_county, moved_by, reason)
-                    values ({row.Node}, {row.Version + 1}, {now}, {row.County}, {move.County}, {by.Member}, {reason})
+                    values ({row.Node}, {row.Version + 1}, {now}, {row.County}, {move.County}, {actor.Member}, {reason})
                     """
                 );
     }
 
-    private Changes Supervise(Actor by, SuperviseVirtual supervise)
+    private Changes Supervise(Actor actor, SuperviseVirtual supervise)
     {
         var reason = Texts.Required(() => supervise.Reason);
-        if (!row.IsUnder(by) || reason is null)
+        if (!row.IsUnder(actor) || reason is null)
         {
-            return row.IsUnder(by) ? VirtualRefusals.Reason : VirtualRefusals.LeaderOnly;
+            return row.IsUnder(actor) ? VirtualRefusals.Reason : VirtualRefusals.LeaderOnly;
         }
 
         var after = row with { State = supervise.To, Reason = supervise.To == VirtualState.Active ? null : reason };
@@ -179,9 +179,9 @@ internal sealed partial class VirtualRules(
         {
             (VirtualState.Active, true) => new Changes().Answer("resumed"),
             (VirtualState.Suspended, true) => new Changes().Answer("suspended"),
-            (VirtualState.Active, _) => Done(by, "resumed", VirtualActions.Resumed).Save(row, after),
-            (VirtualState.Suspended, _) => Done(by, "suspended", VirtualActions.Suspended).Save(row, after),
-            (VirtualState.Dissolved, _) => Done(by, "dissolved", VirtualActions.Dissolved)
+            (VirtualState.Active, _) => Done(actor, "resumed", VirtualActions.Resumed).Save(row, after),
+            (VirtualState.Suspended, _) => Done(actor, "suspended", VirtualActions.Suspended).Save(row, after),
+            (VirtualState.Dissolved, _) => Done(actor, "dissolved", VirtualActions.Dissolved)
                 .End(row, after with { Members = 0 }, now),
             _ => Rulebook.Invalid,
         };
@@ -221,12 +221,12 @@ internal sealed partial class VirtualRules(
     /// What was done, on record, and told to who did it, to the secretary, and to <paramref name="others"/>.
     /// </summary>
     private Changes Done(
-        Actor? by,
+        Actor? actor,
         string result,
         string action,
         string detail = "",
         params IEnumerable<string?> others
-    ) => Told(new Changes().Answer(result).Audit(action, row.Node, detail), others.Append(by?.Member));
+    ) => Told(new Changes().Answer(result).Audit(action, row.Node, detail), others.Append(actor?.Member));
 
     private Changes Told(Changes changes, IEnumerable<string?> members)
     {

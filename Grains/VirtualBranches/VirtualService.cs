@@ -44,9 +44,9 @@ public sealed class VirtualService(
     }
 
     /// <summary>Puts a new version of a text in force: officers of the root. Its number makes it happen once.</summary>
-    public async Task<Refusal?> Publish(Actor by, PublishText request)
+    public async Task<Refusal?> Publish(Actor actor, PublishText request)
     {
-        if (Rights.AuthorizeOperator(by) is not null)
+        if (Rights.AuthorizeOperator(actor) is not null)
         {
             return RightRefusals.OperatorOnly;
         }
@@ -71,11 +71,11 @@ public sealed class VirtualService(
                     insert into signed_text (document, version, title_zh, title_en, text_zh, text_en, sha256,
                         effective_at, published_by)
                     values ({current.Document}, {request.Version}, {titles[0]}, {titles[1]}, {bodies[0]}, {bodies[1]},
-                        {SignedText.Hash(bodies[0]!, bodies[1]!)}, {from}, {by.Member})
+                        {SignedText.Hash(bodies[0]!, bodies[1]!)}, {from}, {actor.Member})
                     """
                 )
                 .Audit(VirtualActions.Publish, current.Document, $"version {request.Version}"),
-            by.Member
+            actor.Member
         );
         return refusal == Rulebook.Overtaken ? VirtualRefusals.Text : refusal;
     }
@@ -119,15 +119,15 @@ public sealed class VirtualService(
             .Writes;
     }
 
-    internal async Task<Changes> Found(string id, Actor by, FoundVirtual found, DateTimeOffset now)
+    internal async Task<Changes> Found(string id, Actor actor, FoundVirtual found, DateTimeOffset now)
     {
-        var (kind, me, max) = (OutsideTree.KindOf(id), by.Member, options.Value.Most);
+        var (kind, me, max) = (OutsideTree.KindOf(id), actor.Member, options.Value.Most);
         var (name, topic, about) = VirtualRules.Cleaned(found.Name, found.Topic, found.About);
         var texts = await queries.Texts(now);
         bool Signs(string document, long version) =>
             kind == NodeKind.LifeGroup || texts.Any(t => t.Document == document && t.Version == version);
-        var refusal = VirtualRules.AuthorizeBelonging(kind, by, options.Value)
-            ?? VirtualRules.AuthorizeLeader(kind, by)
+        var refusal = VirtualRules.AuthorizeBelonging(kind, actor, options.Value)
+            ?? VirtualRules.AuthorizeLeader(kind, actor)
             ?? VirtualRules.ValidateWords(name, topic, about)
             ?? (
                 !Signs(SignedText.Rules, found.Rules) || !Signs(SignedText.Pledge, found.Pledge) ? VirtualRefusals.Texts

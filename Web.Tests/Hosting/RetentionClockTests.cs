@@ -144,16 +144,16 @@ public sealed class RetentionClockTests
         Assert.Equal(1_200, await job.RunIfDue());
         Assert.Null(await job.RunIfDue());
 
-        var by = new Operator("o-1", "ops", [Duty.System]);
+        var caller = new Operator("o-1", "ops", [Duty.System]);
         Assert.NotNull(
             await services
                 .GetRequiredService<RetentionPolicies>()
-                .Set(by, new SetRetention(DataKind.Attendance, 364, "太短", Edits.Was(new { Days = 365 })))
+                .Set(caller, new SetRetention(DataKind.Attendance, 364, "太短", Edits.Was(new { Days = 365 })))
         );
         Assert.Null(
             await services
                 .GetRequiredService<RetentionPolicies>()
-                .Set(by, new SetRetention(DataKind.Sessions, 7, "信息安全制度", Edits.Was(new { Days = 30 })))
+                .Set(caller, new SetRetention(DataKind.Sessions, 7, "信息安全制度", Edits.Was(new { Days = 30 })))
         );
         Assert.Equal(1, (await job.Read()).Kinds[0].Due);
     }

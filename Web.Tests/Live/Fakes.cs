@@ -156,29 +156,29 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task Moved(string path) => Task.CompletedTask;
 
-    public Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null) =>
+    public Task<SummonAnswer> Summon(Actor actor, GatheringCharter charter, TimeSpan length, Proceedings? plan = null) =>
         throw new NotSupportedException();
 
     public Task<RosterPage> Roster(int after, int count, Presence? only) => throw new NotSupportedException();
 
-    public Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record = null) =>
+    public Task<SignAnswer> Sign(Actor actor, int version, string remarks, string? reason, MinutesRecord? record = null) =>
         throw new NotSupportedException();
 
-    public Task<VoteAnswer> Conduct(Actor by, VoteOrder order) => throw new NotSupportedException();
+    public Task<VoteAnswer> Conduct(Actor actor, VoteOrder order) => throw new NotSupportedException();
 
-    public Task<MeetingVotes?> Votes(Actor by) => throw new NotSupportedException();
+    public Task<MeetingVotes?> Votes(Actor actor) => throw new NotSupportedException();
 
-    public Task<VoteNames?> VoteNames(Actor by, string vote) => throw new NotSupportedException();
+    public Task<VoteNames?> VoteNames(Actor actor, string vote) => throw new NotSupportedException();
 
-    public Task<ChairDesk?> ChairDesk(Actor by) => throw new NotSupportedException();
+    public Task<ChairDesk?> ChairDesk(Actor actor) => throw new NotSupportedException();
 
-    public Task<SplitAnswer> Split(Actor by, SplitRequest request, bool preview) => throw new NotSupportedException();
+    public Task<SplitAnswer> Split(Actor actor, SplitRequest request, bool preview) => throw new NotSupportedException();
 
     public Task Sound(string member, byte[] packets) => throw new NotSupportedException();
 
-    public Task<Refusal?> Start(Actor by) => throw new NotSupportedException();
+    public Task<Refusal?> Start(Actor actor) => throw new NotSupportedException();
 
-    public Task<Refusal?> Reopen(Actor by) => throw new NotSupportedException();
+    public Task<Refusal?> Reopen(Actor actor) => throw new NotSupportedException();
 
     public Task Reread() => throw new NotSupportedException();
 

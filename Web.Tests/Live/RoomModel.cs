@@ -243,9 +243,9 @@ public sealed class RoomModel
         switch (kind)
         {
             case "handRaised" or "orderRaised":
-                var by = entry.GetProperty("by").GetString()!;
-                _hands.RemoveAll(h => h.Member == by);
-                _hands.Add((by, $"{seq} {by} {entry.GetProperty("name")} {kind == "orderRaised"} {value}"));
+                var actorId = entry.GetProperty("by").GetString()!;
+                _hands.RemoveAll(h => h.Member == actorId);
+                _hands.Add((actorId, $"{seq} {actorId} {entry.GetProperty("name")} {kind == "orderRaised"} {value}"));
                 break;
             case "handLowered":
                 _hands.RemoveAll(h => h.Member == entry.GetProperty("who").GetString());

@@ -127,10 +127,10 @@ public sealed class UnitMatrixTests(HubServer hub) : IClassFixture<HubServer>
         }
     }
 
-    private async Task AppointAsync(Actor by, Person person, string node, Role role) =>
+    private async Task AppointAsync(Actor actor, Person person, string node, Role role) =>
         Assert.Null(
             await hub
                 .Services.GetRequiredService<OfficeService>()
-                .Appoint(by, node, new Appoint(Moves.Request(), person.Id, role, 3, "届中调整"))
+                .Appoint(actor, node, new Appoint(Moves.Request(), person.Id, role, 3, "届中调整"))
         );
 }

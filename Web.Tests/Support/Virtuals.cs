@@ -29,7 +29,7 @@ public static class Virtuals
     {
         var id = NewId();
         var grain = hub.GrainFactory.GetGrain<IVirtualBranchGrain>(id);
-        async Task Do(Actor by, VirtualCommand command) => Assert.Null((await grain.Submit(by, command)).Refusal);
+        async Task Do(Actor actor, VirtualCommand command) => Assert.Null((await grain.Submit(actor, command)).Refusal);
         var (founder, member, spare) = (
             await hub.ActorAsync(Tenant.NonRegistered),
             await hub.ActorAsync(Tenant.Member),

@@ -27,7 +27,7 @@ public sealed class TodayRoutes : IRoutes
     }
 
     private static async Task<Answer<TodayView>> Page(
-        Acting by,
+        Acting acting,
         Readership study,
         OwnGatherings gatherings,
         OwnChats chats,
@@ -40,17 +40,17 @@ public sealed class TodayRoutes : IRoutes
         return Answers.Found(
             await Reads.Together(async () =>
             {
-                var now = gatherings.Read(by, cancellation);
-                var week = studies ? study.Week(by, null, cancellation) : Task.FromResult(StudyWeek.None(parts.Today));
-                var talk = chats.Read(by.Actor.Member, cancellation);
-                var requested = censuses.Own(by.Actor.Member, cancellation);
+                var now = gatherings.Read(acting, cancellation);
+                var week = studies ? study.Week(acting, null, cancellation) : Task.FromResult(StudyWeek.None(parts.Today));
+                var talk = chats.Read(acting.Actor.Member, cancellation);
+                var requested = censuses.Own(acting.Actor.Member, cancellation);
                 return await now is { } found ? new TodayView(found, await week, await talk, await requested) : null;
             })
         );
     }
 
     private static async Task<Answer<TodayCardsView>> Cards(
-        Acting by,
+        Acting acting,
         IGrainFactory grains,
         OwnNotices notices,
         OwnConsultations consultations,
@@ -62,14 +62,14 @@ public sealed class TodayRoutes : IRoutes
     )
     {
         var pays = await parts.IsOn(OptionalPart.Dues);
-        var state = grains.Known<IOwnStateGrain>(by.Actor.Member).Read();
+        var state = grains.Known<IOwnStateGrain>(acting.Actor.Member).Read();
         return await Reads.Together(async () =>
         {
-            var news = notices.Read(by, cancellation);
-            var threads = consultations.Read(by.Actor.Member, cancellation);
-            var unread = chats.Read(by.Actor.Member, state, cancellation);
-            var moves = transfers.Read(by, cancellation);
-            var owed = pays ? dues.Own(by) : Task.FromResult(DuesView.None(by.Actor.Name, parts.Today));
+            var news = notices.Read(acting, cancellation);
+            var threads = consultations.Read(acting.Actor.Member, cancellation);
+            var unread = chats.Read(acting.Actor.Member, state, cancellation);
+            var moves = transfers.Read(acting, cancellation);
+            var owed = pays ? dues.Own(acting) : Task.FromResult(DuesView.None(acting.Actor.Name, parts.Today));
             return new TodayCardsView(
                 OwnStateView.Of(await state),
                 await news,

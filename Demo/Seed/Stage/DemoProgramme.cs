@@ -116,21 +116,21 @@ internal sealed class DemoProgramme(
     /// <summary>Reuses the assembly if another visitor is in it or its round has not begun. Otherwise calls a new one.</summary>
     private async Task<string?> PrepareAssemblyAsync()
     {
-        var by = (await _seats.ActorsAsync([host]))[0];
+        var actor = (await _seats.ActorsAsync([host]))[0];
         if (await _assembly.LatestAsync() is { } latest)
         {
             if (
-                await KeepOpenAsync(latest, by)
+                await KeepOpenAsync(latest, actor)
                 && (await RoundAsync(latest) is null || await _seats.NewcomersInAsync(latest) is not [])
             )
             {
                 return latest;
             }
 
-            await FinishAsync(latest, by);
+            await FinishAsync(latest, actor);
         }
 
-        var id = await _assembly.CallAsync(by);
+        var id = await _assembly.CallAsync(actor);
         if (id is not null)
         {
             _playing.Add(_assembly.RunAsync(id, stopping));
@@ -197,23 +197,23 @@ internal sealed class DemoProgramme(
     }
 
     /// <summary>Sees to it that a gathering outlasts a visit. False if it is over.</summary>
-    private async Task<bool> KeepOpenAsync(string id, Actor by)
+    private async Task<bool> KeepOpenAsync(string id, Actor actor)
     {
         await Hall(id).Tick();
         var terms = await TermsAsync(id);
         if (terms.State == GatheringState.Open && terms.ClosesAt < Now.AddMinutes(VisitMinutes))
         {
-            await Hall(id).Submit(Device, [new Extend(by, VisitMinutes)]);
+            await Hall(id).Submit(Device, [new Extend(actor, VisitMinutes)]);
         }
 
         return terms.State == GatheringState.Open;
     }
 
     // Unsigned minutes would pile up on the secretary's desk. What a visitor has done already is refused.
-    private async Task FinishAsync(string id, Actor by)
+    private async Task FinishAsync(string id, Actor actor)
     {
-        await Hall(id).Submit(Device, [new Close(by)]);
-        await Hall(id).Sign(by, version: 1, remarks: "", reason: null);
+        await Hall(id).Submit(Device, [new Close(actor)]);
+        await Hall(id).Sign(actor, version: 1, remarks: "", reason: null);
     }
 
     private async Task<RoundNotice?> RoundAsync(string id) => (await TermsAsync(id)).Proceedings.Round;

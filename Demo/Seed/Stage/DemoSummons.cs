@@ -12,7 +12,7 @@ internal static class DemoSummons
     /// <param name="committee">Called with all its branches, instead of the officer's own.</param>
     public static async Task<string> CallAsync(
         IServiceProvider services,
-        Actor by,
+        Actor actor,
         GatheringType type,
         string topic,
         TimeSpan length,
@@ -21,8 +21,8 @@ internal static class DemoSummons
         string? committee = null
     )
     {
-        var node = await services.GetRequiredService<IOrganisationStore>().Node(committee ?? by.Node, default);
-        var charter = services.GetRequiredService<Summoning>().Charter(by, node!, type) with
+        var node = await services.GetRequiredService<IOrganisationStore>().Node(committee ?? actor.Node, default);
+        var charter = services.GetRequiredService<Summoning>().Charter(actor, node!, type) with
         {
             Id = NewId("g"),
             Topic = topic,
@@ -31,11 +31,11 @@ internal static class DemoSummons
         };
         if (guests.Count > 0)
         {
-            await WelcomeAsync(services.GetRequiredService<IJournal>(), charter.Id, by.Node, guests);
+            await WelcomeAsync(services.GetRequiredService<IJournal>(), charter.Id, actor.Node, guests);
         }
 
         var hall = services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(charter.Id);
-        return (await hall.Summon(by, charter, length, plan)).Refusal is { } refusal
+        return (await hall.Summon(actor, charter, length, plan)).Refusal is { } refusal
             ? throw new InvalidOperationException($"The demo's summons was refused: {refusal.Rule}.")
             : charter.Id;
     }

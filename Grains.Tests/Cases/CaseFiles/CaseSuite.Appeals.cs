@@ -234,8 +234,8 @@ public abstract partial class CaseSuite
                 _member.Member,
                 new FileCorrection(NewId, CorrectionField.Hours, null, "少算了", "2026/lesson")
             );
-        Task<CommandOutcome> RefuseAsync(Actor by, string id) =>
-            corrections.Decide(by, id, new DecideCorrection(NewId, false, "没有记录", null));
+        Task<CommandOutcome> RefuseAsync(Actor actor, string id) =>
+            corrections.Decide(actor, id, new DecideCorrection(NewId, false, "没有记录", null));
         var colleague = (await PeopleAsync(("郑副书记", _committee, Role.Deputy)))[0];
         IdOf(await RefuseAsync(_above, IdOf(await DisputeAsync())));
         var before = (await AuditAsync(_above, _committee, "correction")).Count;

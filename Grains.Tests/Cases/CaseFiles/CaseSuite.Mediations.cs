@@ -88,8 +88,8 @@ public abstract partial class CaseSuite
         await TakeAsync(_member, id, CaseStep.Write, "换人了", MediationKind.First);
         Assert.Equal(["换人了"], await TextsAsync(_deputy));
 
-        async Task<string[]> TextsAsync(Actor by) =>
-            [.. (await ViewAsync(id, by)).Entries.Select(static it => it.Text).Where(static it => it != "")];
+        async Task<string[]> TextsAsync(Actor actor) =>
+            [.. (await ViewAsync(id, actor)).Entries.Select(static it => it.Text).Where(static it => it != "")];
     }
 
     [Fact]
@@ -276,9 +276,9 @@ public abstract partial class CaseSuite
     private static TakeMediationStep Step(MediationStep step, string? text = null) =>
         new(NewId, step, text, null, null, null, null, null, null);
 
-    private Task<Refusal?> StepAsync(Actor by, string id, MediationStep step, string? text = null) =>
-        StepAsync(by, id, Step(step, text));
+    private Task<Refusal?> StepAsync(Actor actor, string id, MediationStep step, string? text = null) =>
+        StepAsync(actor, id, Step(step, text));
 
-    private Task<Refusal?> StepAsync(Actor by, string id, TakeMediationStep step) =>
-        Mediations.Take(CaseCaller.Of(by), id, step);
+    private Task<Refusal?> StepAsync(Actor actor, string id, TakeMediationStep step) =>
+        Mediations.Take(CaseCaller.Of(actor), id, step);
 }

@@ -104,8 +104,8 @@ public abstract partial class CaseSuite
         }
     }
 
-    private async Task CardAsync(Actor by, PeerCard card) =>
-        Assert.Null(await Get<PeerCards>().Set(by, new SetPeerCard(NewId, card)));
+    private async Task CardAsync(Actor actor, PeerCard card) =>
+        Assert.Null(await Get<PeerCards>().Set(actor, new SetPeerCard(NewId, card)));
 
     private async Task<string> AskPeerAsync()
     {
@@ -114,6 +114,6 @@ public abstract partial class CaseSuite
         return IdOf(await Joint.Request(_secretary, new RequestPeerHelp(NewId, _above.Member, "借用仓库", "")));
     }
 
-    private Task<Refusal?> JointAsync(Actor by, string id, JointStep step) =>
-        Joint.Take(by, id, new TakeJointStep(NewId, step, "借用两个月", 1));
+    private Task<Refusal?> JointAsync(Actor actor, string id, JointStep step) =>
+        Joint.Take(actor, id, new TakeJointStep(NewId, step, "借用两个月", 1));
 }

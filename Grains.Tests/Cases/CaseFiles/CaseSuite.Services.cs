@@ -383,14 +383,14 @@ public abstract partial class CaseSuite
     private Task<Refusal?> DecideAsync(string id) => StepAsync(_above, id, CaseStep.Answer, null, null);
 
     /// <summary>With the hub's own kinds.</summary>
-    private Task<Refusal?> StepAsync(Actor by, string id, CaseStep step, string? text, string? readers) =>
+    private Task<Refusal?> StepAsync(Actor actor, string id, CaseStep step, string? text, string? readers) =>
         Get<CaseService>()
             .Take(
-                CaseCaller.Of(by),
+                CaseCaller.Of(actor),
                 id,
                 new TakeCaseStep(NewId, step, text, readers, null, Written with { Outcome = ServiceKind.Approved })
             );
 
-    private async Task<CaseView> RequestAsync(string id, Actor? by = null) =>
-        CaseView.Of((await Get<CaseService>().Open(CaseCaller.Of(by ?? _member), id))!);
+    private async Task<CaseView> RequestAsync(string id, Actor? actor = null) =>
+        CaseView.Of((await Get<CaseService>().Open(CaseCaller.Of(actor ?? _member), id))!);
 }

@@ -109,7 +109,7 @@ public abstract partial class CaseSuite
     [Fact]
     public async Task Nobody_handles_their_own_case_or_one_that_names_them()
     {
-        var own = await FileAsync(by: _secretary);
+        var own = await FileAsync(actor: _secretary);
         var naming = await FileAsync(Filing(text: "李书记和周副书记都不签字"));
 
         Assert.Equal(CaseRefusals.DeskOnly, await TryAsync(_secretary, own, CaseStep.Accept));

@@ -140,7 +140,7 @@ public abstract partial class CaseSuite
         Assert.Contains(CaseStep.Solved, (await ViewAsync(earlier, second)).May);
         Assert.Equal(SuggestionRefusals.AnsweredSince, await UnmergeAsync(_deputy));
 
-        Task<Refusal?> UnmergeAsync(Actor by) => Suggestions.Unmerge(by, later, new TakeStepBack(NewId, "不是一回事"));
+        Task<Refusal?> UnmergeAsync(Actor actor) => Suggestions.Unmerge(actor, later, new TakeStepBack(NewId, "不是一回事"));
     }
 
     [Fact]
@@ -192,13 +192,13 @@ public abstract partial class CaseSuite
         );
         Assert.Equal([earlier], await SimilarAsync(follower));
 
-        async Task<IEnumerable<string>> SimilarAsync(Actor by) =>
+        async Task<IEnumerable<string>> SimilarAsync(Actor actor) =>
             (
                 await Get<SuggestionQueries>()
-                    .Draft(by, new MakeSuggestion(null, null, "站点门口装一个充电柜吧", null, null))
+                    .Draft(actor, new MakeSuggestion(null, null, "站点门口装一个充电柜吧", null, null))
             )!.Similar.Select(static it => it.Id);
     }
 
-    private async Task<string> SuggestAsync(Actor by, string text) =>
-        IdOf(await Suggestions.Make(by, new MakeSuggestion(NewId, _deputy.Member, text, null, null)));
+    private async Task<string> SuggestAsync(Actor actor, string text) =>
+        IdOf(await Suggestions.Make(actor, new MakeSuggestion(NewId, _deputy.Member, text, null, null)));
 }

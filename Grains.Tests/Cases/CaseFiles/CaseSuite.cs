@@ -133,27 +133,27 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<Actor> AnewAsync(Actor person) =>
         (await Get<IOrganisationStore>().Actor(person.Member, default))!;
 
-    private async Task EndOfficeAsync(Actor by, Actor holder) =>
+    private async Task EndOfficeAsync(Actor actor, Actor holder) =>
         Assert.Null(
             await Get<OfficeService>()
                 .End(
-                    by,
+                    actor,
                     holder.Offices[0].Node,
                     new EndOffice(NewId, holder.Member, holder.Offices[0].Role, "工作需要")
                 )
         );
 
-    private NewCase Filing(Actor? by = null, RosterNode? at = null, string text = "想办装修许可") =>
-        new(CaseKind.Service, (at ?? _branch).Id, Limit.WorkingDays(3), "装修", text, CaseParty.Of(by ?? _member));
+    private NewCase Filing(Actor? actor = null, RosterNode? at = null, string text = "想办装修许可") =>
+        new(CaseKind.Service, (at ?? _branch).Id, Limit.WorkingDays(3), "装修", text, CaseParty.Of(actor ?? _member));
 
-    private Task<CommandOutcome> TryFileAsync(NewCase filing, Actor? by = null, string? request = null) =>
+    private Task<CommandOutcome> TryFileAsync(NewCase filing, Actor? actor = null, string? request = null) =>
         Get<CommandRunner>()
-            .RunFor((by ?? _member).Member, request ?? NewId, "file", now =>
-                _cases.File(CaseCaller.Of(by ?? _member), filing, now)
+            .RunFor((actor ?? _member).Member, request ?? NewId, "file", now =>
+                _cases.File(CaseCaller.Of(actor ?? _member), filing, now)
             );
 
-    private async Task<string> FileAsync(NewCase? filing = null, Actor? by = null) =>
-        IdOf(await TryFileAsync(filing ?? Filing(by), by));
+    private async Task<string> FileAsync(NewCase? filing = null, Actor? actor = null) =>
+        IdOf(await TryFileAsync(filing ?? Filing(actor), actor));
 
     private static string IdOf(CommandOutcome outcome)
     {
@@ -162,34 +162,34 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     private Task<Refusal?> TryAsync(
-        Actor by,
+        Actor actor,
         string id,
         CaseStep step,
         string? text = null,
         string? readers = Readers.All,
         WrittenAnswer? answer = null
-    ) => _cases.Take(CaseCaller.Of(by), id, new TakeCaseStep(NewId, step, text, readers, "街道办", answer ?? Written));
+    ) => _cases.Take(CaseCaller.Of(actor), id, new TakeCaseStep(NewId, step, text, readers, "街道办", answer ?? Written));
 
     private async Task TakeAsync(
-        Actor by,
+        Actor actor,
         string id,
         CaseStep step,
         string? text = null,
         string readers = Readers.All
-    ) => Assert.Null(await TryAsync(by, id, step, text, readers));
+    ) => Assert.Null(await TryAsync(actor, id, step, text, readers));
 
-    private async Task AnswerAsync(Actor by, string id, string? outcome = null)
+    private async Task AnswerAsync(Actor actor, string id, string? outcome = null)
     {
-        if ((await ViewAsync(id, by)).Summary.State == CaseState.Filed)
+        if ((await ViewAsync(id, actor)).Summary.State == CaseState.Filed)
         {
-            await TakeAsync(by, id, CaseStep.Accept);
+            await TakeAsync(actor, id, CaseStep.Accept);
         }
 
-        Assert.Null(await TryAsync(by, id, CaseStep.Answer, answer: Written with { Outcome = outcome }));
+        Assert.Null(await TryAsync(actor, id, CaseStep.Answer, answer: Written with { Outcome = outcome }));
     }
 
-    private async Task<CaseView> ViewAsync(string id, Actor? by = null) =>
-        CaseView.Of((await _cases.Open(CaseCaller.Of(by ?? _member), id))!);
+    private async Task<CaseView> ViewAsync(string id, Actor? actor = null) =>
+        CaseView.Of((await _cases.Open(CaseCaller.Of(actor ?? _member), id))!);
 
     private async Task<bool> SeesAsync(Actor person, string id)
     {

@@ -186,13 +186,13 @@ public abstract partial class CaseSuite
     }
 
     /// <summary>This tree keeps no books.</summary>
-    private async Task ConfirmAccountAsync(Actor account, Actor by)
+    private async Task ConfirmAccountAsync(Actor account, Actor actor)
     {
-        Assert.Single(await ((IDesk)Get<DuesDesk>()).Waits(by, Now, default));
-        var check = (await Get<DuesDesk>().Read(by, _branch.Id, null))!.Worklist.Requests.Single(it =>
+        Assert.Single(await ((IDesk)Get<DuesDesk>()).Waits(actor, Now, default));
+        var check = (await Get<DuesDesk>().Read(actor, _branch.Id, null))!.Worklist.Requests.Single(it =>
             it.Member == account.Member
         );
         Assert.Equal(Rulebook.NotFound, await Get<DuesRequests>().Decide(_above, check.Id, new(NewId, true)));
-        Assert.Null(await Get<DuesRequests>().Decide(by, check.Id, new(NewId, true)));
+        Assert.Null(await Get<DuesRequests>().Decide(actor, check.Id, new(NewId, true)));
     }
 }

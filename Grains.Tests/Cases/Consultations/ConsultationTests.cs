@@ -352,13 +352,13 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
 
     private IConsultationGrain Grain(string id) => hub.Grains.GetGrain<IConsultationGrain>(id);
 
-    private static OpenConsultation Question(Actor by) =>
-        new(by, ConsultationTopic.Dues, "党费怎么交", "c-0", "想问一下", null, null);
+    private static OpenConsultation Question(Actor actor) =>
+        new(actor, ConsultationTopic.Dues, "党费怎么交", "c-0", "想问一下", null, null);
 
-    private async Task<(string Id, IConsultationGrain Grain)> OpenAsync(Actor? by = null)
+    private async Task<(string Id, IConsultationGrain Grain)> OpenAsync(Actor? actor = null)
     {
         var id = NewId();
-        Assert.Null((await Grain(id).Open(Question(by ?? _asker))).Refusal);
+        Assert.Null((await Grain(id).Open(Question(actor ?? _asker))).Refusal);
         return (id, Grain(id));
     }
 

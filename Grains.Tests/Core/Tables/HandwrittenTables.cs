@@ -43,21 +43,21 @@ internal static class HandwrittenTables
         string text,
         TableChoices? choices = null,
         RosterBook? book = null,
-        Actor? by = null
-    ) => Check(TableFile.Of(text), choices ?? Branch, book, by);
+        Actor? actor = null
+    ) => Check(TableFile.Of(text), choices ?? Branch, book, actor);
 
     public static RosterVerdict Check(
         TableFile file,
         TableChoices? choices = null,
         RosterBook? book = null,
-        Actor? by = null
+        Actor? actor = null
     )
     {
         var id = 0;
         var options = new RosterOptions(110_108, Today, () => $"b-n{++id}", () => $"m-{++id}")
         {
             Choices = choices ?? TableChoices.None,
-            By = by,
+            Actor = actor,
         };
         return RosterCheck.Run(file, book ?? Book, options);
     }

@@ -139,14 +139,14 @@ public sealed class RosterAgainTests
         Assert.Equal(["沈砚"], Kept("青禾党支部,沈砚,13900010003,,正式党员", "vote", null, settled));
     }
 
-    private static string[] Kept(string line, string why, Actor? by, RosterPerson? shen = null)
+    private static string[] Kept(string line, string why, Actor? actor, RosterPerson? shen = null)
     {
-        var verdict = Check(line, by, shen);
+        var verdict = Check(line, actor, shen);
         Assert.Equal((0, 0), (verdict.Good().Members.Count, verdict.Plan!.Updates.Count));
         return verdict.Preview.Note($"kept-{why}").Items;
     }
 
-    private static RosterVerdict Check(string lines, Actor? by = null, RosterPerson? shen = null) =>
+    private static RosterVerdict Check(string lines, Actor? actor = null, RosterPerson? shen = null) =>
         HandwrittenTables.Check(
             Headings + lines,
             TableChoices.None,
@@ -155,7 +155,7 @@ public sealed class RosterAgainTests
                 People = [Lin, shen ?? Shen],
                 Secretaries = new HashSet<string> { "b-q" },
             },
-            by
+            actor
         );
 
     private static RosterPerson Person(string name, int nth, params Role[] roles) =>

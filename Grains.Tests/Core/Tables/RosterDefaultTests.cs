@@ -79,7 +79,7 @@ public sealed class RosterDefaultTests
                 {
                     People = [person],
                 },
-                by: officer
+                actor: officer
             )
             .Good();
 

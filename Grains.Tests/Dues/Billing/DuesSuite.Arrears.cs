@@ -288,8 +288,8 @@ public abstract partial class DuesSuite
         return (await _scene.Dues.Own(member)).Requests.Single(static it => it.DecidedAt is null).Id;
     }
 
-    private Task<Refusal?> DecideAsync(Actor by, string request, bool grant = true) =>
-        _scene.Get<DuesRequests>().Decide(by, request, new(NewId(), grant, "已了解"));
+    private Task<Refusal?> DecideAsync(Actor actor, string request, bool grant = true) =>
+        _scene.Get<DuesRequests>().Decide(actor, request, new(NewId(), grant, "已了解"));
 
     private async Task<IReadOnlyList<PayerLine>> ArrearsAsync() =>
         (await _scene.Get<DuesDesk>().Payers(Branch.Secretary, Branch.Id, PayerFilter.Arrears, null, null, 0))!.Items;

@@ -58,8 +58,8 @@ public abstract partial class DuesSuite
         Assert.Equal("没有收到", entries.Single(it => it.Entry.Id == refused).ReversedWhy);
         Assert.Equal(FundState.Refused, entries.Single(it => it.Entry.Id == recall).Entry.State);
 
-        Task<Refusal?> RefuseAsync(Actor by, string reason) =>
-            _scene.Get<FundService>().Sign(by, refused, new(NewId(), FundState.InTransit, false, reason));
+        Task<Refusal?> RefuseAsync(Actor actor, string reason) =>
+            _scene.Get<FundService>().Sign(actor, refused, new(NewId(), FundState.InTransit, false, reason));
     }
 
     [Fact]

@@ -199,13 +199,13 @@ public abstract partial class DuesSuite
                 .Select(static it => new CollectedLine(it.Member, it.Bill!.UpTo, it.Bill.Fen)),
         ];
 
-    private async Task<DuesSheet> SheetAsync(Actor? by = null)
+    private async Task<DuesSheet> SheetAsync(Actor? actor = null)
     {
-        var (refusal, sheet) = await _scene.Get<DuesSheets>().Open(by ?? Branch.Finance, Branch.Id, new());
+        var (refusal, sheet) = await _scene.Get<DuesSheets>().Open(actor ?? Branch.Finance, Branch.Id, new());
         Done(refusal);
         return sheet!;
     }
 
-    private Task<Refusal?> CollectAsync(CollectDues request, Actor? by = null) =>
-        _scene.Get<DuesCollections>().Collect(by ?? Branch.Finance, Branch.Id, request);
+    private Task<Refusal?> CollectAsync(CollectDues request, Actor? actor = null) =>
+        _scene.Get<DuesCollections>().Collect(actor ?? Branch.Finance, Branch.Id, request);
 }

@@ -159,10 +159,10 @@ public abstract partial class DuesSuite
         Done(await PaidUntilAsync(null, early));
         Assert.Equal([paying.Member], (await ReadAsync(Branch.Secretary))!.Keys);
 
-        Task<Dictionary<string, PaidUntilLine>?> ReadAsync(Actor by) =>
+        Task<Dictionary<string, PaidUntilLine>?> ReadAsync(Actor actor) =>
             _scene
                 .Get<PaidUntilQueries>()
-                .Of(by, Branch.Id, [early.Member, paying.Member, unknown.Member], June.AddMonths(6));
+                .Of(actor, Branch.Id, [early.Member, paying.Member, unknown.Member], June.AddMonths(6));
     }
 
     /// <param name="month">Counted from January 2026.</param>

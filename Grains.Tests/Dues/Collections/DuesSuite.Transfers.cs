@@ -160,8 +160,8 @@ public abstract partial class DuesSuite
         var officer = await _scene.MemberAsync(name: "沈行莹", roles: Role.Finance);
         var bytes = WeChat(("沈行莹", "50", ""));
 
-        Done((await TransfersAsync(bytes, 50_00, by: officer)).Item1);
-        Assert.Equal(CollectionRefusals.NoMatches, (await TransfersAsync(bytes, 50_00, by: officer)).Item1);
+        Done((await TransfersAsync(bytes, 50_00, actor: officer)).Item1);
+        Assert.Equal(CollectionRefusals.NoMatches, (await TransfersAsync(bytes, 50_00, actor: officer)).Item1);
         Done(
             await DecideAsync(
                 Branch.Secretary,
@@ -199,14 +199,14 @@ public abstract partial class DuesSuite
         byte[] bytes,
         long? fen = null,
         SamePersonChoice[]? answers = null,
-        Actor? by = null
+        Actor? actor = null
     )
     {
         using var file = TableFile.Open(new MemoryStream(bytes));
         return await _scene
             .Get<TransferImports>()
             .Import(
-                by ?? Branch.Finance,
+                actor ?? Branch.Finance,
                 Branch.Id,
                 file,
                 new() { SamePeople = answers ?? [] },

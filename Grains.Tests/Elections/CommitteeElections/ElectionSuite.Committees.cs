@@ -361,15 +361,15 @@ public abstract partial class ElectionSuite
         return (await ElectionAsync()).Votes[^1];
     }
 
-    private async Task<Refusal?> ConfirmAsync(Actor by, HeldPost[]? keep = null) =>
+    private async Task<Refusal?> ConfirmAsync(Actor actor, HeldPost[]? keep = null) =>
         await Elections.Confirm(
-            by,
+            actor,
             _id,
             new ConfirmElection(Request, (await ElectionAsync()).Election.Version, null, keep)
         );
 
-    private async Task<ElectionDeskView> ElectionAsync(Actor? by = null) =>
-        (await Get<ElectionQueries>().Read(by ?? Secretary, _id))!;
+    private async Task<ElectionDeskView> ElectionAsync(Actor? actor = null) =>
+        (await Get<ElectionQueries>().Read(actor ?? Secretary, _id))!;
 
     private HeldPost[] Posts(Role role, params int[] members) =>
         Array.ConvertAll(Ids(members), id => new HeldPost(id, role));

@@ -206,19 +206,19 @@ public abstract partial class ElectionSuite
 
         static int[][] Rows(int[] row) => [.. Enumerable.Repeat(row, 6)];
 
-        Task<Refusal?> ReviseAsync(Actor by, int member) =>
+        Task<Refusal?> ReviseAsync(Actor actor, int member) =>
             Confirming.EditAsync(was =>
-                revisions.Revise(by, _id, new(Request, _members[member].Member, Grade.Qualified, "录错了", Was: was))
+                revisions.Revise(actor, _id, new(Request, _members[member].Member, Grade.Qualified, "录错了", Was: was))
             );
 
         Task<Refusal?> RecountAsync(int[] row) =>
             revisions.Recount(Secretary, _id, new(Request, 6, Rows(row), "漏了一张"));
     }
 
-    private Task<CommandOutcome> EvaluateAsync(Actor by, bool onPaper, params string[] elsewhere) =>
+    private Task<CommandOutcome> EvaluateAsync(Actor actor, bool onPaper, params string[] elsewhere) =>
         Evaluations.Start(
-            by,
-            by.Node,
+            actor,
+            actor.Node,
             new StartEvaluation(Request, Get<HubCalendar>().DateOf(Now).Year, onPaper, elsewhere)
         );
 
@@ -237,10 +237,10 @@ public abstract partial class ElectionSuite
         Assert.Null(await Evaluations.Close(Secretary, _id, new CloseForms(Request)));
     }
 
-    private Task<Refusal?> GradeAsync(Actor by, int member, Grade grade) =>
+    private Task<Refusal?> GradeAsync(Actor actor, int member, Grade grade) =>
         Confirming.EditAsync(was =>
-            Evaluations.Set(by, _id, new SetGrade(Request, _members[member].Member, grade, "支委会研究", Was: was))
+            Evaluations.Set(actor, _id, new SetGrade(Request, _members[member].Member, grade, "支委会研究", Was: was))
         );
 
-    private async Task<EvaluationView> EvaluationAsync(Actor by) => (await Get<EvaluationQueries>().Read(by, _id))!;
+    private async Task<EvaluationView> EvaluationAsync(Actor actor) => (await Get<EvaluationQueries>().Read(actor, _id))!;
 }

@@ -112,11 +112,11 @@ public abstract partial class ElectionSuite
         Assert.Null(await Evaluations.Close(Secretary, _id, new CloseForms(Request, Uncounted: true)));
     }
 
-    private Task<Refusal?> SheetAsync(Actor by, bool rest, params (int Member, SheetLine Line)[] lines) =>
+    private Task<Refusal?> SheetAsync(Actor actor, bool rest, params (int Member, SheetLine Line)[] lines) =>
         Confirming.EditAsync(was =>
             Get<GradeSheets>()
                 .Save(
-                    by,
+                    actor,
                     _id,
                     new GradeSheet(
                         Request,

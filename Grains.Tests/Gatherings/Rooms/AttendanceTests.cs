@@ -223,10 +223,10 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
     {
         var gathering = await new TestGathering(hub).Opened(3);
         await gathering.Enter("m-1");
-        Task<RoomAnswer> Remind(string member, string by = "m-secretary") =>
-            gathering.Do(new Remind(by == "m-secretary" ? HubFixture.Secretary : HubFixture.Actor(by), member));
+        Task<RoomAnswer> Remind(string member, string actorId = "m-secretary") =>
+            gathering.Do(new Remind(actorId == "m-secretary" ? HubFixture.Secretary : HubFixture.Actor(actorId), member));
 
-        Assert.Equal(RightRefusals.OfficerOnly, (await Remind("m-2", by: "m-1")).Refusal);
+        Assert.Equal(RightRefusals.OfficerOnly, (await Remind("m-2", actorId: "m-1")).Refusal);
         Assert.Equal(Rulebook.NotFound, (await Remind("m-77")).Refusal);
         Assert.Null((await Remind("m-1")).Refusal);
         Assert.Null((await Remind("m-2")).Refusal);

@@ -27,8 +27,8 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
     public async Task Only_an_officer_of_the_node_or_above_summons()
     {
         var elsewhere = HubFixture.Actor("m-9", new Office(Role.Secretary, "b-2", "/b-0/b-2/"));
-        Assert.Equal(RightRefusals.OfficerOnly.Rule, (await New().Summon(by: elsewhere)).Refusal!.Rule);
-        Assert.Equal(RightRefusals.OfficerOnly.Rule, (await New().Summon(by: HubFixture.Actor("m-1"))).Refusal!.Rule);
+        Assert.Equal(RightRefusals.OfficerOnly.Rule, (await New().Summon(actor: elsewhere)).Refusal!.Rule);
+        Assert.Equal(RightRefusals.OfficerOnly.Rule, (await New().Summon(actor: HubFixture.Actor("m-1"))).Refusal!.Rule);
     }
 
     [Theory]

@@ -232,11 +232,11 @@ public abstract class KindSuite(GrainsOverStorage hub)
         Assert.Null(await Name(secretary, plain, named: false));
         Assert.Equal("chair.named", await Ask(plain, BranchCommittee));
 
-        async Task<string?> Ask(Actor by, GatheringType type) =>
-            (await Summoning.Validate(await Actor(by.Member), Row(branch), type))?.Rule;
+        async Task<string?> Ask(Actor actor, GatheringType type) =>
+            (await Summoning.Validate(await Actor(actor.Member), Row(branch), type))?.Rule;
 
-        async Task<string?> Name(Actor by, Actor whom, bool named) =>
-            (await Summoning.Name(by, branch.Id, new NameStandIn(People.Request(), whom.Member, named)))?.Rule;
+        async Task<string?> Name(Actor actor, Actor whom, bool named) =>
+            (await Summoning.Name(actor, branch.Id, new NameStandIn(People.Request(), whom.Member, named)))?.Rule;
     }
 
     [Theory]
@@ -305,12 +305,12 @@ public abstract class KindSuite(GrainsOverStorage hub)
             Assert.Null(await EnterLater(secretary, type));
         }
 
-        async Task<Refusal?> EnterLater(Actor by, GatheringType type) =>
+        async Task<Refusal?> EnterLater(Actor actor, GatheringType type) =>
             (
                 await hub
                     .Services.GetRequiredService<LateEntries>()
                     .Enter(
-                        by,
+                        actor,
                         branch.Id,
                         new EnterLate(
                             People.Request(),
@@ -318,7 +318,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
                             "例会",
                             hub.Clock.GetUtcNow().AddDays(-1).ToUnixTimeMilliseconds(),
                             60,
-                            [by.Member]
+                            [actor.Member]
                         )
                     )
             ).Refusal;
@@ -453,10 +453,10 @@ public abstract class KindSuite(GrainsOverStorage hub)
         return [.. nodes.Zip(people.Select(static it => it.Id))];
     }
 
-    private async Task<GatheringCharter> Call(Actor by, RosterNode node, GatheringType type, bool planned = false)
+    private async Task<GatheringCharter> Call(Actor actor, RosterNode node, GatheringType type, bool planned = false)
     {
-        Assert.Null(await Summoning.Validate(by, Row(node), type));
-        var blank = Summoning.Charter(by, Row(node), type);
+        Assert.Null(await Summoning.Validate(actor, Row(node), type));
+        var blank = Summoning.Charter(actor, Row(node), type);
         var charter = blank with
         {
             Id = Scene.Id("g-"),
@@ -465,7 +465,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
         };
         var answer = await hub
             .Grains.GetGrain<IGatheringGrain>(charter.Id)
-            .Summon(by, charter, RoomLimits.DefaultLength);
+            .Summon(actor, charter, RoomLimits.DefaultLength);
         Assert.Null(answer.Refusal);
         return answer.Gathering!.Charter;
     }
@@ -476,8 +476,8 @@ public abstract class KindSuite(GrainsOverStorage hub)
     private Task<RosterPage> Roster(GatheringCharter meeting) =>
         hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Roster(0, RoomLimits.RosterPage, null);
 
-    private async Task<Refusal?> Sign(GatheringCharter meeting, Actor by) =>
-        (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Sign(by, 1, "", null)).Refusal;
+    private async Task<Refusal?> Sign(GatheringCharter meeting, Actor actor) =>
+        (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Sign(actor, 1, "", null)).Refusal;
 
     private async Task<string?> Do(GatheringCharter meeting, RoomCommand command) =>
         (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Submit("n", [command]))[0].Refusal?.Rule;

@@ -19,10 +19,10 @@ internal sealed class TestGathering(HubFixture hub)
         string topic = "学习二十大",
         TimeSpan? length = null,
         TimeSpan? opensIn = null,
-        Actor? by = null
+        Actor? actor = null
     ) =>
         Grain.Summon(
-            by ?? HubFixture.Secretary,
+            actor ?? HubFixture.Secretary,
             Charter(topic, opensIn ?? TimeSpan.Zero),
             length ?? RoomLimits.DefaultLength
         );

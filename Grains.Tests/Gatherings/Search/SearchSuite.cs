@@ -116,15 +116,15 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (founder, late) = (await _world.MemberAsync(), await _world.MemberAsync());
         var group = await _world.FoundAsync(founder, open: true, prefix: "l-");
-        var (chat, by) = (RoomId.OfChat(group), await _scene.ActorAsync(founder));
-        await SayAsync("党费旧话", by, chat);
-        await SubmitAsync(chat, Message(by, "") with { File = new FileRef("f-1", "党费标准.xlsx", 9) });
-        await SubmitAsync(chat, Message(by, "党费公告") with { Until = hub.Clock.GetUtcNow().AddDays(3) });
+        var (chat, actor) = (RoomId.OfChat(group), await _scene.ActorAsync(founder));
+        await SayAsync("党费旧话", actor, chat);
+        await SubmitAsync(chat, Message(actor, "") with { File = new FileRef("f-1", "党费标准.xlsx", 9) });
+        await SubmitAsync(chat, Message(actor, "党费公告") with { Until = hub.Clock.GetUtcNow().AddDays(3) });
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Null((await _world.JoinAsync(group, late)).Refusal);
-        await SayAsync("党费新话", by, chat);
+        await SayAsync("党费新话", actor, chat);
 
-        Assert.Equal(["党费新话", "党费公告", "党费标准.xlsx", "党费旧话"], await FindAsync(by, "党费"));
+        Assert.Equal(["党费新话", "党费公告", "党费标准.xlsx", "党费旧话"], await FindAsync(actor, "党费"));
         var found = await PageAsync(await _scene.ActorAsync(late), "党费");
         Assert.Equal(["党费新话", "党费公告", "党费标准.xlsx"], found.Items.Select(TextOf));
         Assert.Equal([(4, null), (null, null), (null, "f-1")], found.Items.Select(static hit => (hit.Seq, hit.File)));
@@ -311,13 +311,13 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private static string TextOf(SearchHit hit) => string.Concat(hit.Text);
 
-    private Post Message(Actor by, string text) =>
-        new(by, $"c-{Interlocked.Increment(ref _requests)}", text, null, null);
+    private Post Message(Actor actor, string text) =>
+        new(actor, $"c-{Interlocked.Increment(ref _requests)}", text, null, null);
 
-    private Task<long> SayAsync(string text, Actor? by = null, string? chat = null)
+    private Task<long> SayAsync(string text, Actor? actor = null, string? chat = null)
     {
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
-        return SubmitAsync(chat ?? _chat, Message(by ?? _member, text));
+        return SubmitAsync(chat ?? _chat, Message(actor ?? _member, text));
     }
 
     /// <summary>Answers the seq of the last.</summary>
@@ -331,7 +331,7 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
         return answers[^1].Seq;
     }
 
-    private async Task<string> GatherAsync(RosterNode node, string topic, Actor by, bool subtree = true)
+    private async Task<string> GatherAsync(RosterNode node, string topic, Actor actor, bool subtree = true)
     {
         var now = hub.Clock.GetUtcNow();
         var charter = new GatheringCharter(
@@ -343,40 +343,40 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
             GatheringType.Flash,
             topic,
             false,
-            by.Member,
-            by.Name,
+            actor.Member,
+            actor.Name,
             now,
             now
         );
         Assert.Null(
             (
-                await hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, TimeSpan.FromMinutes(30))
+                await hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(actor, charter, TimeSpan.FromMinutes(30))
             ).Refusal
         );
         return charter.Id;
     }
 
-    private async Task<string[]> FindAsync(Actor by, string words) =>
-        [.. (await PageAsync(by, words)).Items.Select(TextOf)];
+    private async Task<string[]> FindAsync(Actor actor, string words) =>
+        [.. (await PageAsync(actor, words)).Items.Select(TextOf)];
 
     /// <summary>After the index has followed.</summary>
-    private async Task<SearchPage> PageAsync(Actor by, string words, string? after = null)
+    private async Task<SearchPage> PageAsync(Actor actor, string words, string? after = null)
     {
         while (await Index.Follow()) { }
 
         return await hub
             .Services.GetRequiredService<SearchQueries>()
             .Find(
-                by,
+                actor,
                 SearchWords.Of(words)!,
                 after is null ? long.MaxValue : long.Parse(after, System.Globalization.CultureInfo.InvariantCulture)
             );
     }
 
     /// <summary>As the index stands.</summary>
-    private async Task<string[]> LookAsync(Actor by, string words) =>
+    private async Task<string[]> LookAsync(Actor actor, string words) =>
         [
-            .. (await hub.Services.GetRequiredService<SearchQueries>().Find(by, SearchWords.Of(words)!)).Items.Select(
+            .. (await hub.Services.GetRequiredService<SearchQueries>().Find(actor, SearchWords.Of(words)!)).Items.Select(
                 TextOf
             ),
         ];

@@ -113,7 +113,7 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     private async Task<Refusal?> SetAsync(
-        Actor by,
+        Actor actor,
         long version = 0,
         bool allowed = true,
         string reason = "上级批准",
@@ -125,7 +125,7 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
         return await hub
             .Services.GetRequiredService<VotePolicyService>()
             .Set(
-                by,
+                actor,
                 node ?? _people.Branch.Id,
                 new SetVotePolicy(
                     People.Request(),

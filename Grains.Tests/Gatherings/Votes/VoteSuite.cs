@@ -555,9 +555,9 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         return (await Get<IOrganisationStore>().Actor(person.Id, default))!;
     }
 
-    private Task<Refusal?> AllowPhones(VotingMeeting meeting, DateOnly? until, Actor? by = null) =>
+    private Task<Refusal?> AllowPhones(VotingMeeting meeting, DateOnly? until, Actor? actor = null) =>
         Get<PhonePermissions>()
-            .Set(by ?? _committee.Chair, meeting.Node.Id, new AllowPhones(People.Request(), "党员分散在各地", until));
+            .Set(actor ?? _committee.Chair, meeting.Node.Id, new AllowPhones(People.Request(), "党员分散在各地", until));
 
     private Task<IReadOnlyList<string>> Seals(VotingMeeting meeting) =>
         hub.Database.Query<string>($"select counts from ballot_count where gathering = {meeting.Id}");

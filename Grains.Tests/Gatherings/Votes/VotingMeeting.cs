@@ -70,12 +70,12 @@ internal sealed class VotingMeeting(GrainsOverStorage hub, RosterNode node, Acto
 
     public Task Cast(Range who, Choice choice) => All(voters[who].Select(one => Ballot(one, choice)));
 
-    public CastBallot Ballot(Actor by, Choice choice, string id = "first") => new(by, Vote, id, [choice], []);
+    public CastBallot Ballot(Actor actor, Choice choice, string id = "first") => new(actor, Vote, id, [choice], []);
 
     public async Task<Refusal?> Do(RoomCommand command) => (await Grain.Submit("n-1", [command]))[0].Refusal;
 
-    public async Task<Refusal?> Do(VoteOrder order, Actor? by = null) =>
-        (await Grain.Conduct(by ?? Chair, order)).Refusal;
+    public async Task<Refusal?> Do(VoteOrder order, Actor? actor = null) =>
+        (await Grain.Conduct(actor ?? Chair, order)).Refusal;
 
     public Task<Refusal?> Open(
         VoteMethod method = VoteMethod.Open,

@@ -81,7 +81,7 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
             await _scene.MemberAsync(branch)
         );
         await _scene.OfficeAsync(keeper, branch, Role.Organisation);
-        var by = (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(keeper.Id, Scene.None))!;
+        var actor = (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(keeper.Id, Scene.None))!;
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         Assert.Equal(AccountRefusals.StaffNumberShape, await SetAsync(plain, "张三"));
         Assert.Equal(AccountRefusals.StaffNumberIdentityCard, await SetAsync(plain, "11010519491231002x"));
@@ -100,7 +100,7 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
         Assert.True(await IdentityLock.IsOn(hub.Database, plain.Id));
 
         Task<Refusal?> SetAsync(RosterMember member, string staffNumber) =>
-            Links.Set(by, member.Id, new SetStaffNumber(Scene.Id("r-"), staffNumber));
+            Links.Set(actor, member.Id, new SetStaffNumber(Scene.Id("r-"), staffNumber));
     }
 
     [Fact]

@@ -233,13 +233,13 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Empty(await WaitsOfAsync());
         Assert.Equal(GatheringRefusals.HasOpened, await MoveAsync(_people.Officer));
 
-        async Task<Refusal?> MoveAsync(Actor by) =>
+        async Task<Refusal?> MoveAsync(Actor actor) =>
             (
                 await room.Submit(
                     "n",
                     [
                         new Reschedule(
-                            by,
+                            actor,
                             opensAt,
                             Was: Edits.Was(new { OpensAt = charter.OpensAt.ToUnixTimeMilliseconds() })
                         ),
@@ -349,8 +349,8 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         return await _people.ActorAsync(holder.Id);
     }
 
-    private async Task<long> SayAsync(Actor by, string text, long? to = null) =>
-        (await SubmitAsync(new Post(by, Id(), text, to, null)))[0].Seq;
+    private async Task<long> SayAsync(Actor actor, string text, long? to = null) =>
+        (await SubmitAsync(new Post(actor, Id(), text, to, null)))[0].Seq;
 
     private async Task<RoomAnswer[]> SubmitAsync(RoomCommand command)
     {

@@ -103,11 +103,11 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
         );
     }
 
-    private Task<Refusal?> LinkAsync(Actor by, string club, string branch) =>
-        Clubs.Link(by, branch, new LinkClub(TreeScene.Request(), club));
+    private Task<Refusal?> LinkAsync(Actor actor, string club, string branch) =>
+        Clubs.Link(actor, branch, new LinkClub(TreeScene.Request(), club));
 
-    private Task<Refusal?> UnlinkAsync(Actor by) =>
-        Clubs.Unlink(by, _branch, new UnlinkClub(TreeScene.Request(), _club));
+    private Task<Refusal?> UnlinkAsync(Actor actor) =>
+        Clubs.Unlink(actor, _branch, new UnlinkClub(TreeScene.Request(), _club));
 
     private async Task<(int, int)> ActivityAsync()
     {

@@ -262,11 +262,11 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private OfficeService Desk => hub.Services.GetRequiredService<OfficeService>();
 
-    private async Task<Refusal?> AppointAsync(Actor by, string member, Role role, int years = 3) =>
-        await Desk.Appoint(by, _people.Branch.Id, new Appoint(People.Request(), member, role, years, "届中调整"));
+    private async Task<Refusal?> AppointAsync(Actor actor, string member, Role role, int years = 3) =>
+        await Desk.Appoint(actor, _people.Branch.Id, new Appoint(People.Request(), member, role, years, "届中调整"));
 
-    private async Task<Refusal?> EndAsync(Actor by, string member, Role role, string reason) =>
-        await Desk.End(by, _people.Branch.Id, new EndOffice(People.Request(), member, role, reason));
+    private async Task<Refusal?> EndAsync(Actor actor, string member, Role role, string reason) =>
+        await Desk.End(actor, _people.Branch.Id, new EndOffice(People.Request(), member, role, reason));
 
     private Task<long> SecretariesAsync() =>
         _people.Scene.ScalarAsync<long>(

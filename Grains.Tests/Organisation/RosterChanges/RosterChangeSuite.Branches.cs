@@ -78,10 +78,10 @@ public abstract partial class RosterChangeSuite
         Assert.Equal(RosterChangeRefusals.Branch, (await CorrectBranchAsync(Above, payer, Dues.Committee.Id)).Refusal);
     }
 
-    private Task<CommandOutcome> CorrectBranchAsync(Actor by, Actor member, string branch)
+    private Task<CommandOutcome> CorrectBranchAsync(Actor actor, Actor member, string branch)
     {
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
-        return Roster.CorrectBranch(by, member.Member, new(NewId(), branch, "录错了支部", false));
+        return Roster.CorrectBranch(actor, member.Member, new(NewId(), branch, "录错了支部", false));
     }
 
     private async Task<IReadOnlyList<string>> CreditorsAsync(Actor member)

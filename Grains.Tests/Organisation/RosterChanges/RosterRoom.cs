@@ -55,7 +55,7 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
     public async Task<Profile> ProfileAsync(Actor member) => (await Dues.Get<MemberQueries>().Profile(member.Member))!;
 
     /// <summary>Edits as an officer does who has just opened the member's file.</summary>
-    public async Task<CommandOutcome> EditAsync(Actor by, string member, EditMember edit)
+    public async Task<CommandOutcome> EditAsync(Actor actor, string member, EditMember edit)
     {
         var file = await Dues.Get<MemberQueries>().Profile(member);
         var read = edit with
@@ -67,17 +67,17 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
             Relation = edit.Relation is null ? null : file?.Relation,
             Department = null,
         };
-        return await Roster.Edit(by, member, edit with { Was = Edits.Was(read) });
+        return await Roster.Edit(actor, member, edit with { Was = Edits.Was(read) });
     }
 
-    public Task<CommandOutcome> EndAsync(Actor by, Actor member, EndReason why = EndReason.Resigned) =>
-        Roster.End(by, new(NewId(), [member.Member], why, Today, "本人申请"));
+    public Task<CommandOutcome> EndAsync(Actor actor, Actor member, EndReason why = EndReason.Resigned) =>
+        Roster.End(actor, new(NewId(), [member.Member], why, Today, "本人申请"));
 
-    public Task<CommandOutcome> RemoveAsync(Actor by, Actor member) =>
-        Roster.Remove(by, new(NewId(), [member.Member], "误录"));
+    public Task<CommandOutcome> RemoveAsync(Actor actor, Actor member) =>
+        Roster.Remove(actor, new(NewId(), [member.Member], "误录"));
 
-    public Task<CommandOutcome> MergeAsync(Actor by, Actor duplicate, Actor kept) =>
-        Roster.Merge(by, duplicate.Member, new(NewId(), kept.Member, "重复"));
+    public Task<CommandOutcome> MergeAsync(Actor actor, Actor duplicate, Actor kept) =>
+        Roster.Merge(actor, duplicate.Member, new(NewId(), kept.Member, "重复"));
 
     /// <summary>The latest change that an officer made to the member.</summary>
     public async Task<RosterChange> LastAsync(Actor member) =>
@@ -87,13 +87,13 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
             )
         )!;
 
-    public async Task<Refusal?> DecideAsync(Actor by, Actor member, bool confirm = true) =>
+    public async Task<Refusal?> DecideAsync(Actor actor, Actor member, bool confirm = true) =>
         (
-            await Dues.Get<RosterDecisions>().Decide(by, (await LastAsync(member)).Id, new(NewId(), confirm, "已核实"))
+            await Dues.Get<RosterDecisions>().Decide(actor, (await LastAsync(member)).Id, new(NewId(), confirm, "已核实"))
         ).Refusal;
 
-    public async Task<Refusal?> UndoAsync(Actor by, Actor member) =>
-        (await Dues.Get<RosterDecisions>().Undo(by, (await LastAsync(member)).Id, new(NewId(), null))).Refusal;
+    public async Task<Refusal?> UndoAsync(Actor actor, Actor member) =>
+        (await Dues.Get<RosterDecisions>().Undo(actor, (await LastAsync(member)).Id, new(NewId(), null))).Refusal;
 
     public async Task<string> GroupAsync(string name) =>
         (await Dues.Get<TreeService>().Found(Secretary, new(NewId(), NodeKind.Group, name, Branch.Id))).Id;
@@ -153,7 +153,7 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
             RosterOptions.Now(330_108) with
             {
                 Today = Today,
-                By = Above,
+                Actor = Above,
                 Choices = new() { Under = under },
             }
         );

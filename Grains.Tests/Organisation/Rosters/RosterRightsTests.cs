@@ -65,7 +65,7 @@ public sealed class RosterRightsTests
         Assert.Equal(["path-scope"], Check(Officer(Tree[1]), Tree[0], "非在册"));
     }
 
-    private static List<string> Check(Actor? by, NodeRow node, string relation, string post = "", string granting = "")
+    private static List<string> Check(Actor? actor, NodeRow node, string relation, string post = "", string granting = "")
     {
         var path = string.Join(
             '/',
@@ -78,7 +78,7 @@ public sealed class RosterRightsTests
         };
         var options = new RosterOptions(110_108, new DateOnly(2026, 7, 1), static () => "b-new", static () => "m-new")
         {
-            By = by,
+            Actor = actor,
         };
         return
         [

@@ -7,8 +7,8 @@ using Platform.Storage.Journal;
 namespace Grains.Tests.Organisation;
 
 /// <summary>A command of the tree or of the registry, and the node or enterprise that it is about.</summary>
-/// <param name="By">Null: the officer of the scene.</param>
-internal sealed record Asked(string On, object Command, Actor? By = null)
+/// <param name="Actor">Null: the officer of the scene.</param>
+internal sealed record Asked(string On, object Command, Actor? Actor = null)
 {
     /// <summary>Its name in one word: <c>found</c>, <c>move</c> ….</summary>
     public string Verb =>
@@ -72,37 +72,37 @@ internal sealed class TreeScene(GrainsOverStorage hub)
 
     public Task<OrganisationAnswer> SendAsync(Asked request)
     {
-        var (by, on, tree, enterprises) = (
-            request.By ?? Officer,
+        var (actor, on, tree, enterprises) = (
+            request.Actor ?? Officer,
             request.On,
             hub.Services.GetRequiredService<TreeService>(),
             hub.Services.GetRequiredService<EnterpriseService>()
         );
         return request.Command switch
         {
-            FoundNode { Enterprise: not null } c => enterprises.Found(by, c),
-            FoundNode c => tree.Found(by, c),
+            FoundNode { Enterprise: not null } c => enterprises.Found(actor, c),
+            FoundNode c => tree.Found(actor, c),
             RenameNode c => Confirming.EditAsync(
-                was => tree.Rename(by, on, c with { Was = was }),
+                was => tree.Rename(actor, on, c with { Was = was }),
                 static it => it.Refusal
             ),
-            MoveNode c => tree.Move(by, on, c),
-            MergeNode c => tree.Merge(by, on, c),
-            DissolveNode c => tree.Dissolve(by, on, c),
+            MoveNode c => tree.Move(actor, on, c),
+            MergeNode c => tree.Merge(actor, on, c),
+            DissolveNode c => tree.Dissolve(actor, on, c),
             SetSector c => Confirming.EditAsync(
-                was => tree.Sector(by, on, c with { Was = was }),
+                was => tree.Sector(actor, on, c with { Was = was }),
                 static it => it.Refusal
             ),
-            RegisterEnterprise c => enterprises.Register(by, c),
+            RegisterEnterprise c => enterprises.Register(actor, c),
             AmendEnterprise c => Confirming.EditAsync(
-                was => enterprises.Amend(by, on, c with { Was = was }),
+                was => enterprises.Amend(actor, on, c with { Was = was }),
                 static it => it.Refusal
             ),
-            CoverEnterprise c => enterprises.Cover(by, on, c),
-            DeclareMember c => enterprises.Declare(by, on, c),
-            GrantSeat c => enterprises.Seat(by, on, c),
-            EndSeat c => enterprises.EndSeat(by, on, c),
-            EndEnterprise c => enterprises.End(by, on, c),
+            CoverEnterprise c => enterprises.Cover(actor, on, c),
+            DeclareMember c => enterprises.Declare(actor, on, c),
+            GrantSeat c => enterprises.Seat(actor, on, c),
+            EndSeat c => enterprises.EndSeat(actor, on, c),
+            EndEnterprise c => enterprises.End(actor, on, c),
             _ => throw new InvalidOperationException(),
         };
     }

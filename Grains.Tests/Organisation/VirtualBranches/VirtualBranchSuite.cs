@@ -165,10 +165,10 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (founder, joiner) = (await _world.MemberAsync(), await _world.MemberAsync());
         var id = VirtualWorld.NewId();
-        var (by, founding) = (await _world.ActorAsync(founder), VirtualWorld.Founding(open: true));
-        Assert.Equal("founded", (await _world.Grain(id).Submit(by, founding)).Result);
-        Assert.Equal("founded", (await _world.Grain(id).Submit(by, founding)).Result);
-        Assert.Equal(Rulebook.Conflict, (await _world.Grain(VirtualWorld.NewId()).Submit(by, founding)).Refusal);
+        var (actor, founding) = (await _world.ActorAsync(founder), VirtualWorld.Founding(open: true));
+        Assert.Equal("founded", (await _world.Grain(id).Submit(actor, founding)).Result);
+        Assert.Equal("founded", (await _world.Grain(id).Submit(actor, founding)).Result);
+        Assert.Equal(Rulebook.Conflict, (await _world.Grain(VirtualWorld.NewId()).Submit(actor, founding)).Refusal);
         Assert.Equal("joined", (await _world.JoinAsync(id, joiner, "r-1")).Result);
         Assert.Equal("left", (await _world.LeaveAsync(id, joiner)).Result);
         Assert.Equal("joined", (await _world.JoinAsync(id, joiner, "r-1")).Result);
@@ -271,8 +271,8 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         );
     }
 
-    private async Task<CommandOutcome> SuperviseAsync(string id, string by, VirtualState to, string reason) =>
+    private async Task<CommandOutcome> SuperviseAsync(string id, string actorId, VirtualState to, string reason) =>
         await _world
             .Grain(id)
-            .Submit(await _world.ActorAsync(by), new SuperviseVirtual(VirtualWorld.Request(), to, reason));
+            .Submit(await _world.ActorAsync(actorId), new SuperviseVirtual(VirtualWorld.Request(), to, reason));
 }

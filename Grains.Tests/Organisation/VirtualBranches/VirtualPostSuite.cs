@@ -350,9 +350,9 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
             OpenJoining: true,
             MemberSummons: false
         );
-        var by = await _world.ActorAsync(founder);
+        var actor = await _world.ActorAsync(founder);
         var changed = await Confirming.EditAsync(
-            was => _world.Grain(id).Submit(by, change with { Was = was }),
+            was => _world.Grain(id).Submit(actor, change with { Was = was }),
             static it => it.Refusal
         );
         Assert.Equal("changed", changed.Result);
@@ -388,9 +388,9 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         return id;
     }
 
-    private async Task<string> SummonAsync(string node, string by)
+    private async Task<string> SummonAsync(string node, string actorId)
     {
-        var (id, actor, now) = (VirtualWorld.NewId("g-"), await _world.ActorAsync(by), hub.Clock.GetUtcNow());
+        var (id, actor, now) = (VirtualWorld.NewId("g-"), await _world.ActorAsync(actorId), hub.Clock.GetUtcNow());
         var charter = new GatheringCharter(
             id,
             node,
@@ -400,7 +400,7 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
             GatheringType.Flash,
             "讨论",
             false,
-            by,
+            actorId,
             actor.Name,
             now,
             now
@@ -417,28 +417,28 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<RoomAnswer> SubmitAsync(string gathering, RoomCommand command) =>
         (await hub.Grains.GetGrain<IGatheringGrain>(gathering).Submit("w-1", [command]))[0];
 
-    private async Task<CommandOutcome> OfferAsync(string id, string by, string to) =>
-        await _world.Grain(id).Submit(await _world.ActorAsync(by), new OfferPost(VirtualWorld.Request(), to));
+    private async Task<CommandOutcome> OfferAsync(string id, string actorId, string to) =>
+        await _world.Grain(id).Submit(await _world.ActorAsync(actorId), new OfferPost(VirtualWorld.Request(), to));
 
-    private async Task<CommandOutcome> AcceptAsync(string id, string by) =>
-        await _world.Grain(id).Submit(await _world.ActorAsync(by), new AcceptPost(VirtualWorld.Request(), 1));
+    private async Task<CommandOutcome> AcceptAsync(string id, string actorId) =>
+        await _world.Grain(id).Submit(await _world.ActorAsync(actorId), new AcceptPost(VirtualWorld.Request(), 1));
 
-    private async Task<CommandOutcome> StandAsync(string id, string by) =>
-        await _world.Grain(id).Submit(await _world.ActorAsync(by), new StandForPost(VirtualWorld.Request(), 1));
+    private async Task<CommandOutcome> StandAsync(string id, string actorId) =>
+        await _world.Grain(id).Submit(await _world.ActorAsync(actorId), new StandForPost(VirtualWorld.Request(), 1));
 
-    private async Task<CommandOutcome> VoteAsync(string id, string by, string candidate) =>
-        await _world.Grain(id).Submit(await _world.ActorAsync(by), new CastVote(VirtualWorld.Request(), candidate));
+    private async Task<CommandOutcome> VoteAsync(string id, string actorId, string candidate) =>
+        await _world.Grain(id).Submit(await _world.ActorAsync(actorId), new CastVote(VirtualWorld.Request(), candidate));
 
-    private async Task<CommandOutcome> SignAsync(string id, string by, long rules) =>
-        await _world.Grain(id).Submit(await _world.ActorAsync(by), new SignTexts(VirtualWorld.Request(), rules, 0));
+    private async Task<CommandOutcome> SignAsync(string id, string actorId, long rules) =>
+        await _world.Grain(id).Submit(await _world.ActorAsync(actorId), new SignTexts(VirtualWorld.Request(), rules, 0));
 
     private async Task PublishAsync(long version)
     {
-        var by = await _world.ActorAsync(await _world.OfficerAsync());
+        var actor = await _world.ActorAsync(await _world.OfficerAsync());
         Assert.Null(
             await hub
                 .Services.GetRequiredService<VirtualService>()
-                .Publish(by, new PublishText(SignedText.Rules, version, "规则", "Rules", "新", "new", null))
+                .Publish(actor, new PublishText(SignedText.Rules, version, "规则", "Rules", "新", "new", null))
         );
     }
 

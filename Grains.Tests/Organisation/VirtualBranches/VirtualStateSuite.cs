@@ -91,6 +91,6 @@ public abstract class VirtualStateSuite(GrainsOverStorage hub) : IAsyncLifetime
         );
     }
 
-    private async Task<Refusal?> SubmitAsync(string by, VirtualCommand command) =>
-        (await hub.Grains.GetGrain<IVirtualBranchGrain>(_id).Submit(await _world.ActorAsync(by), command)).Refusal;
+    private async Task<Refusal?> SubmitAsync(string actorId, VirtualCommand command) =>
+        (await hub.Grains.GetGrain<IVirtualBranchGrain>(_id).Submit(await _world.ActorAsync(actorId), command)).Refusal;
 }

@@ -158,12 +158,12 @@ public abstract class DeclarationSuite(GrainsOverStorage hub) : IAsyncLifetime
     private Task<string?> StoredAsync(string column) =>
         _people.Scene.ScalarAsync<string?>($"select {column} from declaration where id = @Id", new { Id = _id });
 
-    private Task<Refusal?> DeclareAsync(Declare person, Actor? by = null) =>
-        Declarations.Declare(_id, by, person, by is null ? "initial$code" : null);
+    private Task<Refusal?> DeclareAsync(Declare person, Actor? actor = null) =>
+        Declarations.Declare(_id, actor, person, actor is null ? "initial$code" : null);
 
-    private Task<Refusal?> AcceptAsync(Actor by, Relation relation = Relation.Unknown) =>
+    private Task<Refusal?> AcceptAsync(Actor actor, Relation relation = Relation.Unknown) =>
         Declarations.Accept(
-            by,
+            actor,
             _id,
             new AcceptDeclaration(People.Request(), _people.Branch.Id, Category.Full, relation)
         );

@@ -168,6 +168,6 @@ public abstract class DevelopmentSuite(GrainsOverStorage hub) : IAsyncLifetime
             Paper: new PaperHistory(new(9, 9, 9), new(5, 5, 5), day)
         );
 
-    private Task<Refusal?> TakeAsync(string member, DevelopmentStep step, DateOnly day, Actor? by = null) =>
-        Development.Take(by ?? _people.Officer, member, Step(step, day));
+    private Task<Refusal?> TakeAsync(string member, DevelopmentStep step, DateOnly day, Actor? actor = null) =>
+        Development.Take(actor ?? _people.Officer, member, Step(step, day));
 }

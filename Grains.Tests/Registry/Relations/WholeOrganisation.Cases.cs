@@ -117,8 +117,8 @@ internal sealed partial class WholeOrganisation
 
         if (held.Member is { } member && _random.Next(2) == 0)
         {
-            var (by, withdraw) = (await _town.ActorAsync(member), new WithdrawTransfer(_town.Request()));
-            await DoAsync("withdraw", () => _town.Transfers.Do(by, held.Id, withdraw));
+            var (actor, withdraw) = (await _town.ActorAsync(member), new WithdrawTransfer(_town.Request()));
+            await DoAsync("withdraw", () => _town.Transfers.Do(actor, held.Id, withdraw));
             return "withdraw";
         }
 
@@ -127,8 +127,8 @@ internal sealed partial class WholeOrganisation
             && (await Offices.Keepers([desk], _hub.Clock.GetUtcNow(), default)) is [var officer, ..]
         )
         {
-            var (by, back) = (await _town.ActorAsync(officer.Member), new ReturnTransfer(_town.Request(), "材料不全"));
-            await DoAsync("return", () => _town.Transfers.Do(by, held.Id, back));
+            var (actor, back) = (await _town.ActorAsync(officer.Member), new ReturnTransfer(_town.Request(), "材料不全"));
+            await DoAsync("return", () => _town.Transfers.Do(actor, held.Id, back));
         }
 
         return "return";
@@ -175,9 +175,9 @@ internal sealed partial class WholeOrganisation
                 Town.NewId("c-"),
                 new HubCalendar().DateOf(_hub.Clock.GetUtcNow()).AddDays(_random.Next(1, 150))
             );
-            var (by, ask) = (await _town.ActorAsync(Member()), new RequestCard(_town.Request(), id, Node(), until, ""));
+            var (caller, ask) = (await _town.ActorAsync(Member()), new RequestCard(_town.Request(), id, Node(), until, ""));
             _cards.Add(id);
-            await DoAsync("card asked", () => Cards.Request(by, ask));
+            await DoAsync("card asked", () => Cards.Request(caller, ask));
             return "card asked";
         }
 
@@ -222,7 +222,7 @@ internal sealed partial class WholeOrganisation
             return "virtual over";
         }
 
-        var (by, request) = (await _town.ActorAsync(member), VirtualWorld.Request());
+        var (actor, request) = (await _town.ActorAsync(member), VirtualWorld.Request());
         if (
             row.Secretary is { } secretary
             && _random.Next(3) == 0
@@ -242,7 +242,7 @@ internal sealed partial class WholeOrganisation
 
         VirtualCommand command = _random.Next(3) == 0 ? new LeaveVirtual(request) : new JoinVirtual(request, 1);
         await DoAsync(command is LeaveVirtual ? "left" : "joined", async () =>
-            (await Virtual.Grain(id).Submit(by, command)).Refusal
+            (await Virtual.Grain(id).Submit(actor, command)).Refusal
         );
         return command.GetType().Name;
     }

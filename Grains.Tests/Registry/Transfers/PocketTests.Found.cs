@@ -86,11 +86,11 @@ public abstract partial class PocketTests
         async Task<PocketLine> Line() =>
             (await Pockets.People(officer, town.From.Path, Relation.Pocket, null, now)).Lines.Single();
 
-        async Task<Refusal?> Withdraw(Actor by) =>
+        async Task<Refusal?> Withdraw(Actor actor) =>
             await hub
                 .Services.GetRequiredService<OutreachAmendments>()
                 .Withdraw(
-                    by,
+                    actor,
                     member.Member,
                     new(town.Request(), (await Line()).SoughtAt!.Value.ToUnixTimeMilliseconds(), "点错了人")
                 );

@@ -259,7 +259,7 @@ public abstract class RemedySuite(GrainsOverStorage hub) : IAsyncLifetime
         Town.Ok((await censuses.Apply(officer, id, new(_town.Request(), [member.Member]))).Refusal);
         Assert.Equal(CensusRefusals.Applied, await ReopenAsync(officer));
 
-        Task<Refusal?> ReopenAsync(Actor by) => Get<CensusReopening>().Reopen(by, id, new(_town.Request(), end));
+        Task<Refusal?> ReopenAsync(Actor actor) => Get<CensusReopening>().Reopen(actor, id, new(_town.Request(), end));
     }
 
     private T Get<T>()

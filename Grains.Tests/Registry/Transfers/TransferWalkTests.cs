@@ -156,8 +156,8 @@ public abstract class TransferWalkSuite(GrainsOverStorage hub, int steps)
                 }
 
                 await Task.WhenAll(
-                    everyone.Select(by =>
-                        town.Transfers.Do(by, id!, new AdvanceTransfer(town.Request(), held.State, null, 0))
+                    everyone.Select(actor =>
+                        town.Transfers.Do(actor, id!, new AdvanceTransfer(town.Request(), held.State, null, 0))
                     )
                 );
                 break;

@@ -89,8 +89,8 @@ public abstract class UnitSuite(GrainsOverStorage hub)
             return opened;
         }
 
-        async Task<string?> WithdrawAsync(string unit, string by) =>
-            (await town.Transfers.Do(await town.ActorAsync(by), unit, new WithdrawTransfer(town.Request())))?.Rule;
+        async Task<string?> WithdrawAsync(string unit, string actorId) =>
+            (await town.Transfers.Do(await town.ActorAsync(actorId), unit, new WithdrawTransfer(town.Request())))?.Rule;
 
         var id = await OpenAsync();
         foreach (var other in new[] { deputy, town.WestOfficer, town.FromOfficer, town.ToOfficer })

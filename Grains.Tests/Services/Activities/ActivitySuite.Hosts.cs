@@ -141,8 +141,8 @@ public abstract partial class ActivitySuite
         );
     }
 
-    private Task<Refusal?> BidAsync(Actor by, string id) =>
-        Get<Bidding>().Bid(by, id, new PlaceBid(NewId, by.Node, "我们的方案"));
+    private Task<Refusal?> BidAsync(Actor actor, string id) =>
+        Get<Bidding>().Bid(actor, id, new PlaceBid(NewId, actor.Node, "我们的方案"));
 
     private Task<Refusal?> NameAsync(string id, Actor[] jurors) =>
         Get<Jury>()

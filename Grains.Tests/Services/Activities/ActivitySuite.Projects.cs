@@ -83,7 +83,7 @@ public abstract partial class ActivitySuite
             (again.Brief.State, again.Brief.UnitName, again.DueAt)
         );
 
-        Task<Refusal?> ReopenAsync(Actor by) => amendments.Reopen(by, id, new TakeStepBack(NewId, "点错了"));
+        Task<Refusal?> ReopenAsync(Actor actor) => amendments.Reopen(actor, id, new TakeStepBack(NewId, "点错了"));
     }
 
     [Fact]
@@ -196,8 +196,8 @@ public abstract partial class ActivitySuite
                 )
         ).Result;
 
-    private Task<Refusal?> ClaimAsync(Actor by, string id) =>
-        Get<ProjectService>().Claim(by, id, new UnitRequest(NewId, by.Node));
+    private Task<Refusal?> ClaimAsync(Actor actor, string id) =>
+        Get<ProjectService>().Claim(actor, id, new UnitRequest(NewId, actor.Node));
 
     private async Task<ProjectView> ProjectAsync(string id) => (await Get<ProjectQueries>().View(_member, id))!;
 

@@ -97,10 +97,10 @@ public abstract partial class ActivitySuite(GrainsOverStorage hub) : IAsyncLifet
     private ActivityPlan Plan(params ActivityOption[] options) =>
         new(ActivityKind.Sharing, "创业分享会", "", "三号楼", false, options.Length > 0 ? options : [Option()]);
 
-    private async Task<string> ProposeAsync(ActivityPlan? plan = null, Actor? by = null)
+    private async Task<string> ProposeAsync(ActivityPlan? plan = null, Actor? actor = null)
     {
         var (refusal, id) = await Get<ActivityService>()
-            .Propose(by ?? _organiser, new ProposeActivity(NewId, _committee.Id, plan ?? Plan()));
+            .Propose(actor ?? _organiser, new ProposeActivity(NewId, _committee.Id, plan ?? Plan()));
         Assert.Null(refusal);
         return id;
     }
@@ -119,14 +119,14 @@ public abstract partial class ActivitySuite(GrainsOverStorage hub) : IAsyncLifet
         return id;
     }
 
-    private async Task<ActivityPage> ViewAsync(string id, Actor? by = null) =>
-        (await Get<ActivityQueries>().View(by ?? _organiser, id))!;
+    private async Task<ActivityPage> ViewAsync(string id, Actor? actor = null) =>
+        (await Get<ActivityQueries>().View(actor ?? _organiser, id))!;
 
-    private Task<Refusal?> JoinAsync(Actor by, string id, int option = 0) =>
-        Get<ActivityPlaces>().Join(by, id, new JoinActivity(NewId, option));
+    private Task<Refusal?> JoinAsync(Actor actor, string id, int option = 0) =>
+        Get<ActivityPlaces>().Join(actor, id, new JoinActivity(NewId, option));
 
-    private Task<Refusal?> HostAsync(Actor by, string id) =>
-        Get<HostSearch>().Accept(by, id, new UnitRequest(NewId, by.Node));
+    private Task<Refusal?> HostAsync(Actor actor, string id) =>
+        Get<HostSearch>().Accept(actor, id, new UnitRequest(NewId, actor.Node));
 
     private Task<IReadOnlyList<ActivityNotice>> NoticesAsync(Actor of) =>
         Get<ActivityNotices>().Of(of.Member, DateTimeOffset.UnixEpoch);

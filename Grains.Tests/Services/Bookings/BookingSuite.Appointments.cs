@@ -263,11 +263,11 @@ public abstract partial class BookingSuite
         Assert.True((await OwnAsync(_member)).Own is [{ State: AppointmentState.Lifted, Dispute: null }]);
     }
 
-    private async Task<Refusal?> SlotAsync(Actor by, BoardDay day, int nth) =>
+    private async Task<Refusal?> SlotAsync(Actor actor, BoardDay day, int nth) =>
         (
             await Get<AppointmentService>()
                 .Book(
-                    by,
+                    actor,
                     day.Id,
                     new BookSlot(NewId, day.StartsAt.AddMinutes(nth * Afternoon.SlotMinutes).Ms(), day.Agency)
                 )

@@ -374,13 +374,13 @@ public abstract partial class BookingSuite
                 )
         ).Result;
 
-    private Task<CommandOutcome> BookAsync(Actor by, string venue, int day, double from, double to, int times = 1) =>
+    private Task<CommandOutcome> BookAsync(Actor actor, string venue, int day, double from, double to, int times = 1) =>
         Get<VenueBookings>()
-            .Book(by, venue, new BookVenue(NewId, by.Node, "党课", At(day, from).Ms(), At(day, to).Ms(), times));
+            .Book(actor, venue, new BookVenue(NewId, actor.Node, "党课", At(day, from).Ms(), At(day, to).Ms(), times));
 
-    private Task<Refusal?> DecideAsync(Actor by, string booking) =>
-        Get<VenueBookings>().Decide(by, booking, new DecideBooking(NewId, true, null));
+    private Task<Refusal?> DecideAsync(Actor actor, string booking) =>
+        Get<VenueBookings>().Decide(actor, booking, new DecideBooking(NewId, true, null));
 
-    private Task<Refusal?> CancelAsync(Actor by, string booking) =>
-        Get<VenueBookings>().Cancel(by, booking, new CancelBooking(NewId, null, null));
+    private Task<Refusal?> CancelAsync(Actor actor, string booking) =>
+        Get<VenueBookings>().Cancel(actor, booking, new CancelBooking(NewId, null, null));
 }

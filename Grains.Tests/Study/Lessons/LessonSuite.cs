@@ -365,28 +365,28 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private void GoTo(DateOnly day) => hub.Clock.Advance(_calendar.At(day, TimeOnly.MinValue) - hub.Clock.GetUtcNow());
 
-    private Task<(Refusal? Refusal, long Received)> AppendAsync(Actor by, string id, long offset, byte[] part) =>
-        Get<ResumableUploads>().Append(by.Member, id, offset, new MemoryStream(part), default);
+    private Task<(Refusal? Refusal, long Received)> AppendAsync(Actor actor, string id, long offset, byte[] part) =>
+        Get<ResumableUploads>().Append(actor.Member, id, offset, new MemoryStream(part), default);
 
     /// <summary>Sends a minute of sound, unless other bytes are given.</summary>
     private async Task<(string Id, Refusal? Refusal)> SendAsync(
-        Actor by,
+        Actor actor,
         byte[]? bytes = null,
         string? item = null,
         string? call = null
     )
     {
         var id = Scene.Id("y-");
-        var (_, size) = await AppendAsync(by, id, 0, bytes ?? SampleRecordings.Mp3(60));
+        var (_, size) = await AppendAsync(actor, id, 0, bytes ?? SampleRecordings.Mp3(60));
         return (
             id,
-            await Get<LessonService>().Send(by, new SendLesson(id, "交接班", size, item, call), new MemoryStream())
+            await Get<LessonService>().Send(actor, new SendLesson(id, "交接班", size, item, call), new MemoryStream())
         );
     }
 
-    private async Task<string> RecordAsync(Actor? by = null)
+    private async Task<string> RecordAsync(Actor? actor = null)
     {
-        var (id, refusal) = await SendAsync(by ?? _speaker);
+        var (id, refusal) = await SendAsync(actor ?? _speaker);
         Assert.Null(refusal);
         return id;
     }

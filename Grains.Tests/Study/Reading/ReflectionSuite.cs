@@ -307,7 +307,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         await hub.UpAsync();
         var again = await TryAsync(item, post);
         Assert.Equal((null, 1, Worth.Point), (again.Refusal, again.Seq, again.Worth));
-        Assert.Single((await Threads.Page(post.By, item))!.Items);
+        Assert.Single((await Threads.Page(post.Actor, item))!.Items);
     }
 
     [Fact]
@@ -376,20 +376,20 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
             }
         );
 
-    private async Task<RoomAnswer> SayAsync(string item, Actor by, string text, long? to = null)
+    private async Task<RoomAnswer> SayAsync(string item, Actor actor, string text, long? to = null)
     {
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
-        var answer = await TryAsync(item, new Post(by, $"c-{Interlocked.Increment(ref _requests)}", text, to, null));
+        var answer = await TryAsync(item, new Post(actor, $"c-{Interlocked.Increment(ref _requests)}", text, to, null));
         Assert.Null(answer.Refusal);
         return answer;
     }
 
-    private async Task<RoomAnswer> SpeakAsync(string item, Actor by, int seconds)
+    private async Task<RoomAnswer> SpeakAsync(string item, Actor actor, int seconds)
     {
         var answer = await TryAsync(
             item,
             new Post(
-                by,
+                actor,
                 $"c-{Interlocked.Increment(ref _requests)}",
                 "",
                 null,

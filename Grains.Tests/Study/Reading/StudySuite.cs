@@ -867,6 +867,6 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<Matter[]> WaitsAsync(Actor officer) =>
         [.. await ((IDesk)hub.Services.GetRequiredService<StudyApprovals>()).Waits(officer, hub.Clock.Now(), default)];
 
-    private Task<Refusal?> SetReviewersAsync(Actor by, NodeRow node, int reviewers) =>
-        Confirming.EditAsync(was => Study.Policy(by, node, new SetReviewers(StudyScene.Request(), reviewers, was)));
+    private Task<Refusal?> SetReviewersAsync(Actor actor, NodeRow node, int reviewers) =>
+        Confirming.EditAsync(was => Study.Policy(actor, node, new SetReviewers(StudyScene.Request(), reviewers, was)));
 }

@@ -220,10 +220,10 @@ public abstract partial class TrainingSuite
             Get<CorrectionService>()
                 .File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, null, $"{Year}/class"));
 
-        async Task<Refusal?> Decide(Actor by, string dispute, double hours) =>
+        async Task<Refusal?> Decide(Actor actor, string dispute, double hours) =>
             (
                 await Get<CorrectionService>()
-                    .Decide(by, dispute, new DecideCorrection(NewId, true, "已核对签到表", hours))
+                    .Decide(actor, dispute, new DecideCorrection(NewId, true, "已核对签到表", hours))
             ).Refusal;
     }
 }

@@ -28,8 +28,8 @@ public abstract partial class AssessmentSuite
         Assert.Null(await JudgeAsync("产业有特色", 100) ?? await ConfirmAsync());
         Assert.Equal(5, await StarsAsync());
 
-        Task<Refusal?> ReopenAsync(Actor by, string reason = "评错了") =>
-            Get<AssessmentReopening>().Reopen(by, _branch.Id, new ReopenAssessment(NewId, Last.Id, reason));
+        Task<Refusal?> ReopenAsync(Actor actor, string reason = "评错了") =>
+            Get<AssessmentReopening>().Reopen(actor, _branch.Id, new ReopenAssessment(NewId, Last.Id, reason));
     }
 
     [Fact]
@@ -111,14 +111,14 @@ public abstract partial class AssessmentSuite
         async Task<GoalView> GoalAsync() => (await FileAsync(_secretary, _secretary))!.Goals[0];
 
         async Task<Refusal?> GoalStepAsync(
-            Actor by,
+            Actor actor,
             GoalStep step,
             string text = "点错了",
             GoalMark mark = GoalMark.Missed
         )
         {
             var seen = await GoalAsync();
-            return await goals.Step(by, seen.Id, new StepGoal(NewId, seen.Version, step, text, mark));
+            return await goals.Step(actor, seen.Id, new StepGoal(NewId, seen.Version, step, text, mark));
         }
     }
 

@@ -169,10 +169,10 @@ public abstract partial class AssessmentSuite
     private async Task<Finding> ReadAsync(string finding) =>
         (await Get<BranchAuditQueries>().Findings($"id = {finding}", Now))[0];
 
-    private async Task<Refusal?> StepAsync(string finding, Actor by, FindingStep step) =>
+    private async Task<Refusal?> StepAsync(string finding, Actor actor, FindingStep step) =>
         await Get<BranchAuditService>()
             .Step(
-                by,
+                actor,
                 finding,
                 new StepFinding(
                     NewId,
@@ -186,9 +186,9 @@ public abstract partial class AssessmentSuite
 
     private async Task TakeAsync(string finding, params (Actor By, FindingStep Step)[] steps)
     {
-        foreach (var (by, step) in steps)
+        foreach (var (actor, step) in steps)
         {
-            Assert.Null(await StepAsync(finding, by, step));
+            Assert.Null(await StepAsync(finding, actor, step));
         }
     }
 }

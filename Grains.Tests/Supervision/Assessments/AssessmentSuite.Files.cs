@@ -120,9 +120,9 @@ public abstract partial class AssessmentSuite
                 new ProposeGoal(NewId, _branch.Id, requested, "讲两次党课", new(ProofKind.Gatherings, "lesson", 2))
             );
 
-        async Task<Refusal?> StepAsync(Actor by, GoalStep step, string text = "只讲了一次") =>
-            (await FileAsync(by, holder))!.Goals[0] is var first
-                ? await goals.Step(by, first.Id, new StepGoal(NewId, first.Version, step, text, GoalMark.Partly))
+        async Task<Refusal?> StepAsync(Actor actor, GoalStep step, string text = "只讲了一次") =>
+            (await FileAsync(actor, holder))!.Goals[0] is var first
+                ? await goals.Step(actor, first.Id, new StepGoal(NewId, first.Version, step, text, GoalMark.Partly))
                 : null;
     }
 
@@ -159,5 +159,5 @@ public abstract partial class AssessmentSuite
         Assert.Empty((await FileAsync(_top, _top))!.Objections);
     }
 
-    private Task<SecretaryFile?> FileAsync(Actor by, Actor of) => Get<SecretaryFileQueries>().Read(by, of.Member, null);
+    private Task<SecretaryFile?> FileAsync(Actor actor, Actor of) => Get<SecretaryFileQueries>().Read(actor, of.Member, null);
 }

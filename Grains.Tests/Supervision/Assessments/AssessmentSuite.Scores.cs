@@ -54,14 +54,14 @@ public abstract partial class AssessmentSuite
     [Fact]
     public async Task Only_the_level_above_judges_it_names_the_fact_and_of_two_at_once_the_first_counts()
     {
-        Assert.Equal(RightRefusals.SuperiorOnly, await JudgeAsync("产业有特色", 90, by: _secretary));
-        Assert.Equal(Rulebook.NotFound, await JudgeAsync("产业有特色", 90, by: _neighbour));
+        Assert.Equal(RightRefusals.SuperiorOnly, await JudgeAsync("产业有特色", 90, actor: _secretary));
+        Assert.Equal(Rulebook.NotFound, await JudgeAsync("产业有特色", 90, actor: _neighbour));
         Assert.Equal(Rulebook.Invalid, await JudgeAsync("运转有机制", 90));
         Assert.Equal(AssessmentRefusals.JudgementScore, await JudgeAsync("产业有特色", 101));
         Assert.Equal(AssessmentRefusals.Text, await JudgeAsync("产业有特色", 90, fact: " "));
         Assert.Null(await Get<AssessmentQueries>().Read(_neighbour, _branch.Id, Last, 0));
 
-        var both = await Task.WhenAll(JudgeAsync("产业有特色", 90), JudgeAsync("产业有特色", 50, by: _top));
+        var both = await Task.WhenAll(JudgeAsync("产业有特色", 90), JudgeAsync("产业有特色", 50, actor: _top));
         Assert.Equal([AssessmentRefusals.Second], both.OfType<Refusal>());
         Assert.Equal(
             both[0] is null ? 900 : 500,
@@ -195,17 +195,17 @@ public abstract partial class AssessmentSuite
         Assert.Equal(CoverageRefusals.DemonstrationProgramme, await AwardAsync(null, _top));
         Assert.Null(await AwardAsync(null));
 
-        Task<Refusal?> AwardAsync(string? programme, Actor? by = null) =>
+        Task<Refusal?> AwardAsync(string? programme, Actor? actor = null) =>
             Get<CoverageService>()
                 .Award(
-                    by ?? _above,
+                    actor ?? _above,
                     _branch.Id,
                     new AwardUnit(NewId, NewId, "示范支部", "评选", Today.AddYears(1), programme)
                 );
     }
 
-    private async Task<AssessmentView> ScoresAsync(RosterNode node, Actor by) =>
-        (await Get<AssessmentQueries>().Read(by, node.Id, Last, 0))!;
+    private async Task<AssessmentView> ScoresAsync(RosterNode node, Actor actor) =>
+        (await Get<AssessmentQueries>().Read(actor, node.Id, Last, 0))!;
 
     private Task<Refusal?> ConfirmAsync() =>
         Get<AssessmentService>().Confirm(_above, _committee.Id, new ConfirmAssessments(NewId, Last.Id));
@@ -214,9 +214,9 @@ public abstract partial class AssessmentSuite
         string criterion,
         int score,
         long version = 0,
-        Actor? by = null,
+        Actor? actor = null,
         string fact = "建成骑手驿站"
     ) =>
         Get<AssessmentService>()
-            .Judge(by ?? _above, _branch.Id, new JudgeCriterion(NewId, Last.Id, criterion, version, score, fact));
+            .Judge(actor ?? _above, _branch.Id, new JudgeCriterion(NewId, Last.Id, criterion, version, score, fact));
 }

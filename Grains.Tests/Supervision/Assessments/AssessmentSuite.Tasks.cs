@@ -255,13 +255,13 @@ public abstract partial class AssessmentSuite
         return id;
     }
 
-    private async Task<MeasureView[]> MeasuresAsync(string book, Actor by) =>
+    private async Task<MeasureView[]> MeasuresAsync(string book, Actor actor) =>
         [
-            .. (await Get<TaskQueries>().Read(await ActorAsync(by.Member), book))!
+            .. (await Get<TaskQueries>().Read(await ActorAsync(actor.Member), book))!
                 .Areas.SelectMany(static it => it.Tasks)
                 .SelectMany(static it => it.Measures),
         ];
 
-    private Task<Refusal?> StepAsync(MeasureView it, Actor by, MeasureStep step, DateOnly? day = null) =>
-        Get<TaskService>().Step(by, it.Id, new StepMeasure(NewId, it.Version, step, "场地已落实", day));
+    private Task<Refusal?> StepAsync(MeasureView it, Actor actor, MeasureStep step, DateOnly? day = null) =>
+        Get<TaskService>().Step(actor, it.Id, new StepMeasure(NewId, it.Version, step, "场地已落实", day));
 }

@@ -245,11 +245,11 @@ public abstract class CoverageSuite(GrainsOverStorage hub) : IAsyncLifetime
     private AwardUnit Award() =>
         new(People.Request(), Town.NewId("x-"), "党建示范配送站", "评选结果", Today.AddYears(1), "浙示 3 号");
 
-    private Task<Refusal?> SetAsync(SetTarget target, Actor? by = null) =>
-        Coverage.Set(by ?? _people.Officer, _people.Branch.Id, target);
+    private Task<Refusal?> SetAsync(SetTarget target, Actor? actor = null) =>
+        Coverage.Set(actor ?? _people.Officer, _people.Branch.Id, target);
 
-    private Task<Refusal?> AwardAsync(AwardUnit award, Actor? by = null) =>
-        Coverage.Award(by ?? _people.Above, _people.Branch.Id, award);
+    private Task<Refusal?> AwardAsync(AwardUnit award, Actor? actor = null) =>
+        Coverage.Award(actor ?? _people.Above, _people.Branch.Id, award);
 
     private async Task<TargetProgress[]> TargetsAsync() =>
         (await Coverage.Targets(_people.Officer, await NodeAsync(_people.Branch), default))!.Targets;

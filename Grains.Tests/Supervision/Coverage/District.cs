@@ -69,10 +69,10 @@ internal sealed class District(GrainsOverStorage hub)
         return [.. all.Select(static it => it.Id)];
     }
 
-    public Task<CommandOutcome> TieAsync(string enterprise, Actor holder, Actor? by = null) =>
+    public Task<CommandOutcome> TieAsync(string enterprise, Actor holder, Actor? actor = null) =>
         Get<TieService>()
             .Tie(
-                by ?? Secretary,
+                actor ?? Secretary,
                 enterprise,
                 new TieEnterprise(
                     Request(),
@@ -82,8 +82,8 @@ internal sealed class District(GrainsOverStorage hub)
                 )
             );
 
-    public Task<Refusal?> VisitAsync(string enterprise, Actor by, DateOnly? withdraw = null) =>
-        Get<TieService>().Visit(by, enterprise, new RecordVisit(Request(), withdraw));
+    public Task<Refusal?> VisitAsync(string enterprise, Actor actor, DateOnly? withdraw = null) =>
+        Get<TieService>().Visit(actor, enterprise, new RecordVisit(Request(), withdraw));
 
     /// <summary>Numerator and denominator, as a report adds them up.</summary>
     public async Task<(long, long)> FigureAsync(Definition figure, Period? period = null, RosterNode? node = null)

@@ -206,11 +206,11 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         Assert.All(await ties.Handovers(it.Root.Path), static one => Assert.NotNull(one.Tie.PostEndedAt));
         Assert.Empty(await ties.OfferedTo(far));
         Assert.Equal(Rulebook.NotFound, await it.VisitAsync(all[0], await it.ActorAsync(leaving.Member)));
-        Assert.Equal(InstructorRefusals.TieOffer, (await it.TieAsync(all[0], busy, by: busy)).Refusal);
-        Assert.Null((await it.TieAsync(all[0], free, by: free)).Refusal);
+        Assert.Equal(InstructorRefusals.TieOffer, (await it.TieAsync(all[0], busy, actor: busy)).Refusal);
+        Assert.Null((await it.TieAsync(all[0], free, actor: free)).Refusal);
 
         // Both have one now, and only one of them gets the other.
-        var race = await Task.WhenAll(it.TieAsync(all[1], free, by: free), it.TieAsync(all[1], busy, by: busy));
+        var race = await Task.WhenAll(it.TieAsync(all[1], free, actor: free), it.TieAsync(all[1], busy, actor: busy));
         Assert.Equal([InstructorRefusals.TieOffer], race.Select(static one => one.Refusal).OfType<Refusal>());
         Assert.Empty(await ties.Handovers(it.Root.Path));
     }

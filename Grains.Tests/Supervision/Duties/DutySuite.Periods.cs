@@ -253,9 +253,9 @@ public abstract partial class DutySuite
         year.Go("2027-01-15 00:01");
         Assert.Null(await year.Line(year.Above, MatterKind.DutyMissed));
 
-        Task<Refusal?> Explain(Actor by) =>
+        Task<Refusal?> Explain(Actor actor) =>
             years.Explain(
-                by,
+                actor,
                 YearScene.Row(year.Branch),
                 new ExplainMissed(People.Request(), DutyIds.ThemeDay, "2026-12", MissedReason.Busy)
             );
@@ -293,8 +293,8 @@ public abstract partial class DutySuite
             (await year.State(DutyIds.ThemeDay, "2028-01"), await year.State(DutyIds.ThemeDay, "2028-02"))
         );
 
-        Task<Refusal?> Set(Actor by, SetDutyPolicy policy) =>
-            policies.Set(by, policy with { RequestId = People.Request() });
+        Task<Refusal?> Set(Actor actor, SetDutyPolicy policy) =>
+            policies.Set(actor, policy with { RequestId = People.Request() });
     }
 
     [Fact]

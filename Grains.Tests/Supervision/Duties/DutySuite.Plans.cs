@@ -142,12 +142,12 @@ public abstract partial class DutySuite
         var plan = await year.Get<YearPlanQueries>().Of(YearScene.Row(year.Branch), 2027);
         Assert.Equal((own.Length, 0), (plan.Meetings.Length, plan.Unplanned));
 
-        async Task<ProposedMeeting[]> AcceptAsync(Actor by, RosterNode branch)
+        async Task<ProposedMeeting[]> AcceptAsync(Actor actor, RosterNode branch)
         {
             var row = YearScene.Row(branch);
             var proposed = (
                 await year.Get<YearProposals>()
-                    .Read(by, row, 2027, new WeekdayRule(4, 5), new TimeOnly(14, 0), combine: true)
+                    .Read(actor, row, 2027, new WeekdayRule(4, 5), new TimeOnly(14, 0), combine: true)
             )
                 .Proposal!
                 .Proposed;
@@ -161,7 +161,7 @@ public abstract partial class DutySuite
                 )),
             ];
             Assert.Null(
-                await year.Get<YearPlanService>().Accept(by, row, new AcceptYearPlan(People.Request(), 2027, meetings))
+                await year.Get<YearPlanService>().Accept(actor, row, new AcceptYearPlan(People.Request(), 2027, meetings))
             );
             return proposed;
         }

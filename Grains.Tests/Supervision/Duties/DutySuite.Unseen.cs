@@ -146,8 +146,8 @@ public abstract partial class DutySuite
             ((await Unseen(year, member))!.Moving, await year.Line(year.Secretary, MatterKind.Unseen))
         );
 
-        Task<Refusal?> Answer(Actor by, UnseenAnswer answer, DateOnly? until = null) =>
-            service.Answer(by, member.Member, new AnswerUnseen(People.Request(), answer, until));
+        Task<Refusal?> Answer(Actor actor, UnseenAnswer answer, DateOnly? until = null) =>
+            service.Answer(actor, member.Member, new AnswerUnseen(People.Request(), answer, until));
     }
 
     [Fact]
@@ -185,7 +185,7 @@ public abstract partial class DutySuite
 
         async Task Attend(string time, Actor member)
         {
-            var id = await year.Hold(time, Flash, [leader], sign: false, node: club, by: leader);
+            var id = await year.Hold(time, Flash, [leader], sign: false, node: club, actor: leader);
             await hub.Database.Execute(
                 $"insert into attendance_mark (gathering, member, inside, at) values ({id}, {member.Member}, 1, {YearScene.Moment(time)})"
             );

@@ -166,7 +166,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             Lesson,
             [year.Above, .. year.Members[..3], .. few],
             node: year.Root,
-            by: year.Above
+            actor: year.Above
         );
         await Attend(
             await year.Hold(
@@ -175,11 +175,11 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
                 [year.Above],
                 sign: false,
                 node: year.Root,
-                by: year.Above
+                actor: year.Above
             ),
             year.Above
         );
-        await Attend(await year.Hold("2026-03-20 16:00", Flash, [leader], sign: false, node: club, by: leader), leader);
+        await Attend(await year.Hold("2026-03-20 16:00", Flash, [leader], sign: false, node: club, actor: leader), leader);
 
         Assert.Equal((Done, Done, Done), await States(year.Branch));
         Assert.Equal((Open, Missed, Open), await States(other));
@@ -194,7 +194,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
                 where id in {year.Members[..2].Concat(few).Select(static it => it.Member).ToArray()}
                 """
             );
-            Assert.Null(await year.Sign(gathering, by: signer));
+            Assert.Null(await year.Sign(gathering, actor: signer));
         }
 
         async Task<(DutyState, DutyState, DutyState)> States(RosterNode node) =>
@@ -219,7 +219,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             [year.Above],
             sign: false,
             node: year.Root,
-            by: year.Above,
+            actor: year.Above,
             agenda: ["党课"]
         );
         await hub.Database.Execute(
@@ -228,7 +228,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             from member where id in {came.Select(static it => it.Member).ToArray()}
             """
         );
-        Assert.Null(await year.Sign(id, by: year.Above));
+        Assert.Null(await year.Sign(id, actor: year.Above));
 
         foreach (var (branch, state) in branches.Zip([Done, Done, Open]))
         {
@@ -247,7 +247,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     {
         var year = await YearScene.Found(hub, Before);
         await year.Hold("2026-02-13 16:00", ThemeDay, year.Members, agenda: ["书记讲党课"]);
-        await year.Hold("2026-04-17 16:00", Lesson, [year.Above, .. year.Members], node: year.Root, by: year.Above);
+        await year.Hold("2026-04-17 16:00", Lesson, [year.Above, .. year.Members], node: year.Root, actor: year.Above);
         Assert.Equal(
             (Done, Done),
             (await year.State(DutyIds.Lesson, "2026-Q1"), await year.State(DutyIds.Lesson, "2026-Q2"))

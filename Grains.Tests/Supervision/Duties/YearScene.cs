@@ -91,12 +91,12 @@ internal sealed class YearScene(GrainsOverStorage hub)
             }
         );
 
-    public GatheringCharter Charter(string time, GatheringType type, RosterNode? node = null, Actor? by = null) =>
+    public GatheringCharter Charter(string time, GatheringType type, RosterNode? node = null, Actor? actor = null) =>
         (
             Scene.Charter(node ?? Branch, opens: Moment(time)) with
             {
                 Type = type,
-                Summoner = (by ?? Secretary).Member,
+                Summoner = (actor ?? Secretary).Member,
                 SummonedAt = Moment(time),
             }
         ).ByKind();
@@ -111,12 +111,12 @@ internal sealed class YearScene(GrainsOverStorage hub)
         int minutes = 60,
         bool sign = true,
         RosterNode? node = null,
-        Actor? by = null,
+        Actor? actor = null,
         Actor[]? excused = null,
         params string[] agenda
     )
     {
-        var (charter, chair) = (Charter(time, type, node, by), by ?? Secretary);
+        var (charter, chair) = (Charter(time, type, node, actor), actor ?? Secretary);
         var told = await Plan(charter, minutes, agenda);
         await told.OpenAsync(Get<IGatheringStore>());
         await told.TellAsync(
@@ -128,7 +128,7 @@ internal sealed class YearScene(GrainsOverStorage hub)
         );
         await told.TellAsync(charter.OpensAt.AddMinutes(minutes), new Close(chair));
         hub.Clock.Advance(charter.OpensAt.AddMinutes(minutes) - hub.Clock.GetUtcNow());
-        Assert.Null(sign ? await Sign(charter.Id, by: chair) : null);
+        Assert.Null(sign ? await Sign(charter.Id, actor: chair) : null);
         return charter.Id;
     }
 
@@ -137,7 +137,7 @@ internal sealed class YearScene(GrainsOverStorage hub)
         string gathering,
         string[]? duties = null,
         GatheringType? type = null,
-        Actor? by = null
+        Actor? actor = null
     )
     {
         var latest = (await Get<MinutesService>().Versions(gathering))[0];
@@ -146,7 +146,7 @@ internal sealed class YearScene(GrainsOverStorage hub)
         return (
             await Get<MinutesService>()
                 .Sign(
-                    by ?? Secretary,
+                    actor ?? Secretary,
                     meeting,
                     new SignMinutes(
                         latest.Version,

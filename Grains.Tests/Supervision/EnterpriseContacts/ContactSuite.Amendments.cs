@@ -31,7 +31,7 @@ public abstract partial class ContactSuite
         );
         Assert.Equal(ContractRefusals.PostEnded, await ReopenAsync(Committee));
 
-        Task<Refusal?> ReopenAsync(Actor by) => Filings.Reopen(by, id, new TakeStepBack(Request, "点错了"));
+        Task<Refusal?> ReopenAsync(Actor actor) => Filings.Reopen(actor, id, new TakeStepBack(Request, "点错了"));
 
         Task<Refusal?> DismissAsync() =>
             Get<OfficeService>()
@@ -54,9 +54,9 @@ public abstract partial class ContactSuite
         Assert.Equal((CandidateStage.Failed, "57 80 80"), await StandsAsync(link));
         Assert.Equal(["", "75"], (await Seen.Own(link))!.Amendments.Select(static it => it.Was).Order());
 
-        Task<Refusal?> CorrectAsync(Actor by) =>
+        Task<Refusal?> CorrectAsync(Actor actor) =>
             amendments.CorrectScore(
-                by,
+                actor,
                 _selection,
                 new CorrectTestScore(Request, id, 57, "抄反了", Edits.Was(new { Score = 75 }))
             );

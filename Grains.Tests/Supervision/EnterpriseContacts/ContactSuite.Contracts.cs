@@ -20,9 +20,9 @@ public abstract partial class ContactSuite
                 new Asked(_enterprise, new DeclareMember(Request, _secretary.Name, Category.Full, number))
             )
         ).Id;
-        Task<Refusal?> Dismiss(Actor by) =>
+        Task<Refusal?> Dismiss(Actor actor) =>
             Get<OfficeService>()
-                .End(by, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, "合同解除"));
+                .End(actor, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, "合同解除"));
         async Task<Refusal?> Withdraw() =>
             (
                 await Get<EnterpriseService>()
@@ -186,9 +186,9 @@ public abstract partial class ContactSuite
     public async Task A_new_policy_leaves_a_running_clock_alone()
     {
         var policies = Get<ContactPolicies>();
-        async Task<Refusal?> Set(Actor by, int days, DateOnly since) =>
+        async Task<Refusal?> Set(Actor actor, int days, DateOnly since) =>
             await policies.Set(
-                by,
+                actor,
                 new SetContactPolicy(
                     Request,
                     (await policies.Versions())[0].Version,

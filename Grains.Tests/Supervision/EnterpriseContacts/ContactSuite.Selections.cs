@@ -385,8 +385,8 @@ public abstract partial class ContactSuite
         return link;
     }
 
-    private async Task<Refusal?> ExamineAsync(Actor by, ByLink whom, int score) =>
-        await Selections.Examine(by, _selection, new GiveScore(Request, await IdAsync(whom), score));
+    private async Task<Refusal?> ExamineAsync(Actor actor, ByLink whom, int score) =>
+        await Selections.Examine(actor, _selection, new GiveScore(Request, await IdAsync(whom), score));
 
     private async Task<string> IdAsync(ByLink link) => (await Seen.Own(link))!.Id;
 

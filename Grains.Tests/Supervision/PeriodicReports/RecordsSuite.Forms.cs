@@ -121,10 +121,10 @@ public abstract partial class RecordsSuite
                 is { Questions: [{ Answer: "no" }], Amendments: [{ Word: "yes", Reason: "选错了", ByName: "林岚" }] }
         );
 
-        Task<Refusal?> CorrectAsync(Actor by, string answer) =>
+        Task<Refusal?> CorrectAsync(Actor actor, string answer) =>
             Confirming.EditAsync(was =>
                 reports.Correct(
-                    by,
+                    actor,
                     form,
                     _people.Branch.Id,
                     new CorrectAnswer(People.Request(), 0, answer, "选错了", Was: was)

@@ -27,7 +27,7 @@ public sealed class Agenda(Room room)
         if (!items.SequenceEqual(before))
         {
             room.Proceed(draft, room.Proceedings with { Agenda = items });
-            draft.Audit(set.By.Member, RoomActions.Agenda, room.Id);
+            draft.Audit(set.Actor.Member, RoomActions.Agenda, room.Id);
         }
 
         return Done with
@@ -38,7 +38,7 @@ public sealed class Agenda(Room room)
 
     public RoomAnswer DecideItem(GoToItem go, Draft draft)
     {
-        if ((room.Chairing.AuthorizeChair(go.By) ?? ValidateItem(go.Item)) is { } refusal)
+        if ((room.Chairing.AuthorizeChair(go.Actor) ?? ValidateItem(go.Item)) is { } refusal)
         {
             return Refuse(refusal);
         }

@@ -10,10 +10,10 @@ namespace Grains.Gatherings;
 /// </summary>
 [GenerateSerializer, Immutable, Alias("set-agenda")]
 public sealed record SetAgenda(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] AgendaItem[] Items,
     [property: Id(1)] FieldValues? Was = null
-) : RoomCommand(By), IOrder
+) : RoomCommand(Actor), IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open;
 
@@ -22,7 +22,7 @@ public sealed record SetAgenda(
 
 /// <summary>下一项. It names the item, so that a retry or a second officer's click doesn't skip one.</summary>
 [GenerateSerializer, Immutable, Alias("go-to-item")]
-public sealed record GoToItem(Actor By, [property: Id(0)] int Item) : RoomCommand(By), IOrder
+public sealed record GoToItem(Actor Actor, [property: Id(0)] int Item) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Agenda.DecideItem(this, draft);
 }

@@ -10,8 +10,8 @@ namespace Grains.Gatherings;
 /// An officer looks in from the console: who does not lead this gathering takes no seat by that.
 /// </param>
 [GenerateSerializer, Immutable, Alias("enter")]
-public sealed record Enter(Actor By, [property: Id(0)] string Device, [property: Id(1)] bool Watching = false)
-    : RoomCommand(By)
+public sealed record Enter(Actor Actor, [property: Id(0)] string Device, [property: Id(1)] bool Watching = false)
+    : RoomCommand(Actor)
 {
     /// <summary>It reads along with its owner's token, and attends for nobody.</summary>
     [Id(2)]
@@ -29,14 +29,14 @@ public sealed record Enter(Actor By, [property: Id(0)] string Device, [property:
 /// interval ends.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("exit")]
-public sealed record Exit(Actor By, [property: Id(0)] string Device, [property: Id(1)] bool Lost) : RoomCommand(By)
+public sealed record Exit(Actor Actor, [property: Id(0)] string Device, [property: Id(1)] bool Lost) : RoomCommand(Actor)
 {
     /// <summary>Set where the member leaves without the connection that took the seat.</summary>
     [Id(2)]
     public Departure? Departure { get; init; }
 
     internal override RoomAnswer DecideIn(Room room, Draft draft) =>
-        Departure is null ? room.RollCall.DecideExit(this, draft) : room.RollCall.DecideDeparture(By, Departure, draft);
+        Departure is null ? room.RollCall.DecideExit(this, draft) : room.RollCall.DecideDeparture(Actor, Departure, draft);
 }
 
 /// <summary>The member gives up the seat that was taken under one of these sign-ins.</summary>
@@ -48,8 +48,8 @@ public sealed record Departure([property: Id(0)] string[] Sessions, [property: I
 /// 请假 for <paramref name="Member"/>: by the member before entering, by an officer for anyone not present.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("excuse-member")]
-public sealed record ExcuseMember(Actor By, [property: Id(0)] string Member, [property: Id(1)] string Reason)
-    : RoomCommand(By)
+public sealed record ExcuseMember(Actor Actor, [property: Id(0)] string Member, [property: Id(1)] string Reason)
+    : RoomCommand(Actor)
 {
     internal override Phase During => Phase.Planned | Phase.Open;
 
@@ -58,7 +58,7 @@ public sealed record ExcuseMember(Actor By, [property: Id(0)] string Member, [pr
 
 /// <summary>Takes back 请假: by the member, or by an officer.</summary>
 [GenerateSerializer, Immutable, Alias("withdraw-excuse")]
-public sealed record WithdrawExcuse(Actor By, [property: Id(0)] string Member) : RoomCommand(By)
+public sealed record WithdrawExcuse(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor)
 {
     internal override Phase During => Phase.Planned | Phase.Open;
 

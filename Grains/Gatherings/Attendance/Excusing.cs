@@ -9,9 +9,9 @@ public sealed class Excusing(Room room)
     public RoomAnswer DecideExcuse(ExcuseMember excuse, Draft draft)
     {
         var reason = PlainText.Clean(excuse.Reason);
-        if (excuse.Member != excuse.By.Member && !room.IsOfficer(excuse.By))
+        if (excuse.Member != excuse.Actor.Member && !room.IsOfficer(excuse.Actor))
         {
-            return room.RefuseOrder(excuse.By);
+            return room.RefuseOrder(excuse.Actor);
         }
 
         var who = room.Attendance.Find(excuse.Member);
@@ -21,7 +21,7 @@ public sealed class Excusing(Room room)
         if (
             room.Charter.WasPlanned()
             && !room.Charter.IsAhead(room.Terms, draft.At)
-            && !room.IsOfficer(excuse.By)
+            && !room.IsOfficer(excuse.Actor)
             && !forgets
         )
         {
@@ -45,9 +45,9 @@ public sealed class Excusing(Room room)
 
         if (who?.Excuse?.Reason != reason)
         {
-            var fact = new Excuse(excuse.Member, reason, excuse.By.Member, draft.At);
+            var fact = new Excuse(excuse.Member, reason, excuse.Actor.Member, draft.At);
             draft.Add(fact);
-            draft.Audit(excuse.By.Member, AttendanceActions.Excuse, room.Charter.Id, excuse.Member);
+            draft.Audit(excuse.Actor.Member, AttendanceActions.Excuse, room.Charter.Id, excuse.Member);
             room.Attendance.Apply(fact);
         }
 
@@ -63,17 +63,17 @@ public sealed class Excusing(Room room)
         string action = AttendanceActions.WithdrawExcuse
     )
     {
-        if (withdraw.Member != withdraw.By.Member && !room.IsOfficer(withdraw.By))
+        if (withdraw.Member != withdraw.Actor.Member && !room.IsOfficer(withdraw.Actor))
         {
-            return room.RefuseOrder(withdraw.By);
+            return room.RefuseOrder(withdraw.Actor);
         }
 
         // Before the opening nobody is on the roster yet: the row is taken away whether it is there or not.
         if (!room.IsOpen || room.Attendance.Find(withdraw.Member) is { Presence: Presence.Excused })
         {
-            var fact = new Excuse(withdraw.Member, "", withdraw.By.Member, draft.At);
+            var fact = new Excuse(withdraw.Member, "", withdraw.Actor.Member, draft.At);
             draft.Add(fact);
-            draft.Audit(withdraw.By.Member, action, room.Charter.Id, withdraw.Member);
+            draft.Audit(withdraw.Actor.Member, action, room.Charter.Id, withdraw.Member);
             room.Attendance.Apply(fact);
         }
 

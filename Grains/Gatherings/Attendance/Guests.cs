@@ -5,16 +5,16 @@ namespace Grains.Gatherings;
 
 /// <summary>Puts a guest on the roster. The sender has checked the link or the hall's code.</summary>
 [GenerateSerializer, Immutable, Alias("admit-guest")]
-public sealed record AdmitGuest(Actor By) : RoomCommand(By)
+public sealed record AdmitGuest(Actor Actor) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.RollCall.DecideGuest(this, draft);
 }
 
 /// <summary>A guest's page says that it is still open.</summary>
 [GenerateSerializer, Immutable, Alias("guest-here")]
-public sealed record GuestHere(Actor By) : RoomCommand(By)
+public sealed record GuestHere(Actor Actor) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.RollCall.KeepSeated(By, draft);
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.RollCall.KeepSeated(Actor, draft);
 }
 
 /// <summary>

@@ -58,30 +58,30 @@ public sealed class RollCall(Room room)
     /// <summary>A device that is here already enters again whenever its owner's rights change.</summary>
     public RoomAnswer DecideEnter(Enter enter, Draft draft)
     {
-        room.Stage.Microphones.Book.Refresh(enter.By);
-        room.Feeds.Book.Refresh(enter.By);
-        if (enter.Watching && !room.IsOfficer(enter.By))
+        room.Stage.Microphones.Book.Refresh(enter.Actor);
+        room.Feeds.Book.Refresh(enter.Actor);
+        if (enter.Watching && !room.IsOfficer(enter.Actor))
         {
-            return room.RefuseOrder(enter.By);
+            return room.RefuseOrder(enter.Actor);
         }
 
-        var records = enter.By.Member == room.Proceedings.Recorder?.Member;
-        var guest = room.NeedsNoLine(enter.By);
-        var who = room.Attendance.Find(enter.By.Member) ?? (guest ? room.Attendance.Observer(enter.By) : null);
-        if (who is null || (!guest && (who.Line is null || room.HasLapsed(enter.By))))
+        var records = enter.Actor.Member == room.Proceedings.Recorder?.Member;
+        var guest = room.NeedsNoLine(enter.Actor);
+        var who = room.Attendance.Find(enter.Actor.Member) ?? (guest ? room.Attendance.Observer(enter.Actor) : null);
+        if (who is null || (!guest && (who.Line is null || room.HasLapsed(enter.Actor))))
         {
-            return RefuseUnlisted(enter.By);
+            return RefuseUnlisted(enter.Actor);
         }
 
-        if (Rights.AuthorizeSigned(enter.By, room.Charter.NodePath) is { } unsigned)
+        if (Rights.AuthorizeSigned(enter.Actor, room.Charter.NodePath) is { } unsigned)
         {
             return Refuse(unsigned);
         }
 
-        var leads = enter.By.Member == room.Charter.Summoner || RosterScope.KeepsAttendance(room.Charter, enter.By);
+        var leads = enter.Actor.Member == room.Charter.Summoner || RosterScope.KeepsAttendance(room.Charter, enter.Actor);
         if (who.Line is null && !leads && !records)
         {
-            room.Chairing.SitIn(enter.By, draft);
+            room.Chairing.SitIn(enter.Actor, draft);
         }
 
         if (
@@ -93,7 +93,7 @@ public sealed class RollCall(Room room)
             draft.Add(mark);
         }
 
-        var entrance = room.Conversation.EntranceOf(enter.By, who.FirstIn ?? draft.At) with
+        var entrance = room.Conversation.EntranceOf(enter.Actor, who.FirstIn ?? draft.At) with
         {
             Expected = who.Expected,
             Voted = room.Polling.Polls.VotesOf(who.Member),
@@ -118,7 +118,7 @@ public sealed class RollCall(Room room)
     public RoomAnswer DecideExit(Exit exit, Draft draft)
     {
         if (
-            room.Attendance.Find(exit.By.Member) is { } who
+            room.Attendance.Find(exit.Actor.Member) is { } who
             && room.Attendance.Exit(who, draft.Node, exit.Device, exit.Lost, draft.At) is { } mark
         )
         {
@@ -129,9 +129,9 @@ public sealed class RollCall(Room room)
         return Done;
     }
 
-    public RoomAnswer DecideDeparture(Actor by, Departure departure, Draft draft)
+    public RoomAnswer DecideDeparture(Actor actor, Departure departure, Draft draft)
     {
-        if (room.Attendance.Find(by.Member) is not { } who || !who.IsSeatedUnder(departure.Sessions))
+        if (room.Attendance.Find(actor.Member) is not { } who || !who.IsSeatedUnder(departure.Sessions))
         {
             return Refuse(GatheringRefusals.NotInside);
         }
@@ -147,10 +147,10 @@ public sealed class RollCall(Room room)
 
     public RoomAnswer DecideOnSite(MarkOnSite mark, Draft draft)
     {
-        var isOfficer = RosterScope.AuthorizeRoster(room.Charter, mark.By) is null;
-        if (!isOfficer && (mark.Member != mark.By.Member || mark.On))
+        var isOfficer = RosterScope.AuthorizeRoster(room.Charter, mark.Actor) is null;
+        if (!isOfficer && (mark.Member != mark.Actor.Member || mark.On))
         {
-            return room.RefuseOrder(mark.By);
+            return room.RefuseOrder(mark.Actor);
         }
 
         if (
@@ -162,7 +162,7 @@ public sealed class RollCall(Room room)
             // Somebody whose phone was here during that stay did come, so they have only left the hall.
             if (who is { IsOnlyTicked: true } or { OnSite: true, Connected: false, LastSeen: null })
             {
-                Forget(mark.By, who, draft);
+                Forget(mark.Actor, who, draft);
             }
             else if (who is { OnSite: false, Presence: Presence.Present })
             {
@@ -170,14 +170,14 @@ public sealed class RollCall(Room room)
             }
         }
 
-        return SetOnSite(mark.By, mark.Member, mark.On, draft);
+        return SetOnSite(mark.Actor, mark.Member, mark.On, draft);
     }
 
-    public RoomAnswer SetOnSite(Actor by, string member, bool on, Draft draft, bool byCode = false)
+    public RoomAnswer SetOnSite(Actor actor, string member, bool on, Draft draft, bool byCode = false)
     {
         if (room.Attendance.Find(member) is not { Line: not null } who)
         {
-            return byCode ? RefuseUnlisted(by) : Refuse(Rulebook.NotFound);
+            return byCode ? RefuseUnlisted(actor) : Refuse(Rulebook.NotFound);
         }
 
         if (who.OnSite != on)
@@ -186,11 +186,11 @@ public sealed class RollCall(Room room)
             if (on && !byCode)
             {
                 draft.Add(new TickedOnSite(member));
-                room.Chairing.NoteRollCall(by, draft);
+                room.Chairing.NoteRollCall(actor, draft);
             }
 
             room.Splitting.RefreshGroupOf(who, draft);
-            draft.Audit(by.Member, on ? AttendanceActions.OnSite : AttendanceActions.OffSite, room.Id, member);
+            draft.Audit(actor.Member, on ? AttendanceActions.OnSite : AttendanceActions.OffSite, room.Id, member);
             if (room.Attendance.SetOnSite(who, on, draft.At) is { } mark)
             {
                 draft.Add(mark);
@@ -215,7 +215,7 @@ public sealed class RollCall(Room room)
             return Refuse(GatheringRefusals.NoGuests);
         }
 
-        var guest = admit.By;
+        var guest = admit.Actor;
         if (
             room.Attendance.People.Count(who => Guests.IsGuest(who.Member) && who.Member != guest.Member) >= Guests.Max
         )
@@ -246,7 +246,7 @@ public sealed class RollCall(Room room)
         return answer;
     }
 
-    private void Forget(Actor by, Attendee who, Draft draft)
+    private void Forget(Actor actor, Attendee who, Draft draft)
     {
         Sql own = $"gathering = {room.Id} and member = {who.Member}";
         var since = room.Attendance.Unseat(who);
@@ -258,7 +258,7 @@ public sealed class RollCall(Room room)
         draft.Add(PlanFact.May($"update roster_line set ticked = 0 where {own} and {who.FirstIn is null} = 1"));
         if (!who.OnSite)
         {
-            draft.Audit(by.Member, AttendanceActions.OffSite, room.Id, who.Member);
+            draft.Audit(actor.Member, AttendanceActions.OffSite, room.Id, who.Member);
         }
     }
 

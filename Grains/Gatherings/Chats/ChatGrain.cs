@@ -13,7 +13,7 @@ public interface IChatGrain : IRoomGrain
     /// appeal shows it again or not.
     /// </summary>
     [Alias("judge")]
-    Task<Refusal?> Judge(Actor by, long seq, bool stands, string reason);
+    Task<Refusal?> Judge(Actor actor, long seq, bool stands, string reason);
 }
 
 /// <summary>
@@ -52,9 +52,9 @@ internal sealed class ChatGrain(
     public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id) =>
         Turn.Submit(node, commands, id, Prepare);
 
-    public async Task<Refusal?> Judge(Actor by, long seq, bool stands, string reason)
+    public async Task<Refusal?> Judge(Actor actor, long seq, bool stands, string reason)
     {
-        if (Turn.State is not { } chat || await chats.Above(by, Id, seq) is not [var matter, ..])
+        if (Turn.State is not { } chat || await chats.Above(actor, Id, seq) is not [var matter, ..])
         {
             return Turn.Missing;
         }
@@ -65,9 +65,9 @@ internal sealed class ChatGrain(
             {
                 var moderation = room.Conversation.Moderation;
                 var answer =
-                    matter.Appeal is not null ? moderation.Decide(new DecideAppeal(by, seq, stands, reason), draft)
-                    : stands ? moderation.Dismiss(new DismissFlags(by, seq), draft)
-                    : moderation.Hide(new Hide(by, seq, reason), draft);
+                    matter.Appeal is not null ? moderation.Decide(new DecideAppeal(actor, seq, stands, reason), draft)
+                    : stands ? moderation.Dismiss(new DismissFlags(actor, seq), draft)
+                    : moderation.Hide(new Hide(actor, seq, reason), draft);
                 return answer.Refusal;
             }
         );

@@ -164,7 +164,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             ? []
             : await messages.Entries(
                 $"""
-                gathering = {chat} and author in {posts.Select(static p => p.By.Member).Distinct().ToArray()}
+                gathering = {chat} and author in {posts.Select(static p => p.Actor.Member).Distinct().ToArray()}
                     and client_id in {posts.Select(static p => p.ClientId).Distinct().ToArray()}
                 """,
                 default

@@ -24,7 +24,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
     {
         var node = room.Charter.Node;
         var concerned = readers
-            .Union(commands.Select(static command => command.By.Member))
+            .Union(commands.Select(static command => command.Actor.Member))
             .Union(commands.OfType<Mute>().Select(static mute => mute.Member));
         var members = await Reads.Together(async () =>
         {
@@ -35,7 +35,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
 
         var from = new Dictionary<string, long>();
         foreach (
-            var member in commands.OfType<Enter>().Select(static enter => enter.By.Member).Where(members.ContainsKey)
+            var member in commands.OfType<Enter>().Select(static enter => enter.Actor.Member).Where(members.ContainsKey)
         )
         {
             from[member] = await Before(room, members[member].Since);
@@ -46,7 +46,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
             (_names, _namedAt) = (new NameBook(await chats.Names(node)), now);
         }
 
-        if (commands.OfType<Post>().Any(post => CallsToAll.IsIn(post.Text) && room.IsOfficer(post.By)))
+        if (commands.OfType<Post>().Any(post => CallsToAll.IsIn(post.Text) && room.IsOfficer(post.Actor)))
         {
             await ReadCallsToAll(room, now);
         }
@@ -95,7 +95,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
     {
         var posts = commands
             .OfType<Post>()
-            .Where(p => !room.Conversation.Posting.Taken.Contains(p.By.Member, p.ClientId))
+            .Where(p => !room.Conversation.Posting.Taken.Contains(p.Actor.Member, p.ClientId))
             .ToArray();
         var sent = await chats.Sent(room.Log.Id, posts);
         await Recall(

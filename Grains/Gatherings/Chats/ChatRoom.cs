@@ -35,7 +35,7 @@ internal sealed class ChatRoom : IConversationHost
                 Flag flag => Conversation.Flag(flag, draft),
                 Appeal appeal => Conversation.Appeal(appeal, draft),
                 AcceptRules accept => Conversation.AcceptRules(accept, draft),
-                Hide or DismissFlags or SetSlowMode or Mute when !IsOfficer(command.By) => Refuse(
+                Hide or DismissFlags or SetSlowMode or Mute when !IsOfficer(command.Actor) => Refuse(
                     RightRefusals.OfficerOnly
                 ),
                 Hide hide => Conversation.Moderation.Hide(hide, draft),
@@ -74,14 +74,14 @@ internal sealed class ChatRoom : IConversationHost
         command switch
         {
             Exit => null,
-            _ when !Knows(command.By) => Rulebook.NotFound,
-            Enter { Watching: false } => Rights.AuthorizeSigned(command.By, Charter.NodePath),
-            Post { Until: not null } when !IsOfficer(command.By) => ChatRefusals.Notice,
+            _ when !Knows(command.Actor) => Rulebook.NotFound,
+            Enter { Watching: false } => Rights.AuthorizeSigned(command.Actor, Charter.NodePath),
+            Post { Until: not null } when !IsOfficer(command.Actor) => ChatRefusals.Notice,
             Post { Until: { } until } when until <= now || until > now + ChatLimits.NoticeLongest => ChatRefusals.Until,
-            Post or Edit when IsSuspended(command.By) => RightRefusals.VirtualSuspended,
+            Post or Edit when IsSuspended(command.Actor) => RightRefusals.VirtualSuspended,
             Flag flag
                 when People.WithoutJudge is { } officer
-                    && officer != flag.By.Member
+                    && officer != flag.Actor.Member
                     && Conversation.Posting.AuthorOf(flag.Seq) == officer => ChatRefusals.NoJudge,
             // What is said of a leader is for the organisation in charge.
             DismissFlags dismiss
@@ -92,14 +92,14 @@ internal sealed class ChatRoom : IConversationHost
 
     private RoomAnswer Admit(Enter enter, Draft draft)
     {
-        _devices.Add(enter.By.Member, draft.Node, enter.Device);
-        var entrance = Conversation.EntranceOf(enter.By, draft.At) with { From = People.From[enter.By.Member] };
+        _devices.Add(enter.Actor.Member, draft.Node, enter.Device);
+        var entrance = Conversation.EntranceOf(enter.Actor, draft.At) with { From = People.From[enter.Actor.Member] };
         return Done with { At = draft.At, Entrance = entrance };
     }
 
     private RoomAnswer Release(Exit exit, Draft draft)
     {
-        _devices.Remove(exit.By.Member, draft.Node, exit.Device);
+        _devices.Remove(exit.Actor.Member, draft.Node, exit.Device);
         return Done;
     }
 

@@ -57,20 +57,20 @@ public sealed class Conversation : ITalk
 
         var text = PlainText.Clean(post.Text, lines: true);
         var said = Utterance.Of(post, text);
-        if (Posting.Taken.Answer(post.By, post.ClientId, said, draft) is { } repeated)
+        if (Posting.Taken.Answer(post.Actor, post.ClientId, said, draft) is { } repeated)
         {
             return repeated;
         }
 
         var refusal =
-            !_host.IsInside(post.By.Member) ? GatheringRefusals.NotInside
-            : _log.Fold.IsMuted(post.By.Member) ? PostRefusals.Muted
-            : !Rules.HasAccepted(post.By.Member) ? PostRefusals.Rules
+            !_host.IsInside(post.Actor.Member) ? GatheringRefusals.NotInside
+            : _log.Fold.IsMuted(post.Actor.Member) ? PostRefusals.Muted
+            : !Rules.HasAccepted(post.Actor.Member) ? PostRefusals.Rules
             : text.Length == 0 && post.Picture is null && post.Clip is null && post.File is null ? PostRefusals.Empty
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
-            : _host.AuthorizeWrite(post.By)
+            : _host.AuthorizeWrite(post.Actor)
                 ?? Posting.ValidateTarget(post.ReplyTo)
-                ?? Posting.Spend(post.By.Member, _log.Fold.SlowSeconds, _host.IsOfficer(post.By), draft.At);
+                ?? Posting.Spend(post.Actor.Member, _log.Fold.SlowSeconds, _host.IsOfficer(post.Actor), draft.At);
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = post.ClientId };
@@ -80,8 +80,8 @@ public sealed class Conversation : ITalk
             draft.NextSeq,
             EntryKind.Message,
             draft.At,
-            post.By.Member,
-            post.By.Name,
+            post.Actor.Member,
+            post.Actor.Name,
             post.ClientId,
             post.ReplyTo,
             Text: text,
@@ -94,9 +94,9 @@ public sealed class Conversation : ITalk
         )
         {
             Meant = post.Meant,
-            ToAll = CallsToAll.Decide(text, _host.IsOfficer(post.By), draft.At),
+            ToAll = CallsToAll.Decide(text, _host.IsOfficer(post.Actor), draft.At),
         };
-        entry = _host.Complete(entry, post.By);
+        entry = _host.Complete(entry, post.Actor);
         _log.Write(draft, entry);
         _host.Posted(draft, entry, post.Meant ?? []);
         return Done with { Seq = entry.Seq, At = entry.At, ClientId = post.ClientId };
@@ -111,18 +111,18 @@ public sealed class Conversation : ITalk
 
         var text = PlainText.Clean(edit.Text, lines: true);
         var said = new Utterance(EntryKind.Edited, text, edit.Seq);
-        if (Posting.Taken.Answer(edit.By, edit.ClientId, said, draft) is { } repeated)
+        if (Posting.Taken.Answer(edit.Actor, edit.ClientId, said, draft) is { } repeated)
         {
             return repeated;
         }
 
         var refusal =
-            !_host.IsInside(edit.By.Member) ? GatheringRefusals.NotInside
-            : _log.Fold.IsMuted(edit.By.Member) ? PostRefusals.Muted
+            !_host.IsInside(edit.Actor.Member) ? GatheringRefusals.NotInside
+            : _log.Fold.IsMuted(edit.Actor.Member) ? PostRefusals.Muted
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
-            : _host.AuthorizeWrite(edit.By)
-                ?? Posting.ValidateEdit(edit.Seq, edit.By.Member, text, draft.At)
-                ?? Posting.Spend(edit.By.Member, slowSeconds: 0, _host.IsOfficer(edit.By), draft.At);
+            : _host.AuthorizeWrite(edit.Actor)
+                ?? Posting.ValidateEdit(edit.Seq, edit.Actor.Member, text, draft.At)
+                ?? Posting.Spend(edit.Actor.Member, slowSeconds: 0, _host.IsOfficer(edit.Actor), draft.At);
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = edit.ClientId };
@@ -132,8 +132,8 @@ public sealed class Conversation : ITalk
             draft.NextSeq,
             EntryKind.Edited,
             draft.At,
-            edit.By.Member,
-            edit.By.Name,
+            edit.Actor.Member,
+            edit.Actor.Name,
             edit.ClientId,
             edit.Seq,
             Text: text
@@ -152,7 +152,7 @@ public sealed class Conversation : ITalk
             return Refuse(PostRefusals.ReactEmoji);
         }
 
-        if (!_host.IsInside(react.By.Member))
+        if (!_host.IsInside(react.Actor.Member))
         {
             return Refuse(GatheringRefusals.NotInside);
         }
@@ -170,9 +170,9 @@ public sealed class Conversation : ITalk
             return Refuse(question.MergedInto is null ? PostRefusals.ReactEmoji : FloorRefusals.QuestionTarget);
         }
 
-        if (Reactions.Set(react.Seq, react.Emoji, react.By.Member, react.On))
+        if (Reactions.Set(react.Seq, react.Emoji, react.Actor.Member, react.On))
         {
-            draft.Add(new ReactionFact(react.Seq, react.By.Member, react.Emoji, react.On, draft.At));
+            draft.Add(new ReactionFact(react.Seq, react.Actor.Member, react.Emoji, react.On, draft.At));
         }
 
         return Done with
@@ -183,19 +183,19 @@ public sealed class Conversation : ITalk
     }
 
     public RoomAnswer Flag(Flag flag, Draft draft) =>
-        _host.IsInside(flag.By.Member) ? Moderation.Flag(flag, draft) : Refuse(GatheringRefusals.NotInside);
+        _host.IsInside(flag.Actor.Member) ? Moderation.Flag(flag, draft) : Refuse(GatheringRefusals.NotInside);
 
     public RoomAnswer Appeal(Appeal appeal, Draft draft) =>
-        _host.Knows(appeal.By) ? Moderation.Appeal(appeal, draft) : Refuse(Rulebook.NotFound);
+        _host.Knows(appeal.Actor) ? Moderation.Appeal(appeal, draft) : Refuse(Rulebook.NotFound);
 
     public RoomAnswer AcceptRules(AcceptRules accept, Draft draft) =>
-        _host.Knows(accept.By) ? Rules.Accept(accept, draft) : Refuse(Rulebook.NotFound);
+        _host.Knows(accept.Actor) ? Rules.Accept(accept, draft) : Refuse(Rulebook.NotFound);
 
     /// <param name="name">Of the member concerned.</param>
     /// <param name="before">Called with the new state, if it changes, before the entry is written.</param>
     public RoomAnswer Mute(Mute mute, string name, Draft draft, Action<bool>? before = null)
     {
-        if (mute.Member == mute.By.Member)
+        if (mute.Member == mute.Actor.Member)
         {
             return Refuse(ModerationRefusals.MuteOfficer);
         }
@@ -216,7 +216,7 @@ public sealed class Conversation : ITalk
             draft.NextSeq,
             on ? EntryKind.Muted : EntryKind.Unmuted,
             draft.At,
-            mute.By.Member,
+            mute.Actor.Member,
             Subject: mute.Member,
             Text: name,
             Why: on ? why : null
@@ -236,7 +236,7 @@ public sealed class Conversation : ITalk
             return Done with { At = draft.At };
         }
 
-        var entry = new Entry(draft.NextSeq, EntryKind.SlowMode, draft.At, slow.By.Member, Value: slow.Seconds);
+        var entry = new Entry(draft.NextSeq, EntryKind.SlowMode, draft.At, slow.Actor.Member, Value: slow.Seconds);
         return _log.Order(draft, entry, RoomActions.SlowMode);
     }
 

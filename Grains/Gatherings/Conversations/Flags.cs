@@ -8,7 +8,7 @@ namespace Grains.Gatherings;
 /// Tells the officers that a message or question is out of place (reason ≤<see cref="RoomLimits.ReasonCodePoints"/>).
 /// </summary>
 [GenerateSerializer, Immutable, Alias("flag")]
-public sealed record Flag(Actor By, [property: Id(0)] long Seq, [property: Id(1)] string Reason) : RoomCommand(By)
+public sealed record Flag(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Reason) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Flag(this, draft);
 
@@ -20,7 +20,7 @@ public sealed record Flag(Actor By, [property: Id(0)] long Seq, [property: Id(1)
 /// An officer finds nothing wrong with a flagged message of somebody else; hiding it settles its flags as well.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("dismiss-flags")]
-public sealed record DismissFlags(Actor By, [property: Id(0)] long Seq) : RoomCommand(By), IOrder
+public sealed record DismissFlags(Actor Actor, [property: Id(0)] long Seq) : RoomCommand(Actor), IOrder
 {
     internal override Phase During => Phase.Open | Phase.Over;
 
@@ -29,7 +29,7 @@ public sealed record DismissFlags(Actor By, [property: Id(0)] long Seq) : RoomCo
 
 /// <summary>The author of a hidden message asks for another look, once.</summary>
 [GenerateSerializer, Immutable, Alias("appeal")]
-public sealed record Appeal(Actor By, [property: Id(0)] long Seq, [property: Id(1)] string Text) : RoomCommand(By)
+public sealed record Appeal(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Text) : RoomCommand(Actor)
 {
     internal override Phase During => Phase.Open | Phase.Over;
 
@@ -39,11 +39,11 @@ public sealed record Appeal(Actor By, [property: Id(0)] long Seq, [property: Id(
 /// <summary>Decides an appeal: by another officer than the one who hid the message, once and for all.</summary>
 [GenerateSerializer, Immutable, Alias("decide-appeal")]
 public sealed record DecideAppeal(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] long Seq,
     [property: Id(1)] bool Restore,
     [property: Id(2)] string Note
-) : RoomCommand(By), IOrder
+) : RoomCommand(Actor), IOrder
 {
     internal override Phase During => Phase.Open | Phase.Over;
 
@@ -52,7 +52,7 @@ public sealed record DecideAppeal(
 
 /// <summary>The hub's clock passes a late appeal to the level above.</summary>
 [GenerateSerializer, Immutable, Alias("escalate-appeal")]
-public sealed record EscalateAppeal(Actor By, [property: Id(0)] long Seq) : RoomCommand(By)
+public sealed record EscalateAppeal(Actor Actor, [property: Id(0)] long Seq) : RoomCommand(Actor)
 {
     internal override Phase During => Phase.Open | Phase.Over;
 

@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// <param name="Until">It stays on top until then.</param>
 [GenerateSerializer, Immutable, Alias("post")]
 public sealed record Post(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] string ClientId,
     [property: Id(1)] string Text,
     [property: Id(2)] long? ReplyTo,
@@ -15,7 +15,7 @@ public sealed record Post(
     [property: Id(5)] FileRef? File = null,
     [property: Id(6)] DateTimeOffset? Until = null,
     [property: Id(7)] bool GoodDeed = false
-) : RoomCommand(By)
+) : RoomCommand(Actor)
 {
     /// <summary>Where the text mentions a name that several people have: the ids of those who are meant.</summary>
     [Id(8)]
@@ -30,36 +30,36 @@ public sealed record Post(
 /// </summary>
 [GenerateSerializer, Immutable, Alias("edit")]
 public sealed record Edit(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] long Seq,
     [property: Id(1)] string ClientId,
     [property: Id(2)] string Text
-) : RoomCommand(By)
+) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Edit(this, draft);
 }
 
 /// <summary>The author removes a message or a 心得.</summary>
 [GenerateSerializer, Immutable, Alias("take-back")]
-public sealed record TakeBack(Actor By, [property: Id(0)] long Seq) : RoomCommand(By)
+public sealed record TakeBack(Actor Actor, [property: Id(0)] long Seq) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.TakingBack.Decide(this, draft);
 }
 
 [GenerateSerializer, Immutable, Alias("react")]
 public sealed record React(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] long Seq,
     [property: Id(1)] string Emoji,
     [property: Id(2)] bool On
-) : RoomCommand(By)
+) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.React(this, draft);
 }
 
 [GenerateSerializer, Immutable, Alias("hide")]
-public sealed record Hide(Actor By, [property: Id(0)] long Seq, [property: Id(1)] string Reason)
-    : RoomCommand(By),
+public sealed record Hide(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Reason)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override Phase During => Phase.Open | Phase.Over;

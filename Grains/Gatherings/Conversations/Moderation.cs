@@ -32,7 +32,7 @@ public sealed class Moderation(ITalk talk)
 
     public RoomAnswer Flag(Flag flag, Draft draft)
     {
-        if (Flags.HasFlagged(flag.Seq, flag.By.Member))
+        if (Flags.HasFlagged(flag.Seq, flag.Actor.Member))
         {
             return Done with { At = draft.At };
         }
@@ -42,16 +42,16 @@ public sealed class Moderation(ITalk talk)
             PlainText.CodePoints(reason) is 0 or > RoomLimits.ReasonCodePoints ? ModerationRefusals.FlagReason
             : talk.Posting.AuthorOf(flag.Seq) is not { } author
             || talk.Posting.IsHidden(flag.Seq)
-            || author == flag.By.Member
+            || author == flag.Actor.Member
                 ? ModerationRefusals.FlagTarget
-            : Flags.FlagsBy(flag.By.Member) >= RoomLimits.MaxFlags ? ModerationRefusals.FlagTooMany
+            : Flags.FlagsBy(flag.Actor.Member) >= RoomLimits.MaxFlags ? ModerationRefusals.FlagTooMany
             : null;
         if (refusal is not null)
         {
             return new RoomAnswer(refusal);
         }
 
-        var fact = new FlagFact(flag.Seq, flag.By.Member, reason, draft.At);
+        var fact = new FlagFact(flag.Seq, flag.Actor.Member, reason, draft.At);
         // Not audited: the author may be able to read the audit and must not learn who flagged.
         draft.Add(fact);
         draft.Add(new FlagRaised(flag.Seq, draft.At, talk.ThreadNode));
@@ -61,7 +61,7 @@ public sealed class Moderation(ITalk talk)
 
     public RoomAnswer Dismiss(DismissFlags dismiss, Draft draft)
     {
-        if (talk.Posting.AuthorOf(dismiss.Seq) == dismiss.By.Member)
+        if (talk.Posting.AuthorOf(dismiss.Seq) == dismiss.Actor.Member)
         {
             return new RoomAnswer(ModerationRefusals.FlagTarget);
         }
@@ -74,7 +74,7 @@ public sealed class Moderation(ITalk talk)
                 IsRemovedUnderReport(dismiss.Seq) ? FlagsSettled.TakenBack : FlagsSettled.Dismissed
             );
             // Without the seq: an officer who reads the audit must not learn that their own message was flagged.
-            draft.Audit(dismiss.By.Member, MessageActions.DismissFlags, talk.Id);
+            draft.Audit(dismiss.Actor.Member, MessageActions.DismissFlags, talk.Id);
         }
 
         return Done with
@@ -86,7 +86,7 @@ public sealed class Moderation(ITalk talk)
     public RoomAnswer Hide(Hide hide, Draft draft)
     {
         var reason = PlainText.Clean(hide.Reason);
-        var upholds = IsRemovedUnderReport(hide.Seq) && talk.Posting.AuthorOf(hide.Seq) != hide.By.Member;
+        var upholds = IsRemovedUnderReport(hide.Seq) && talk.Posting.AuthorOf(hide.Seq) != hide.Actor.Member;
         var refusal =
             reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints
                 ? ModerationRefusals.HideReason
@@ -102,14 +102,14 @@ public sealed class Moderation(ITalk talk)
         if (upholds)
         {
             Settle(draft, hide.Seq, FlagsSettled.TakenBack);
-            draft.Audit(hide.By.Member, MessageActions.UpholdFlags, talk.Id);
+            draft.Audit(hide.Actor.Member, MessageActions.UpholdFlags, talk.Id);
             return Done with { At = draft.At };
         }
 
         draft.Told.Add(talk.Posting.AuthorOf(hide.Seq)!);
         return Order(
             draft,
-            TakeAway(draft, hide.Seq, hide.By.Member, reason, FlagsSettled.Hidden),
+            TakeAway(draft, hide.Seq, hide.Actor.Member, reason, FlagsSettled.Hidden),
             MessageActions.Hide
         );
     }
@@ -117,17 +117,17 @@ public sealed class Moderation(ITalk talk)
     /// <summary>The author takes it back: then nobody is shown it any more, except those who decide an open report.</summary>
     public RoomAnswer TakeBack(TakeBack back, Draft draft)
     {
-        if (talk.Posting.AuthorOf(back.Seq) != back.By.Member)
+        if (talk.Posting.AuthorOf(back.Seq) != back.Actor.Member)
         {
             return new RoomAnswer(PostRefusals.EditOther);
         }
 
         if (!talk.Posting.IsHidden(back.Seq))
         {
-            talk.Write(draft, TakeAway(draft, back.Seq, back.By.Member, "", FlagsSettled.TakenBack));
+            talk.Write(draft, TakeAway(draft, back.Seq, back.Actor.Member, "", FlagsSettled.TakenBack));
         }
 
-        return talk.Posting.HiddenBy(back.Seq) == back.By.Member
+        return talk.Posting.HiddenBy(back.Seq) == back.Actor.Member
             ? Done with
             {
                 At = draft.At,
@@ -140,9 +140,9 @@ public sealed class Moderation(ITalk talk)
         var text = PlainText.Clean(appeal.Text, lines: true);
         // What its author took back is hidden by nobody else.
         if (
-            talk.Posting.AuthorOf(appeal.Seq) != appeal.By.Member
+            talk.Posting.AuthorOf(appeal.Seq) != appeal.Actor.Member
             || !talk.Posting.IsHidden(appeal.Seq)
-            || talk.Posting.HiddenBy(appeal.Seq) == appeal.By.Member
+            || talk.Posting.HiddenBy(appeal.Seq) == appeal.Actor.Member
         )
         {
             return new RoomAnswer(ModerationRefusals.AppealTarget);
@@ -172,13 +172,13 @@ public sealed class Moderation(ITalk talk)
             draft,
             new AppealFact(
                 appeal.Seq,
-                appeal.By.Member,
+                appeal.Actor.Member,
                 text,
                 draft.At,
                 Escalated: Flags.AppealOf(appeal.Seq) is { Escalated: true }
             )
         );
-        draft.Audit(appeal.By.Member, MessageActions.Appeal, talk.Id, $"{appeal.Seq}");
+        draft.Audit(appeal.Actor.Member, MessageActions.Appeal, talk.Id, $"{appeal.Seq}");
         return Done with { At = draft.At };
     }
 
@@ -187,7 +187,7 @@ public sealed class Moderation(ITalk talk)
         if (Flags.AppealOf(escalate.Seq) is { Restored: null, Escalated: false } appeal)
         {
             Put(draft, appeal with { Escalated = true });
-            draft.Audit(escalate.By.Member, MessageActions.Escalate, talk.Id, $"{appeal.Seq}");
+            draft.Audit(escalate.Actor.Member, MessageActions.Escalate, talk.Id, $"{appeal.Seq}");
         }
 
         return Done with
@@ -216,8 +216,8 @@ public sealed class Moderation(ITalk talk)
 
         // Who decided may not review (rules §8). Hub's only officer may give way, or note why the level above upholds it.
         var refusal =
-            Approval.Bars(decide.By, talk.Posting.HiddenBy(decide.Seq), appeal.Member)
-            && !Flow.MessageAppeal.IsAlone(decide.By, besides: appeal.Member)
+            Approval.Bars(decide.Actor, talk.Posting.HiddenBy(decide.Seq), appeal.Member)
+            && !Flow.MessageAppeal.IsAlone(decide.Actor, besides: appeal.Member)
                 ? ModerationRefusals.AppealSameOfficer
             : PlainText.CodePoints(note) > RoomLimits.ReasonCodePoints || (!decide.Restore && note.Length == 0)
                 ? ModerationRefusals.AppealNote
@@ -228,7 +228,7 @@ public sealed class Moderation(ITalk talk)
             return new RoomAnswer(refusal);
         }
 
-        Put(draft, appeal with { Restored = decide.Restore, DecidedBy = decide.By.Member, DecidedAt = draft.At });
+        Put(draft, appeal with { Restored = decide.Restore, DecidedBy = decide.Actor.Member, DecidedAt = draft.At });
         draft.Told.Add(appeal.Member);
         if (decide.Restore && talk.EarnedBy(decide.Seq) is { } earned)
         {
@@ -244,7 +244,7 @@ public sealed class Moderation(ITalk talk)
                 Seq = draft.NextSeq,
                 Kind = EntryKind.Restored,
                 At = draft.At,
-                Author = decide.By.Member,
+                Author = decide.Actor.Member,
                 AuthorName = null,
                 ClientId = null,
                 Target = decide.Seq,
@@ -254,7 +254,7 @@ public sealed class Moderation(ITalk talk)
                 draft.NextSeq,
                 EntryKind.AppealDenied,
                 draft.At,
-                decide.By.Member,
+                decide.Actor.Member,
                 Target: decide.Seq,
                 Text: note
             );
@@ -262,7 +262,7 @@ public sealed class Moderation(ITalk talk)
     }
 
     // What it earned is taken back by an entry of its own (rules §4).
-    public Entry TakeAway(Draft draft, long seq, string by, string reason, string outcome)
+    public Entry TakeAway(Draft draft, long seq, string actorId, string reason, string outcome)
     {
         // Hiding answers an open report. Taking back does not, and only clears away those that were decided.
         if (outcome == FlagsSettled.TakenBack ? !Flags.IsOpen(seq) : Flags.IsOpen(seq))
@@ -275,7 +275,7 @@ public sealed class Moderation(ITalk talk)
             draft.Add(new Award(talk.Posting.AuthorOf(seq)!, earned.Rule, earned.Source, draft.At, Reverses: true));
         }
 
-        return new Entry(draft.NextSeq, EntryKind.Hidden, draft.At, by, Target: seq, Text: reason);
+        return new Entry(draft.NextSeq, EntryKind.Hidden, draft.At, actorId, Target: seq, Text: reason);
     }
 
     private bool IsRemovedUnderReport(long seq) => Flags.IsOpen(seq) && talk.Posting.IsHidden(seq);

@@ -59,15 +59,15 @@ public sealed class PostingConsents(EntryLog log)
         }
 
         var rules = new PostingRules(node, ++_ownVersion, text);
-        draft.Add(new RulesFact(rules, set.By.Member, draft.At));
-        Consent(draft, rules, set.By.Member);
+        draft.Add(new RulesFact(rules, set.Actor.Member, draft.At));
+        Consent(draft, rules, set.Actor.Member);
         return log.Order(
             draft,
             new Entry(
                 draft.NextSeq,
                 EntryKind.PostingRules,
                 draft.At,
-                set.By.Member,
+                set.Actor.Member,
                 Subject: rules.Node,
                 Text: text,
                 Value: rules.Version
@@ -83,9 +83,9 @@ public sealed class PostingConsents(EntryLog log)
             return Refuse(PostRefusals.RulesVersion);
         }
 
-        if (!HasAccepted(accept.By.Member))
+        if (!HasAccepted(accept.Actor.Member))
         {
-            Consent(draft, rules, accept.By.Member);
+            Consent(draft, rules, accept.Actor.Member);
         }
 
         return Done with

@@ -54,14 +54,14 @@ public sealed record RulesRows(PostingRules? Current, int OwnVersion, IReadOnlyL
 /// at once.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("set-posting-rules")]
-public sealed record SetPostingRules(Actor By, [property: Id(0)] string Text) : RoomCommand(By), IOrder
+public sealed record SetPostingRules(Actor Actor, [property: Id(0)] string Text) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideRules(this, draft);
 }
 
 /// <summary>Accepts the version that holds here.</summary>
 [GenerateSerializer, Immutable, Alias("accept-rules")]
-public sealed record AcceptRules(Actor By, [property: Id(0)] int Version) : RoomCommand(By)
+public sealed record AcceptRules(Actor Actor, [property: Id(0)] int Version) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.AcceptRules(this, draft);
 }

@@ -22,12 +22,12 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingBook
 {
     public RoomAnswer Decide(TakeBack command, Draft draft)
     {
-        if (!host.Knows(command.By) || posting.Find(command.Seq) is not { } message)
+        if (!host.Knows(command.Actor) || posting.Find(command.Seq) is not { } message)
         {
             return Refuse(Rulebook.NotFound);
         }
 
-        if (message.Author != command.By.Member)
+        if (message.Author != command.Actor.Member)
         {
             return Refuse(TakeBackRefusals.Other);
         }

@@ -72,8 +72,8 @@ public sealed class TakenIds
     }
 
     /// <summary>What a room answers to a command whose id it knows; null where the id is new.</summary>
-    public RoomAnswer? Answer(Actor by, string clientId, Utterance said, Draft draft) =>
-        Find(by.Member, clientId, said) is var (seq, repeat)
+    public RoomAnswer? Answer(Actor actor, string clientId, Utterance said, Draft draft) =>
+        Find(actor.Member, clientId, said) is var (seq, repeat)
             ? new RoomAnswer(null, seq, draft.At, clientId) { Repeat = repeat }
             : null;
 }

@@ -30,14 +30,14 @@ public sealed class FeedBook(long fence)
 
     /// <summary>After a restart nothing is known of anybody, and their page is believed.</summary>
     public bool MayResume(OpenFeed open) =>
-        _resumable.GetValueOrDefault((open.By.Member, open.Kind), open.Tap) == open.Tap;
+        _resumable.GetValueOrDefault((open.Actor.Member, open.Kind), open.Tap) == open.Tap;
 
     public void NoteLapse(HeldFeed held) => _lapsed.Add(held);
 
     public void ForgetLapses(Predicate<HeldFeed> which) => _lapsed.RemoveAll(which);
 
     public bool HasLapsed(OpenFeed open) =>
-        _lapsed.Exists(it => (it.Owner.Member, it.Shown.Kind, it.Tap) == (open.By.Member, open.Kind, open.Tap));
+        _lapsed.Exists(it => (it.Owner.Member, it.Shown.Kind, it.Tap) == (open.Actor.Member, open.Kind, open.Tap));
 
     /// <summary>An open feed is judged by its owner's offices as they are now.</summary>
     public void Refresh(Actor owner)
@@ -61,10 +61,10 @@ public sealed class FeedBook(long fence)
 
     public void Open(OpenFeed open, int number, DateTimeOffset now)
     {
-        _open.Add(new HeldFeed(new Feed(number, open.Kind, open.By.Member, open.By.Name), open, now));
-        _resumable[(open.By.Member, open.Kind)] = open.Tap;
+        _open.Add(new HeldFeed(new Feed(number, open.Kind, open.Actor.Member, open.Actor.Name), open, now));
+        _resumable[(open.Actor.Member, open.Kind)] = open.Tap;
         ForgetLapses(it =>
-            it.Shown.Kind == open.Kind && (open.Kind == FeedKind.Screen || it.Owner.Member == open.By.Member)
+            it.Shown.Kind == open.Kind && (open.Kind == FeedKind.Screen || it.Owner.Member == open.Actor.Member)
         );
         NoteChange();
     }

@@ -13,12 +13,12 @@ public enum FeedKind
 /// <param name="WithSound">A screen brings the sound of its tab.</param>
 [GenerateSerializer, Immutable, Alias("open-feed")]
 public sealed record OpenFeed(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] FeedKind Kind,
     [property: Id(1)] string Tap,
     [property: Id(2)] bool Resume = false,
     [property: Id(3)] bool WithSound = false
-) : RoomCommand(By)
+) : RoomCommand(Actor)
 {
     /// <summary>The sender replaces a picture that is still on its way, so the answer to a frame is held only briefly.</summary>
     [Id(4)]
@@ -29,14 +29,14 @@ public sealed record OpenFeed(
 
 /// <summary>Closes one's own feed, or as an officer or the lecturer anyone's.</summary>
 [GenerateSerializer, Immutable, Alias("close-feed")]
-public sealed record CloseFeed(Actor By, [property: Id(0)] int Number) : RoomCommand(By)
+public sealed record CloseFeed(Actor Actor, [property: Id(0)] int Number) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Feeds.DecideClose(this, draft);
 }
 
 /// <summary>Asks whether the sender is in the room now, and so may see its feeds. It changes nothing.</summary>
 [GenerateSerializer, Immutable, Alias("see-feeds")]
-public sealed record SeeFeeds(Actor By) : RoomCommand(By)
+public sealed record SeeFeeds(Actor Actor) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Feeds.DecideSee(this);
 }

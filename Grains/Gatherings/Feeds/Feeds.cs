@@ -25,7 +25,7 @@ public sealed class Feeds(Room room)
 
     public RoomAnswer DecideOpen(OpenFeed open, Draft draft)
     {
-        var own = Book.Find(open.By.Member, open.Kind);
+        var own = Book.Find(open.Actor.Member, open.Kind);
         if (own?.Tap == open.Tap)
         {
             return Done with { Seq = own.Shown.Number, At = draft.At };
@@ -33,7 +33,7 @@ public sealed class Feeds(Room room)
 
         // A page that has only lost its network opens its feed as at first.
         open = Book.HasLapsed(open) ? open with { Resume = false } : open;
-        var refusal = AuthorizeSeen(open.By, open.Kind)
+        var refusal = AuthorizeSeen(open.Actor, open.Kind)
             ?? (
                 !RequestId.IsValid(open.Tap) ? PostRefusals.ClientId
                 : open.Resume && !Book.MayResume(open) ? FeedRefusals.Closed
@@ -43,7 +43,7 @@ public sealed class Feeds(Room room)
         return refusal is null
             ? Done with
             {
-                Seq = Book.Find(open.By.Member, open.Kind)!.Shown.Number,
+                Seq = Book.Find(open.Actor.Member, open.Kind)!.Shown.Number,
                 At = draft.At,
             }
             : Refuse(refusal);
@@ -51,21 +51,21 @@ public sealed class Feeds(Room room)
 
     public RoomAnswer DecideClose(CloseFeed close, Draft draft)
     {
-        if (!room.Knows(close.By))
+        if (!room.Knows(close.Actor))
         {
             return Refuse(Rulebook.NotFound);
         }
 
         var screen = room.Proceedings.Screen?.Feed == close.Number ? room.Proceedings.Screen : null;
-        var owner = screen?.By ?? Book.Find(close.Number)?.Owner.Member ?? close.By.Member;
-        var keepsOrder = room.IsOfficer(close.By) || (screen is not null && room.Stage.Leads(close.By));
-        if (owner != close.By.Member && !keepsOrder)
+        var owner = screen?.By ?? Book.Find(close.Number)?.Owner.Member ?? close.Actor.Member;
+        var keepsOrder = room.IsOfficer(close.Actor) || (screen is not null && room.Stage.Leads(close.Actor));
+        if (owner != close.Actor.Member && !keepsOrder)
         {
             return Refuse(RightRefusals.OfficerOnly);
         }
 
         Book.Close(Book.Find(close.Number));
-        Book.ForgetLapses(it => it.Shown.Number == close.Number && (keepsOrder || it.Owner.Member == close.By.Member));
+        Book.ForgetLapses(it => it.Shown.Number == close.Number && (keepsOrder || it.Owner.Member == close.Actor.Member));
         if (screen is not null)
         {
             EndScreen(draft);
@@ -80,11 +80,11 @@ public sealed class Feeds(Room room)
     /// <summary>An officer who follows from the console has no seat, but the room knows of them.</summary>
     public RoomAnswer DecideSee(SeeFeeds see)
     {
-        var who = room.Attendance.Find(see.By.Member);
+        var who = room.Attendance.Find(see.Actor.Member);
         var isHere =
             (who is { Inside: true } && (who.Connected || Guests.IsGuest(who.Member)))
-            || (who is { SitsIn: true } && room.IsOfficer(see.By));
-        return !room.Knows(see.By) ? Refuse(Rulebook.NotFound)
+            || (who is { SitsIn: true } && room.IsOfficer(see.Actor));
+        return !room.Knows(see.Actor) ? Refuse(Rulebook.NotFound)
             : isHere ? Done
             : Refuse(GatheringRefusals.NotInside);
     }
@@ -197,7 +197,7 @@ public sealed class Feeds(Room room)
         var current = room.Proceedings.Screen;
         if (open.Resume)
         {
-            if (current?.By != open.By.Member || Book.Screen is not null)
+            if (current?.By != open.Actor.Member || Book.Screen is not null)
             {
                 return FeedRefusals.Closed;
             }
@@ -206,7 +206,7 @@ public sealed class Feeds(Room room)
             return null;
         }
 
-        if (room.Stage.AuthorizeDisplace(open.By) is { } taken)
+        if (room.Stage.AuthorizeDisplace(open.Actor) is { } taken)
         {
             return taken;
         }
@@ -214,15 +214,15 @@ public sealed class Feeds(Room room)
         var number = Book.NextNumber(current?.Feed);
         Book.Close(Book.Screen);
         Book.Open(open, number, draft.At);
-        var screen = new SharedScreen(number, open.By.Member, open.By.Name, draft.At.ToUnixTimeMilliseconds());
+        var screen = new SharedScreen(number, open.Actor.Member, open.Actor.Name, draft.At.ToUnixTimeMilliseconds());
         room.Proceed(draft, room.Proceedings with { Screen = screen, Film = room.FilmShow.Music });
-        draft.Audit(open.By.Member, StageActions.Screen, room.Id);
+        draft.Audit(open.Actor.Member, StageActions.Screen, room.Id);
         return null;
     }
 
     private Refusal? OpenCamera(OpenFeed open, HeldFeed? own, Draft draft)
     {
-        if (!open.Resume && Voice.AuthorizeNew(open.By) is { } refusal)
+        if (!open.Resume && Voice.AuthorizeNew(open.Actor) is { } refusal)
         {
             return refusal;
         }
@@ -231,7 +231,7 @@ public sealed class Feeds(Room room)
         if (Book.Cameras is { Count: >= FeedLimits.MaxCameras } cameras)
         {
             var last = cameras.MinBy(it => Voice.PrecedenceOf(it.Owner))!;
-            if (Voice.PrecedenceOf(open.By) != Precedence.Stage || Voice.PrecedenceOf(last.Owner) == Precedence.Stage)
+            if (Voice.PrecedenceOf(open.Actor) != Precedence.Stage || Voice.PrecedenceOf(last.Owner) == Precedence.Stage)
             {
                 return FeedRefusals.AllCamerasInUse;
             }

@@ -31,7 +31,7 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
     public Feed Shown => shown;
     public string Tap => opened.Tap;
     public bool WithSound => opened.WithSound;
-    public Actor Owner { get; set; } = opened.By;
+    public Actor Owner { get; set; } = opened.Actor;
     public DateTimeOffset HeardAt { get; private set; } = openedAt;
     public DateTimeOffset DueAt { get; private set; } = openedAt;
 

@@ -47,8 +47,8 @@ public sealed record StageFilm(
 /// <summary>Plays, pauses or seeks, or with null takes the film off the stage. The sender has looked it up.</summary>
 /// <param name="Position">Null: from where it is.</param>
 [GenerateSerializer, Immutable, Alias("cue-film")]
-public sealed record CueFilm(Actor By, [property: Id(0)] StageFilm? Film, [property: Id(1)] long? Position = null)
-    : RoomCommand(By)
+public sealed record CueFilm(Actor Actor, [property: Id(0)] StageFilm? Film, [property: Id(1)] long? Position = null)
+    : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.FilmShow.DecideCue(this, draft);
 }

@@ -17,10 +17,10 @@ public sealed class FilmShow(Room room)
         var current = room.Proceedings.Film;
         var staying = current?.Id == cue.Film?.Id ? current : null;
         var refusal =
-            room.Stage.AuthorizePresent(cue.By) is { } notOnStage ? notOnStage
+            room.Stage.AuthorizePresent(cue.Actor) is { } notOnStage ? notOnStage
             : cue.Film is not null && room.Proceedings.Split is not null ? GroupRefusals.Out
-            : current is not null && current.By != cue.By.Member && !room.Stage.Leads(cue.By) ? FeedRefusals.Taken
-            : cue.Film is { Video: true } ? room.Stage.AuthorizeDisplace(cue.By)
+            : current is not null && current.By != cue.Actor.Member && !room.Stage.Leads(cue.Actor) ? FeedRefusals.Taken
+            : cue.Film is { Video: true } ? room.Stage.AuthorizeDisplace(cue.Actor)
             : null;
         if (refusal is not null)
         {
@@ -42,7 +42,7 @@ public sealed class FilmShow(Room room)
         {
             Sql played = $"update film set played = 1 where id = {next.Id}";
             draft.Add(PlanFact.May(played));
-            draft.Audit(cue.By.Member, StageActions.Film, room.Id, next.Id);
+            draft.Audit(cue.Actor.Member, StageActions.Film, room.Id, next.Id);
         }
 
         return Done with

@@ -26,7 +26,7 @@ public sealed class Chairing(Room room)
 
     public RoomAnswer DecideChair(PassChair pass, Draft draft)
     {
-        if (!MayChair(pass.By) || !MayChair(pass.To))
+        if (!MayChair(pass.Actor) || !MayChair(pass.To))
         {
             return Refuse(AgendaRefusals.ChairNamed);
         }
@@ -36,7 +36,7 @@ public sealed class Chairing(Room room)
             return Done with { At = draft.At };
         }
 
-        if (!IsChair(pass.By) && !Rights.IsSecretary(pass.By, room.Charter.Node) && !ChairIsGone(draft.At))
+        if (!IsChair(pass.Actor) && !Rights.IsSecretary(pass.Actor, room.Charter.Node) && !ChairIsGone(draft.At))
         {
             return Refuse(AgendaRefusals.ChairHere);
         }
@@ -53,13 +53,13 @@ public sealed class Chairing(Room room)
                 FormerChairs = [.. former.Where(it => it.Member != pass.To.Member)],
             }
         );
-        draft.Audit(pass.By.Member, RoomActions.Chair, room.Id, pass.To.Member);
+        draft.Audit(pass.Actor.Member, RoomActions.Chair, room.Id, pass.To.Member);
         return Done with { At = draft.At };
     }
 
     public RoomAnswer DecideRecorder(NameRecorder name, Draft draft)
     {
-        if (AuthorizeChair(name.By) is { } refusal)
+        if (AuthorizeChair(name.Actor) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -67,7 +67,7 @@ public sealed class Chairing(Room room)
         if (name.Recorder != room.Proceedings.Recorder)
         {
             room.Proceed(draft, room.Proceedings with { Recorder = name.Recorder });
-            draft.Audit(name.By.Member, RoomActions.Recorder, room.Id, name.Recorder?.Member ?? "");
+            draft.Audit(name.Actor.Member, RoomActions.Recorder, room.Id, name.Recorder?.Member ?? "");
         }
 
         return Done with
@@ -85,9 +85,9 @@ public sealed class Chairing(Room room)
     }
 
     /// <summary>A chair who ticks off the people in the hall has come, even without opening the room.</summary>
-    public void NoteRollCall(Actor by, Draft draft)
+    public void NoteRollCall(Actor actor, Draft draft)
     {
-        if (room.IsOpen && !room.Terms.Chaired && MayChair(by))
+        if (room.IsOpen && !room.Terms.Chaired && MayChair(actor))
         {
             room.Change(draft, room.Terms with { Chaired = true });
         }
@@ -99,8 +99,8 @@ public sealed class Chairing(Room room)
             room.IsOpen
             && !room.Terms.Chaired
             && command is Enter { IsProgram: false } or IOrder
-            && MayChair(command.By)
-            && (command is IOrder || room.Attendance.Find(command.By.Member) is { SitsIn: false })
+            && MayChair(command.Actor)
+            && (command is IOrder || room.Attendance.Find(command.Actor.Member) is { SitsIn: false })
         )
         {
             room.Change(draft, room.Terms with { Chaired = true });

@@ -9,7 +9,7 @@ public sealed class Floor(Room room)
 
     public RoomAnswer DecideRaise(RaiseHand raise, Draft draft)
     {
-        var member = raise.By.Member;
+        var member = raise.Actor.Member;
         var refusal =
             room.Attendance.Find(member) is not { Inside: true } ? GatheringRefusals.NotInside
             : room.Log.Fold.IsMuted(member) ? PostRefusals.Muted
@@ -32,26 +32,26 @@ public sealed class Floor(Room room)
         }
 
         var kind = raise.Order ? EntryKind.OrderRaised : EntryKind.HandRaised;
-        var entry = new Entry(draft.NextSeq, kind, draft.At, member, raise.By.Name, Value: _floor.SpokenBy(member));
+        var entry = new Entry(draft.NextSeq, kind, draft.At, member, raise.Actor.Name, Value: _floor.SpokenBy(member));
         room.Log.Write(draft, entry);
         return Done with { Seq = entry.Seq, At = entry.At };
     }
 
     public RoomAnswer DecideLower(LowerHand lower, Draft draft)
     {
-        var own = lower.Member.Length == 0 || lower.Member == lower.By.Member;
-        if (own ? !room.Knows(lower.By) : !room.IsOfficer(lower.By))
+        var own = lower.Member.Length == 0 || lower.Member == lower.Actor.Member;
+        if (own ? !room.Knows(lower.Actor) : !room.IsOfficer(lower.Actor))
         {
-            return room.RefuseOrder(lower.By);
+            return room.RefuseOrder(lower.Actor);
         }
 
-        var member = own ? lower.By.Member : lower.Member;
+        var member = own ? lower.Actor.Member : lower.Member;
         if (room.Log.Fold.Floor.HandOf(member) is null)
         {
             return Done with { At = draft.At };
         }
 
-        var entry = new Entry(draft.NextSeq, EntryKind.HandLowered, draft.At, lower.By.Member, Subject: member);
+        var entry = new Entry(draft.NextSeq, EntryKind.HandLowered, draft.At, lower.Actor.Member, Subject: member);
         if (!own)
         {
             return room.Log.Order(draft, entry, FloorActions.Skip);
@@ -104,7 +104,7 @@ public sealed class Floor(Room room)
                 draft.NextSeq,
                 EntryKind.FloorGiven,
                 draft.At,
-                give.By.Member,
+                give.Actor.Member,
                 Subject: member,
                 Text: name,
                 Value: until
@@ -119,7 +119,7 @@ public sealed class Floor(Room room)
         {
             room.Log.Order(
                 draft,
-                new Entry(draft.NextSeq, EntryKind.HandLowered, draft.At, clear.By.Member, Subject: hand.Member),
+                new Entry(draft.NextSeq, EntryKind.HandLowered, draft.At, clear.Actor.Member, Subject: hand.Member),
                 FloorActions.Skip
             );
         }
@@ -134,13 +134,13 @@ public sealed class Floor(Room room)
     {
         if (room.Log.Fold.Floor.Speaker is not { } speaker)
         {
-            return room.IsOfficer(end.By) ? Done with { At = draft.At } : room.RefuseOrder(end.By);
+            return room.IsOfficer(end.Actor) ? Done with { At = draft.At } : room.RefuseOrder(end.Actor);
         }
 
-        var entry = new Entry(draft.NextSeq, EntryKind.FloorEnded, draft.At, end.By.Member, Subject: speaker.Member);
-        if (speaker.Member != end.By.Member)
+        var entry = new Entry(draft.NextSeq, EntryKind.FloorEnded, draft.At, end.Actor.Member, Subject: speaker.Member);
+        if (speaker.Member != end.Actor.Member)
         {
-            return room.IsOfficer(end.By) ? room.Log.Order(draft, entry, FloorActions.End) : room.RefuseOrder(end.By);
+            return room.IsOfficer(end.Actor) ? room.Log.Order(draft, entry, FloorActions.End) : room.RefuseOrder(end.Actor);
         }
 
         room.Log.Write(draft, entry);
@@ -161,8 +161,8 @@ public sealed class Floor(Room room)
 
         var now = (draft.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
         var entry = pause.On
-            ? new Entry(draft.NextSeq, EntryKind.FloorPaused, draft.At, pause.By.Member, Value: speaker.EndsAt - now)
-            : new Entry(draft.NextSeq, EntryKind.FloorResumed, draft.At, pause.By.Member, Value: speaker.Left + now);
+            ? new Entry(draft.NextSeq, EntryKind.FloorPaused, draft.At, pause.Actor.Member, Value: speaker.EndsAt - now)
+            : new Entry(draft.NextSeq, EntryKind.FloorResumed, draft.At, pause.Actor.Member, Value: speaker.Left + now);
         return room.Log.Order(draft, entry, pause.On ? FloorActions.Pause : FloorActions.Resume);
     }
 
@@ -184,7 +184,7 @@ public sealed class Floor(Room room)
                 draft.NextSeq,
                 EntryKind.FloorRules,
                 draft.At,
-                rules.By.Member,
+                rules.Actor.Member,
                 Text: rules.Fair ? FloorState.FairMode : null,
                 Value: rules.Seconds
             ),

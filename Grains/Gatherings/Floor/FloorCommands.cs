@@ -4,14 +4,14 @@ namespace Grains.Gatherings;
 /// Asks for the floor; <paramref name="Order"/>: for a point of order. Again with the other kind changes it.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("raise-hand")]
-public sealed record RaiseHand(Actor By, [property: Id(0)] bool Order) : RoomCommand(By)
+public sealed record RaiseHand(Actor Actor, [property: Id(0)] bool Order) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideRaise(this, draft);
 }
 
 /// <summary>Takes a hand down: one's own, or as an officer anyone's (skip).</summary>
 [GenerateSerializer, Immutable, Alias("lower-hand")]
-public sealed record LowerHand(Actor By, [property: Id(0)] string Member) : RoomCommand(By)
+public sealed record LowerHand(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideLower(this, draft);
 }
@@ -21,7 +21,7 @@ public sealed record LowerHand(Actor By, [property: Id(0)] string Member) : Room
 /// inside.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("give-floor")]
-public sealed record GiveFloor(Actor By, [property: Id(0)] string Member) : RoomCommand(By), IOrder
+public sealed record GiveFloor(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor), IOrder
 {
     /// <summary>The member need not have raised a hand.</summary>
     [Id(1)]
@@ -32,21 +32,21 @@ public sealed record GiveFloor(Actor By, [property: Id(0)] string Member) : Room
 
 /// <summary>Empties the queue, for instance when question time is over. Who speaks keeps the floor.</summary>
 [GenerateSerializer, Immutable, Alias("lower-all-hands")]
-public sealed record LowerAllHands(Actor By) : RoomCommand(By), IOrder
+public sealed record LowerAllHands(Actor Actor) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideLowerAllHands(this, draft);
 }
 
 /// <summary>Ends the turn of who has the floor: the speaker, or an officer.</summary>
 [GenerateSerializer, Immutable, Alias("end-floor")]
-public sealed record EndFloor(Actor By) : RoomCommand(By)
+public sealed record EndFloor(Actor Actor) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideEndFloor(this, draft);
 }
 
 /// <summary>Stops and restarts the speaker's time.</summary>
 [GenerateSerializer, Immutable, Alias("pause-floor")]
-public sealed record PauseFloor(Actor By, [property: Id(0)] bool On) : RoomCommand(By), IOrder
+public sealed record PauseFloor(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecidePause(this, draft);
 }
@@ -55,8 +55,8 @@ public sealed record PauseFloor(Actor By, [property: Id(0)] bool On) : RoomComma
 /// Fair mode, and the time per person in seconds (0: no limit). Who is speaking keeps the time given.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("set-floor-rules")]
-public sealed record SetFloorRules(Actor By, [property: Id(0)] bool Fair, [property: Id(1)] int Seconds)
-    : RoomCommand(By),
+public sealed record SetFloorRules(Actor Actor, [property: Id(0)] bool Fair, [property: Id(1)] int Seconds)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideFloorRules(this, draft);

@@ -43,13 +43,13 @@ public sealed class Leading(Room room)
 
     /// <summary>They hold in later gatherings too, so who only summoned this one does not set them.</summary>
     public RoomAnswer DecideRules(SetPostingRules set, Draft draft) =>
-        Rights.AuthorizeOfficer(set.By, room.Charter.NodePath) is { } refusal
+        Rights.AuthorizeOfficer(set.Actor, room.Charter.NodePath) is { } refusal
             ? Refuse(OutsideTree.IsOutside(room.Charter.NodePath) ? VirtualRefusals.LeaderOnly : refusal)
             : room.Conversation.Rules.Publish(set, room.Charter.Node, draft);
 
     public RoomAnswer JudgeAppeal(DecideAppeal decide, Draft draft) =>
         room.Conversation.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
-        && Rights.AuthorizeSuperior(decide.By, room.Charter.NodePath) is not null
+        && Rights.AuthorizeSuperior(decide.Actor, room.Charter.NodePath) is not null
             ? Refuse(ModerationRefusals.AppealAbove)
             : room.Conversation.Moderation.Decide(decide, draft);
 
@@ -62,7 +62,7 @@ public sealed class Leading(Room room)
 
         var text = PlainText.Clean(decide.Text, lines: true);
         var said = new Utterance(EntryKind.Decision, text);
-        if (room.Conversation.Posting.Taken.Answer(decide.By, decide.ClientId, said, draft) is { } repeated)
+        if (room.Conversation.Posting.Taken.Answer(decide.Actor, decide.ClientId, said, draft) is { } repeated)
         {
             return repeated;
         }
@@ -79,8 +79,8 @@ public sealed class Leading(Room room)
                 draft.NextSeq,
                 EntryKind.Decision,
                 draft.At,
-                decide.By.Member,
-                decide.By.Name,
+                decide.Actor.Member,
+                decide.Actor.Name,
                 decide.ClientId,
                 Text: text,
                 Value: item
@@ -104,7 +104,7 @@ public sealed class Leading(Room room)
         draft.News.Add(("again", [.. absent[false]]));
         return room.Log.Order(
             draft,
-            new Entry(draft.NextSeq, EntryKind.SummonedAgain, draft.At, again.By.Member),
+            new Entry(draft.NextSeq, EntryKind.SummonedAgain, draft.At, again.Actor.Member),
             RoomActions.SummonAgain
         );
     }
@@ -132,7 +132,7 @@ public sealed class Leading(Room room)
         draft.Add(new Call(draft.At, who.Member));
         draft.Add(new Reminder(who.Member, draft.At));
         draft.News.Add(("again", [who.Member]));
-        draft.Audit(remind.By.Member, RoomActions.Remind, room.Charter.Id, who.Member);
+        draft.Audit(remind.Actor.Member, RoomActions.Remind, room.Charter.Id, who.Member);
         return Done with { At = draft.At };
     }
 

@@ -8,8 +8,8 @@ namespace Grains.Gatherings;
 /// Keeps a member from speaking, who reads the <paramref name="Reason"/>; without one the member may speak again.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("mute")]
-public sealed record Mute(Actor By, [property: Id(0)] string Member, [property: Id(2)] string? Reason)
-    : RoomCommand(By),
+public sealed record Mute(Actor Actor, [property: Id(0)] string Member, [property: Id(2)] string? Reason)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideMute(this, draft);
@@ -17,7 +17,7 @@ public sealed record Mute(Actor By, [property: Id(0)] string Member, [property: 
 
 /// <summary>At most one message per member and <paramref name="Seconds"/> (0–60; 0 ends slow mode).</summary>
 [GenerateSerializer, Immutable, Alias("set-slow-mode")]
-public sealed record SetSlowMode(Actor By, [property: Id(0)] int Seconds) : RoomCommand(By), IOrder
+public sealed record SetSlowMode(Actor Actor, [property: Id(0)] int Seconds) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.SetSlowMode(this, draft);
 }
@@ -26,15 +26,15 @@ public sealed record SetSlowMode(Actor By, [property: Id(0)] int Seconds) : Room
 /// Moves the end by <paramref name="Minutes"/> (1–60); only an election takes it past the longest length of its kind.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("extend")]
-public sealed record Extend(Actor By, [property: Id(0)] int Minutes) : RoomCommand(By), IOrder
+public sealed record Extend(Actor Actor, [property: Id(0)] int Minutes) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Lifecycle.DecideExtend(this, draft);
 }
 
 /// <summary>Puts a decision on record (≤500 characters).</summary>
 [GenerateSerializer, Immutable, Alias("decide")]
-public sealed record Decide(Actor By, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
-    : RoomCommand(By),
+public sealed record Decide(Actor Actor, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideDecision(this, draft);
@@ -42,7 +42,7 @@ public sealed record Decide(Actor By, [property: Id(0)] string ClientId, [proper
 
 /// <summary>Calls the absent once more; at most once a minute.</summary>
 [GenerateSerializer, Immutable, Alias("summon-again")]
-public sealed record SummonAgain(Actor By) : RoomCommand(By), IOrder
+public sealed record SummonAgain(Actor Actor) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideAgain(this, draft);
 }
@@ -51,13 +51,13 @@ public sealed record SummonAgain(Actor By) : RoomCommand(By), IOrder
 /// Calls one absent member once more; at most once a minute. Only that member and the audit learn of it.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("remind")]
-public sealed record Remind(Actor By, [property: Id(0)] string Member) : RoomCommand(By), IOrder
+public sealed record Remind(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideRemind(this, draft);
 }
 
 [GenerateSerializer, Immutable, Alias("close")]
-public sealed record Close(Actor By) : RoomCommand(By), IOrder
+public sealed record Close(Actor Actor) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Lifecycle.DecideClose(this, draft);
 }

@@ -55,7 +55,7 @@ internal sealed class BreakoutGrain(
     {
         await Find();
         // A latecomer may be here before the gathering's word.
-        if (OpenRoom is { } room && Array.Exists(commands, it => MayComeFirst(it) && !room.IsSeated(it.By.Member)))
+        if (OpenRoom is { } room && Array.Exists(commands, it => MayComeFirst(it) && !room.IsSeated(it.Actor.Member)))
         {
             await Refresh();
         }
@@ -155,7 +155,7 @@ internal sealed class BreakoutGrain(
     }
 
     private static bool MayComeFirst(RoomCommand command) =>
-        command is Enter or CallChair || Guests.IsGuest(command.By.Member);
+        command is Enter or CallChair || Guests.IsGuest(command.Actor.Member);
 
     /// <summary>An id can be asked for before its group exists, so an activation that found none looks again.</summary>
     private async Task Find(CancellationToken cancellation = default)
@@ -176,7 +176,7 @@ internal sealed class BreakoutGrain(
     {
         if (Array.Exists(commands, static it => it is OpenMicrophone))
         {
-            await LocateSpeakers(room, commands.OfType<OpenMicrophone>().Select(static it => it.By.Member));
+            await LocateSpeakers(room, commands.OfType<OpenMicrophone>().Select(static it => it.Actor.Member));
         }
 
         return room.Decide;

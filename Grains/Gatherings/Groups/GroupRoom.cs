@@ -113,22 +113,22 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         {
             _ when !IsOpen => Refuse(command, GroupRefusals.NotOut),
             Exit exit => Release(exit, draft),
-            _ when RosterScope.CheckOwner(_hall, command.By) is { } reset => Refuse(command, reset),
-            Enter { Watching: false } enter when MayEnter(enter.By, draft.At) => Admit(enter, draft),
-            CallChair { On: false } call when MayVisit(call.By) => SetCall(on: false, draft),
-            _ when !Knows(command.By) => Refuse(command, Rulebook.NotFound),
-            Post or Edit or OpenMicrophone or WriteSummary when IsMuted(command.By.Member) => Refuse(
+            _ when RosterScope.CheckOwner(_hall, command.Actor) is { } reset => Refuse(command, reset),
+            Enter { Watching: false } enter when MayEnter(enter.Actor, draft.At) => Admit(enter, draft),
+            CallChair { On: false } call when MayVisit(call.Actor) => SetCall(on: false, draft),
+            _ when !Knows(command.Actor) => Refuse(command, Rulebook.NotFound),
+            Post or Edit or OpenMicrophone or WriteSummary when IsMuted(command.Actor.Member) => Refuse(
                 command,
                 PostRefusals.Muted
             ),
             Post { Picture: null, Clip: null, File: null } post => Conversation.Post(post, draft),
             Edit edit => Conversation.Edit(edit, draft),
             TakeBack back => Conversation.TakingBack.Decide(back, draft),
-            CallChair call => IsSeated(call.By.Member) ? SetCall(call.On, draft) : Refuse(GroupRefusals.Caller),
+            CallChair call => IsSeated(call.Actor.Member) ? SetCall(call.On, draft) : Refuse(GroupRefusals.Caller),
             React react => Conversation.React(react, draft),
             OpenMicrophone open => Microphones.Open(open, draft),
             CloseMicrophone close => Microphones.Close(close, draft),
-            WriteSummary write => IsSeated(write.By.Member)
+            WriteSummary write => IsSeated(write.Actor.Member)
                 ? Summary.Write(write, draft)
                 : Refuse(GroupRefusals.Visitor),
             _ => Refuse(command, GroupRefusals.NotHere),
@@ -191,8 +191,8 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 
     private RoomAnswer Admit(Enter enter, Draft draft)
     {
-        var member = enter.By.Member;
-        if (Rights.AuthorizeSigned(enter.By, _hall.NodePath) is { } unsigned)
+        var member = enter.Actor.Member;
+        if (Rights.AuthorizeSigned(enter.Actor, _hall.NodePath) is { } unsigned)
         {
             return Refuse(unsigned);
         }
@@ -205,10 +205,10 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 
         if (!IsSeated(member))
         {
-            BeginVisit(enter.By, draft);
+            BeginVisit(enter.Actor, draft);
         }
 
-        var entrance = Conversation.EntranceOf(enter.By, draft.At) with
+        var entrance = Conversation.EntranceOf(enter.Actor, draft.At) with
         {
             Officer = false,
             MaySpeak = !IsMuted(member),
@@ -238,7 +238,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     // The announcement ends only with a leave that is seen here. In doubt, a visitor stays announced.
     private RoomAnswer Release(Exit exit, Draft draft)
     {
-        var member = exit.By.Member;
+        var member = exit.Actor.Member;
         _devices.Remove(member, draft.Node, exit.Device);
         if (_devices.Has(member))
         {

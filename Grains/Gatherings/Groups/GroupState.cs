@@ -31,15 +31,15 @@ public enum SummaryStep
 
 /// <param name="Text">Null keeps the text. A new one is taken only from the person who began to write last.</param>
 [GenerateSerializer, Immutable, Alias("write-summary")]
-public sealed record WriteSummary(Actor By, [property: Id(0)] SummaryStep Step, [property: Id(1)] string? Text)
-    : RoomCommand(By)
+public sealed record WriteSummary(Actor Actor, [property: Id(0)] SummaryStep Step, [property: Id(1)] string? Text)
+    : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => new(Rulebook.NotFound);
 }
 
 /// <summary>A group's people call the chair and take the call back. Whoever may visit can dismiss it.</summary>
 [GenerateSerializer, Immutable, Alias("call-chair")]
-public sealed record CallChair(Actor By, [property: Id(0)] bool On) : RoomCommand(By)
+public sealed record CallChair(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => new(Rulebook.NotFound);
 }

@@ -11,9 +11,9 @@ internal sealed class GroupSummary(GroupRoom room)
     {
         var group = room.Proceedings.Group!;
         var text = write.Text is null ? group.Summary : PlainText.Clean(write.Text, lines: true);
-        var isOthers = group.Writer is { } writer && writer.Member != write.By.Member;
+        var isOthers = group.Writer is { } writer && writer.Member != write.Actor.Member;
         var refusal =
-            !room.IsInside(write.By.Member) ? GatheringRefusals.NotInside
+            !room.IsInside(write.Actor.Member) ? GatheringRefusals.NotInside
             : isOthers && (group.IsWriting || write.Text is not null) ? GroupRefusals.OtherWriter
             : PlainText.CodePoints(text) > Breakout.SummaryCodePoints ? GroupRefusals.SummaryLength
             : write.Step == SummaryStep.HandIn && text.Length == 0 ? GroupRefusals.SummaryLength
@@ -27,7 +27,7 @@ internal sealed class GroupSummary(GroupRoom room)
         var next = group with
         {
             Summary = text,
-            Writer = NamedPerson.Of(write.By),
+            Writer = NamedPerson.Of(write.Actor),
             IsWriting = write.Step == SummaryStep.Write,
             HandedIn = write.Step == SummaryStep.HandIn || (group.HandedIn && text == group.Summary),
         };

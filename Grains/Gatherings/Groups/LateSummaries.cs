@@ -22,8 +22,8 @@ public sealed class LateSummaries(Room room)
 
     public RoomAnswer Write(WriteLateSummary write, Draft draft)
     {
-        var member = write.By.Member;
-        if (!room.Knows(write.By) || !_rows.TryGetValue(write.Group, out var row) || !row.HasSeat(member))
+        var member = write.Actor.Member;
+        if (!room.Knows(write.Actor) || !_rows.TryGetValue(write.Group, out var row) || !row.HasSeat(member))
         {
             return Refuse(Rulebook.NotFound);
         }

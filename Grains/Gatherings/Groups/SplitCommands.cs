@@ -33,15 +33,15 @@ public sealed record SplitAnswer([property: Id(0)] Refusal? Refusal, [property: 
 
 /// <summary>Asks for the sender's group. A latecomer gets one now; the chair and observers get none.</summary>
 [GenerateSerializer, Immutable, Alias("find-group")]
-public sealed record FindGroup(Actor By) : RoomCommand(By)
+public sealed record FindGroup(Actor Actor) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.DecideFindGroup(this, draft);
 }
 
 /// <summary>Puts a member or guest into a group. The answer names the group that they have left.</summary>
 [GenerateSerializer, Immutable, Alias("move-to-group")]
-public sealed record MoveToGroup(Actor By, [property: Id(0)] string Member, [property: Id(1)] string Group)
-    : RoomCommand(By),
+public sealed record MoveToGroup(Actor Actor, [property: Id(0)] string Member, [property: Id(1)] string Group)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.DecideMove(this, draft);
@@ -51,27 +51,27 @@ public sealed record MoveToGroup(Actor By, [property: Id(0)] string Member, [pro
 /// <param name="Replaces">The text that the writer saw. If it is given, no other is overwritten.</param>
 [GenerateSerializer, Immutable, Alias("write-late-summary")]
 public sealed record WriteLateSummary(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] string Group,
     [property: Id(1)] SummaryStep Step,
     [property: Id(2)] string? Text,
     [property: Id(3)] string? Replaces
-) : RoomCommand(By)
+) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.LateSummaries.Write(this, draft);
 }
 
 /// <summary>Moves the groups' end to a later moment, in Unix milliseconds; with null, they return now.</summary>
 [GenerateSerializer, Immutable, Alias("end-groups")]
-public sealed record EndGroups(Actor By, [property: Id(0)] long? At) : RoomCommand(By), IOrder
+public sealed record EndGroups(Actor Actor, [property: Id(0)] long? At) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.DecideEndGroups(this, draft);
 }
 
 /// <summary>A message in the hall that every group is shown.</summary>
 [GenerateSerializer, Immutable, Alias("tell-groups")]
-public sealed record TellGroups(Actor By, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
-    : RoomCommand(By),
+public sealed record TellGroups(Actor Actor, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.DecideTellGroups(this, draft);

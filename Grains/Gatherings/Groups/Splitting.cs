@@ -12,23 +12,23 @@ public sealed class Splitting(Room room)
 
     public LateSummaries LateSummaries { get; } = new(room);
 
-    public Refusal? ValidateSplit(Actor by, SplitRequest request) =>
+    public Refusal? ValidateSplit(Actor actor, SplitRequest request) =>
         !room.IsOpen ? GatheringRefusals.NotOpen
-        : room.Chairing.AuthorizeChair(by) is { } refusal ? refusal
+        : room.Chairing.AuthorizeChair(actor) is { } refusal ? refusal
         : request.By is not { } how || !Enum.IsDefined(how) ? Rulebook.Invalid
         : how == SplitBy.Random && request.Size is not (>= 2 and <= Breakout.MaxPeople) ? GroupRefusals.Size
         : null;
 
     /// <summary>Somebody in the hall without a phone cannot take part; they get a group when they open the room.</summary>
     public (Refusal? Refusal, PlannedGroup[] Groups) Plan(
-        Actor by,
+        Actor actor,
         SplitRequest request,
         IReadOnlyDictionary<string, SplitUnit> units
     )
     {
         GroupSeat[] people =
         [
-            .. room.Attendance.People.Where(who => HasDevice(who) && GoesToAGroup(who, by.Member)).Select(SeatOf),
+            .. room.Attendance.People.Where(who => HasDevice(who) && GoesToAGroup(who, actor.Member)).Select(SeatOf),
         ];
         if (people.Length < 2)
         {
@@ -42,13 +42,13 @@ public sealed class Splitting(Room room)
         return groups.Length > Breakout.MaxGroups ? (GroupRefusals.TooMany, []) : (null, groups);
     }
 
-    public Refusal? Split(Actor by, SplitRequest request, PlannedGroup[] groups, Draft draft)
+    public Refusal? Split(Actor actor, SplitRequest request, PlannedGroup[] groups, Draft draft)
     {
         var question = Texts.Required(() => request.Question);
         if (room.Proceedings.Split is { } running)
         {
             // The answer was lost, and the chair's page asks again.
-            return (running.Leader, running.Question, running.By) == (by.Member, question, request.By)
+            return (running.Leader, running.Question, running.By) == (actor.Member, question, request.By)
                 ? null
                 : GroupRefusals.Out;
         }
@@ -88,16 +88,16 @@ public sealed class Splitting(Room room)
             draft,
             room.Proceedings with
             {
-                Split = new GroupSplit(round, question!, request.By!.Value, endsAt, by.Member),
+                Split = new GroupSplit(round, question!, request.By!.Value, endsAt, actor.Member),
             }
         );
-        draft.Audit(by.Member, GroupActions.Split, room.Id, $"{groups.Length}");
+        draft.Audit(actor.Member, GroupActions.Split, room.Id, $"{groups.Length}");
         return null;
     }
 
     public RoomAnswer DecideFindGroup(FindGroup find, Draft draft)
     {
-        if (room.Attendance.Find(find.By.Member) is not { } who)
+        if (room.Attendance.Find(find.Actor.Member) is not { } who)
         {
             return Refuse(Rulebook.NotFound);
         }
@@ -120,7 +120,7 @@ public sealed class Splitting(Room room)
 
     public RoomAnswer DecideMove(MoveToGroup move, Draft draft)
     {
-        if (room.Chairing.AuthorizeChair(move.By) is { } notChair)
+        if (room.Chairing.AuthorizeChair(move.Actor) is { } notChair)
         {
             return Refuse(notChair);
         }
@@ -154,13 +154,13 @@ public sealed class Splitting(Room room)
 
         Seat(move.Group, SeatOf(who!), draft);
         (draft.MovedPeople ??= []).Add(move.Member);
-        draft.Audit(move.By.Member, GroupActions.Move, room.Id, move.Member);
+        draft.Audit(move.Actor.Member, GroupActions.Move, room.Id, move.Member);
         return Done with { At = draft.At, Group = from };
     }
 
     public RoomAnswer DecideEndGroups(EndGroups end, Draft draft)
     {
-        if (room.Chairing.AuthorizeChair(end.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(end.Actor) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -173,7 +173,7 @@ public sealed class Splitting(Room room)
         if (end.At is not { } at)
         {
             CallGroupsBack(draft);
-            draft.Audit(end.By.Member, GroupActions.End, room.Id);
+            draft.Audit(end.Actor.Member, GroupActions.End, room.Id);
         }
         else if (at > split.EndsAt)
         {
@@ -198,7 +198,7 @@ public sealed class Splitting(Room room)
             return Refuse(GroupRefusals.NotOut);
         }
 
-        var posted = room.Conversation.Post(new Post(tell.By, tell.ClientId, tell.Text, null, null), draft);
+        var posted = room.Conversation.Post(new Post(tell.Actor, tell.ClientId, tell.Text, null, null), draft);
         if (posted.Refusal is null && posted.Seq > (split.Notice ?? split.Round))
         {
             room.Proceed(draft, room.Proceedings with { Split = split with { Notice = posted.Seq } });

@@ -89,7 +89,7 @@ public sealed class Lifecycle(Room room)
             && !room.Overtime.AwaitsNextVote(draft.At)
         )
         {
-            CloseRoom(draft, by: null, ended);
+            CloseRoom(draft, actor: null, ended);
         }
         else if (
             !_warned
@@ -118,7 +118,7 @@ public sealed class Lifecycle(Room room)
                 draft.NextSeq,
                 EntryKind.Extended,
                 draft.At,
-                extend.By.Member,
+                extend.Actor.Member,
                 Value: until.ToUnixTimeMilliseconds()
             ),
             RoomActions.Extend
@@ -128,7 +128,7 @@ public sealed class Lifecycle(Room room)
     public RoomAnswer DecideClose(Close close, Draft draft)
     {
         // Closing rules out every vote still to come, so an observer can't do it over the chair's head.
-        if (room.Charter.Type.Votes() && !room.Chairing.MayChair(close.By) && !room.Chairing.ChairIsGone(draft.At))
+        if (room.Charter.Type.Votes() && !room.Chairing.MayChair(close.Actor) && !room.Chairing.ChairIsGone(draft.At))
         {
             return Refuse(AgendaRefusals.ChairOnly);
         }
@@ -139,8 +139,8 @@ public sealed class Lifecycle(Room room)
         }
 
         var seq = draft.NextSeq;
-        draft.Audit(close.By.Member, RoomActions.Close, room.Charter.Id);
-        CloseRoom(draft, close.By);
+        draft.Audit(close.Actor.Member, RoomActions.Close, room.Charter.Id);
+        CloseRoom(draft, close.Actor);
         return Done with { Seq = seq, At = draft.At };
     }
 
@@ -171,7 +171,7 @@ public sealed class Lifecycle(Room room)
         draft.News.Add(("signed", null));
     }
 
-    public void EndLog(Draft draft, Actor? by, DateTimeOffset? ended = null)
+    public void EndLog(Draft draft, Actor? actor, DateTimeOffset? ended = null)
     {
         room.Splitting.CallGroupsBack(draft);
         room.Recording.StopRecording(draft, RecordingState.Off);
@@ -182,10 +182,10 @@ public sealed class Lifecycle(Room room)
         room.Conversation.TellReactions(draft);
         foreach (var poll in room.Polling.Polls.Running.ToList())
         {
-            room.Polling.EndPoll(draft, poll, by: null);
+            room.Polling.EndPoll(draft, poll, actorId: null);
         }
 
-        room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Closed, draft.At, by?.Member));
+        room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Closed, draft.At, actor?.Member));
         foreach (var mark in room.Attendance.EndAll(ended ?? draft.At))
         {
             draft.Add(mark);
@@ -200,9 +200,9 @@ public sealed class Lifecycle(Room room)
         }
     }
 
-    private void CloseRoom(Draft draft, Actor? by, DateTimeOffset? ended = null)
+    private void CloseRoom(Draft draft, Actor? actor, DateTimeOffset? ended = null)
     {
-        EndLog(draft, by, ended);
+        EndLog(draft, actor, ended);
         if (room.Charter.Trial)
         {
             EndTrial(draft);

@@ -6,7 +6,7 @@ public static class ReopenRules
     public static readonly TimeSpan Within = TimeSpan.FromMinutes(30);
 
     public static Refusal? Validate(
-        Actor by,
+        Actor actor,
         GatheringCharter charter,
         GatheringTerms terms,
         bool isEnteredLate,
@@ -14,7 +14,7 @@ public static class ReopenRules
     ) =>
         terms switch
         {
-            _ when !PlanRules.MayLead(charter, by) => RightRefusals.OfficerOnly,
+            _ when !PlanRules.MayLead(charter, actor) => RightRefusals.OfficerOnly,
             { Voided: true } => VoidRefusals.IsVoid,
             { State: GatheringState.Signed } => ReopenRefusals.Signed,
             _ when terms.State != GatheringState.Closed || isEnteredLate => ReopenRefusals.NotEnded,

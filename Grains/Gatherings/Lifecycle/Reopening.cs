@@ -17,7 +17,7 @@ public sealed class Reopening(Room room)
     public static bool Marks(Entry entry) => entry is { Kind: EntryKind.Opened, Author: not null };
 
     /// <summary>Points that the first end gave stay: people may have left because of it.</summary>
-    public void Reopen(Actor by, Draft draft)
+    public void Reopen(Actor actor, Draft draft)
     {
         var closesAt = room.Terms.ClosesAt > draft.At + ShortestRest ? room.Terms.ClosesAt : draft.At + ShortestRest;
         room.Change(
@@ -30,7 +30,7 @@ public sealed class Reopening(Room room)
                 Chaired = true,
             }
         );
-        room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Opened, draft.At, by.Member, by.Name));
+        room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Opened, draft.At, actor.Member, actor.Name));
         room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Extended, draft.At, Value: closesAt.Ms()));
         foreach (var who in room.Attendance.People.Where(static who => who.OnSite).ToList())
         {
@@ -52,7 +52,7 @@ public sealed class Reopening(Room room)
         draft.Add(PlanFact.May($"delete from minutes where gathering = {room.Id} and signed_at is null"));
         draft.Add(PlanFact.May($"update roster_line set not_joined = 0, lapsed = 0 where gathering = {room.Id}"));
         draft.Add(new GatheringTouched());
-        draft.Audit(by.Member, RoomActions.Reopen, room.Id);
+        draft.Audit(actor.Member, RoomActions.Reopen, room.Id);
         draft.News.Add(("opened", null));
     }
 

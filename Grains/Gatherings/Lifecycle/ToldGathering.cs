@@ -57,8 +57,8 @@ public sealed class ToldGathering
     public Task WriteGistsAsync(DateTimeOffset at, ItemGist[] gists) =>
         WriteAsync(at, draft => Array.ForEach(gists, draft.Add));
 
-    public Task SignAsync(DateTimeOffset at, Actor by) =>
-        WriteAsync(at, draft => _room.Lifecycle.Sign(draft, _room.Lifecycle.Minutes!.SignedAs(by, at)));
+    public Task SignAsync(DateTimeOffset at, Actor actor) =>
+        WriteAsync(at, draft => _room.Lifecycle.Sign(draft, _room.Lifecycle.Minutes!.SignedAs(actor, at)));
 
     private async Task WriteAsync(DateTimeOffset at, Action<Draft> decide)
     {

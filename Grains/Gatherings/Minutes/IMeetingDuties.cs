@@ -6,14 +6,14 @@ namespace Grains.Gatherings;
 /// <summary>Which duties of organisational life a meeting serves.</summary>
 public interface IMeetingDuties
 {
-    Task<DutyProof> Of(Actor by, GatheringCharter charter);
+    Task<DutyProof> Of(Actor actor, GatheringCharter charter);
 
     /// <summary>What an open meeting would lack if it ended now; null if nothing.</summary>
     Task<DutyShortfall?> IfEnded(string gathering, DateTimeOffset now);
 
     /// <summary>Checks the kind, the duties and the year that the signer of the minutes chose.</summary>
     Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(
-        Actor by,
+        Actor actor,
         GatheringCharter charter,
         GatheringType? kind,
         string[]? duties,

@@ -21,12 +21,12 @@ public sealed record MinutesVersion(
 ) : IRoomFact
 {
     public MinutesVersion SignedAs(
-        Actor by,
+        Actor actor,
         DateTimeOffset at,
         string remarks = "",
         string? reason = null,
         MinutesRecord? record = null
-    ) => new(Version + 1, at, Body with { Remarks = remarks, Record = record }, by.Member, by.Name, at, reason);
+    ) => new(Version + 1, at, Body with { Remarks = remarks, Record = record }, actor.Member, actor.Name, at, reason);
 
     // A version that is signed already stays as it is.
     RowWrite IRoomFact.Row(string gathering) =>

@@ -3,9 +3,9 @@ namespace Grains.Gatherings;
 /// <summary>Signs or amends the minutes during one turn of a meeting.</summary>
 public sealed class Signing(Room room, Draft draft)
 {
-    public SignAnswer Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record)
+    public SignAnswer Sign(Actor actor, int version, string remarks, string? reason, MinutesRecord? record)
     {
-        if (!room.IsOfficer(by))
+        if (!room.IsOfficer(actor))
         {
             return new SignAnswer(Rulebook.NotFound, null);
         }
@@ -21,7 +21,7 @@ public sealed class Signing(Room room, Draft draft)
         }
 
         var (note, why) = (PlainText.Clean(remarks, lines: true), PlainText.Clean(reason));
-        if (IsRepeat(latest, by, version, note, why))
+        if (IsRepeat(latest, actor, version, note, why))
         {
             return new SignAnswer(null, latest);
         }
@@ -31,7 +31,7 @@ public sealed class Signing(Room room, Draft draft)
             return new SignAnswer(refusal, null);
         }
 
-        var signed = latest.SignedAs(by, draft.At, note, why.Length > 0 ? why : null, record);
+        var signed = latest.SignedAs(actor, draft.At, note, why.Length > 0 ? why : null, record);
         room.Lifecycle.Sign(draft, signed);
         return new SignAnswer(null, signed);
     }
@@ -44,8 +44,8 @@ public sealed class Signing(Room room, Draft draft)
         : null;
 
     // The answer to a signature was lost and the officer's device asks again.
-    private static bool IsRepeat(MinutesVersion latest, Actor by, int version, string note, string why) =>
-        latest.SignedBy == by.Member
+    private static bool IsRepeat(MinutesVersion latest, Actor actor, int version, string note, string why) =>
+        latest.SignedBy == actor.Member
         && latest.Version == version + 1
         && latest.Body.Remarks == note
         && (latest.Reason ?? "") == why;

@@ -3,13 +3,13 @@ namespace Grains.Gatherings;
 /// <summary>Moves or renames a planned meeting. It keeps its length, and whatever is not given.</summary>
 [GenerateSerializer, Immutable, Alias("reschedule")]
 public sealed record Reschedule(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] DateTimeOffset OpensAt,
     [property: Id(1)] string? Place = null,
     [property: Id(2)] FieldValues? Was = null,
     [property: Id(3)] string? Topic = null,
     [property: Id(4)] int? ForYear = null
-) : RoomCommand(By), IOrder
+) : RoomCommand(Actor), IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open | Phase.Over;
 
@@ -17,8 +17,8 @@ public sealed record Reschedule(
 }
 
 [GenerateSerializer, Immutable, Alias("cancel-meeting")]
-public sealed record CancelMeeting(Actor By, [property: Id(0)] string Reason, [property: Id(1)] bool Quiet = false)
-    : RoomCommand(By),
+public sealed record CancelMeeting(Actor Actor, [property: Id(0)] string Reason, [property: Id(1)] bool Quiet = false)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open | Phase.Over;
@@ -28,7 +28,7 @@ public sealed record CancelMeeting(Actor By, [property: Id(0)] string Reason, [p
 
 /// <summary>参加. It takes back an earlier 请假.</summary>
 [GenerateSerializer, Immutable, Alias("accept-invitation")]
-public sealed record AcceptInvitation(Actor By) : RoomCommand(By)
+public sealed record AcceptInvitation(Actor Actor) : RoomCommand(Actor)
 {
     internal override Phase During => Phase.Planned | Phase.Open;
 
@@ -36,17 +36,17 @@ public sealed record AcceptInvitation(Actor By) : RoomCommand(By)
     {
         draft.Add(
             PlanFact.May(
-                $"insert into meeting_reply (gathering, member) values ({room.Id}, {By.Member}) on conflict do nothing"
+                $"insert into meeting_reply (gathering, member) values ({room.Id}, {Actor.Member}) on conflict do nothing"
             )
         );
-        return room.Excusing.DecideWithdraw(new WithdrawExcuse(By, By.Member), draft, AttendanceActions.Accept);
+        return room.Excusing.DecideWithdraw(new WithdrawExcuse(Actor, Actor.Member), draft, AttendanceActions.Accept);
     }
 }
 
 /// <summary>Puts a member's proposal on the agenda, in the same commit that marks it as accepted.</summary>
 [GenerateSerializer, Immutable, Alias("accept-proposal")]
-public sealed record AcceptProposal(Actor By, [property: Id(0)] string Proposal, [property: Id(1)] string Title)
-    : RoomCommand(By),
+public sealed record AcceptProposal(Actor Actor, [property: Id(0)] string Proposal, [property: Id(1)] string Title)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open;
@@ -54,11 +54,11 @@ public sealed record AcceptProposal(Actor By, [property: Id(0)] string Proposal,
     internal override RoomAnswer DecideIn(Room room, Draft draft)
     {
         var items = room.Proceedings.Agenda;
-        var answer = room.Decide(new SetAgenda(By, [.. items, new AgendaItem(Title)], Edits.Was(new { items })), draft);
+        var answer = room.Decide(new SetAgenda(Actor, [.. items, new AgendaItem(Title)], Edits.Was(new { items })), draft);
         if (answer.Refusal is null)
         {
             draft.Add(PlanFact.Must(ProposalRows.Close(Proposal, ProposalState.Accepted, "", draft.At)));
-            draft.Audit(By.Member, PlanActions.DecideProposal, room.Id);
+            draft.Audit(Actor.Member, PlanActions.DecideProposal, room.Id);
         }
 
         return answer;

@@ -28,7 +28,7 @@ public sealed class Planning(Room room)
             out var edit
         );
         var (opensAt, place) = (DateTimeOffset.FromUnixTimeMilliseconds(edit.OpensAt), PlainText.Clean(edit.Place));
-        if ((AuthorizeChange(to.By, draft.At) ?? clash ?? ValidateNewTime(opensAt, draft.At)) is { } refusal)
+        if ((AuthorizeChange(to.Actor, draft.At) ?? clash ?? ValidateNewTime(opensAt, draft.At)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -74,21 +74,21 @@ public sealed class Planning(Room room)
         TouchItsYear(draft);
         if (isMoved)
         {
-            TellInvited(draft, Urgency.Meeting, room.Id, to.By);
+            TellInvited(draft, Urgency.Meeting, room.Id, to.Actor);
         }
 
-        draft.Audit(to.By.Member, RoomActions.Reschedule, room.Id, $"{opensAt.ToUnixTimeMilliseconds()}");
+        draft.Audit(to.Actor.Member, RoomActions.Reschedule, room.Id, $"{opensAt.ToUnixTimeMilliseconds()}");
         draft.News.Add(("planned", null));
         return Done with { At = draft.At };
     }
 
-    public Refusal? AuthorizeStart(Actor by) =>
-        !PlanRules.MayLead(room.Charter, by) ? RightRefusals.OfficerOnly
+    public Refusal? AuthorizeStart(Actor actor) =>
+        !PlanRules.MayLead(room.Charter, actor) ? RightRefusals.OfficerOnly
         : room.IsOver ? PlanRefusals.StartOver
         : null;
 
     /// <summary>It keeps its length, and the replies: nobody is asked again for a meeting that is beginning.</summary>
-    public void BringForward(Actor by, Draft draft)
+    public void BringForward(Actor actor, Draft draft)
     {
         room.Change(draft, room.Terms with { ClosesAt = draft.At + (room.Terms.ClosesAt - room.Charter.OpensAt) });
         room.Charter = room.Charter with { OpensAt = draft.At };
@@ -96,14 +96,14 @@ public sealed class Planning(Room room)
             PlanFact.May($"update gathering set opens_at = {draft.At}, revision = revision + 1 where id = {room.Id}")
         );
         draft.Add(PlanFact.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
-        draft.Audit(by.Member, PlanActions.Start, room.Id);
+        draft.Audit(actor.Member, PlanActions.Start, room.Id);
     }
 
     /// <summary>The orders that a 党务干事 may give until the meeting opens.</summary>
     public bool IsByClerk(RoomCommand command) =>
         room.Terms.State == GatheringState.Planned
         && command is SetAgenda or Reschedule or CancelMeeting or AcceptProposal
-        && RosterScope.Prepares(room.Charter, command.By);
+        && RosterScope.Prepares(room.Charter, command.Actor);
 
     public RoomAnswer DecideCancel(CancelMeeting cancel, Draft draft)
     {
@@ -113,7 +113,7 @@ public sealed class Planning(Room room)
         }
 
         var reason = PlainText.Line(cancel.Reason, RoomLimits.ReasonCodePoints);
-        if ((AuthorizeChange(cancel.By, draft.At) ?? (reason is null ? PlanRefusals.Reason : null)) is { } refusal)
+        if ((AuthorizeChange(cancel.Actor, draft.At) ?? (reason is null ? PlanRefusals.Reason : null)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -125,10 +125,10 @@ public sealed class Planning(Room room)
         }
         else
         {
-            TellInvited(draft, Urgency.Soon, Word.Place, cancel.By);
+            TellInvited(draft, Urgency.Soon, Word.Place, cancel.Actor);
         }
 
-        draft.Audit(cancel.By.Member, PlanActions.Cancel, room.Id);
+        draft.Audit(cancel.Actor.Member, PlanActions.Cancel, room.Id);
         return Done with { At = draft.At };
     }
 
@@ -140,7 +140,7 @@ public sealed class Planning(Room room)
 
     public void EndAsNotHeld(Draft draft)
     {
-        room.Lifecycle.EndLog(draft, by: null);
+        room.Lifecycle.EndLog(draft, actor: null);
         CallOff(draft, GatheringState.NotHeld, reason: null);
         draft.Audit("hub", PlanActions.NotHeld, room.Id);
     }
@@ -169,10 +169,10 @@ public sealed class Planning(Room room)
         }
     }
 
-    private Refusal? AuthorizeChange(Actor by, DateTimeOffset now) =>
+    private Refusal? AuthorizeChange(Actor actor, DateTimeOffset now) =>
         room.Terms.State switch
         {
-            _ when !PlanRules.MayArrange(room.Charter, by) => RightRefusals.OfficerOnly,
+            _ when !PlanRules.MayArrange(room.Charter, actor) => RightRefusals.OfficerOnly,
             _ when room.Charter.IsAhead(room.Terms, now) => null,
             var state when state.IsCalledOff() => PlanRefusals.Over,
             _ => GatheringRefusals.HasOpened,
@@ -193,11 +193,11 @@ public sealed class Planning(Room room)
         draft.Add(PlanFact.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
     }
 
-    private void TellInvited(Draft draft, Urgency urgency, string place, Actor by)
+    private void TellInvited(Draft draft, Urgency urgency, string place, Actor actor)
     {
         var line = $"{place}/{draft.At.ToUnixTimeMilliseconds()}";
         Sql members =
-            $"select distinct w.member from ({Rosters.Invited(room.Charter)}) w where w.member <> {by.Member}";
+            $"select distinct w.member from ({Rosters.Invited(room.Charter)}) w where w.member <> {actor.Member}";
         draft.Add(PlanFact.May(InboxLines.Add(members, line, urgency, place, draft.At)));
     }
 }

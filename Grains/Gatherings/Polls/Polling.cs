@@ -31,7 +31,7 @@ public sealed class Polling(Room room)
         }
 
         Put(draft, new PollDraft(form.Id, form));
-        draft.Audit(prepare.By.Member, PollActions.Prepare, room.Charter.Id, form.Id);
+        draft.Audit(prepare.Actor.Member, PollActions.Prepare, room.Charter.Id, form.Id);
         return Done with { At = draft.At };
     }
 
@@ -46,7 +46,7 @@ public sealed class Polling(Room room)
         if (Polls.Prepared(drop.Poll) is not null)
         {
             Put(draft, new PollDraft(drop.Poll, Form: null));
-            draft.Audit(drop.By.Member, PollActions.Drop, room.Charter.Id, drop.Poll);
+            draft.Audit(drop.Actor.Member, PollActions.Drop, room.Charter.Id, drop.Poll);
         }
 
         return Done with
@@ -80,8 +80,8 @@ public sealed class Polling(Room room)
                 draft.NextSeq,
                 EntryKind.PollOpened,
                 draft.At,
-                open.By.Member,
-                open.By.Name,
+                open.Actor.Member,
+                open.Actor.Name,
                 Value: eligible,
                 Poll: form
             ),
@@ -102,8 +102,8 @@ public sealed class Polling(Room room)
         }
 
         var seq = draft.NextSeq;
-        EndPoll(draft, poll, close.By.Member);
-        draft.Audit(close.By.Member, PollActions.Close, room.Charter.Id, $"{poll.Seq}");
+        EndPoll(draft, poll, close.Actor.Member);
+        draft.Audit(close.Actor.Member, PollActions.Close, room.Charter.Id, $"{poll.Seq}");
         return Done with { Seq = seq, At = draft.At };
     }
 
@@ -114,7 +114,7 @@ public sealed class Polling(Room room)
             return Refuse(PostRefusals.ClientId);
         }
 
-        if (room.Attendance.Find(vote.By.Member) is not { Inside: true } who)
+        if (room.Attendance.Find(vote.Actor.Member) is not { Inside: true } who)
         {
             return Refuse(GatheringRefusals.NotInside);
         }
@@ -192,7 +192,7 @@ public sealed class Polling(Room room)
     {
         foreach (var poll in Polls.Running.Where(static p => p.Lost).ToList())
         {
-            EndPoll(draft, poll, by: null);
+            EndPoll(draft, poll, actorId: null);
         }
 
         foreach (var poll in Polls.Running.Where(static p => !p.IsTold))
@@ -211,7 +211,7 @@ public sealed class Polling(Room room)
         }
     }
 
-    public void EndPoll(Draft draft, OpenedPoll poll, string? by)
+    public void EndPoll(Draft draft, OpenedPoll poll, string? actorId)
     {
         var tally = Polls.MayTell(poll) ? poll.Counts : null;
         room.Log.Write(
@@ -220,7 +220,7 @@ public sealed class Polling(Room room)
                 draft.NextSeq,
                 EntryKind.PollClosed,
                 draft.At,
-                by,
+                actorId,
                 Target: poll.Seq,
                 Value: poll.Turnout,
                 Tally: tally

@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 
 /// <summary>Prepares a poll, or changes one that is prepared; officers, also before the opening.</summary>
 [GenerateSerializer, Immutable, Alias("prepare-poll")]
-public sealed record PreparePoll(Actor By, [property: Id(0)] PollForm Form) : RoomCommand(By), IOrder
+public sealed record PreparePoll(Actor Actor, [property: Id(0)] PollForm Form) : RoomCommand(Actor), IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open;
 
@@ -15,7 +15,7 @@ public sealed record PreparePoll(Actor By, [property: Id(0)] PollForm Form) : Ro
 
 /// <summary>Takes back a prepared poll.</summary>
 [GenerateSerializer, Immutable, Alias("drop-poll")]
-public sealed record DropPoll(Actor By, [property: Id(0)] string Poll) : RoomCommand(By), IOrder
+public sealed record DropPoll(Actor Actor, [property: Id(0)] string Poll) : RoomCommand(Actor), IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open;
 
@@ -24,13 +24,13 @@ public sealed record DropPoll(Actor By, [property: Id(0)] string Poll) : RoomCom
 
 /// <summary>Puts a prepared poll to the room.</summary>
 [GenerateSerializer, Immutable, Alias("open-poll")]
-public sealed record OpenPoll(Actor By, [property: Id(0)] string Poll) : RoomCommand(By), IOrder
+public sealed record OpenPoll(Actor Actor, [property: Id(0)] string Poll) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideOpenPoll(this, draft);
 }
 
 [GenerateSerializer, Immutable, Alias("close-poll")]
-public sealed record ClosePoll(Actor By, [property: Id(0)] string Poll) : RoomCommand(By), IOrder
+public sealed record ClosePoll(Actor Actor, [property: Id(0)] string Poll) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideClosePoll(this, draft);
 }
@@ -38,11 +38,11 @@ public sealed record ClosePoll(Actor By, [property: Id(0)] string Poll) : RoomCo
 /// <summary>One member's ballot: indices of the chosen options. Never written to a log.</summary>
 [GenerateSerializer, Immutable, Alias("vote")]
 public sealed record Vote(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] string Poll,
     [property: Id(1)] string ClientId,
     [property: Id(2)] int[] Choices
-) : RoomCommand(By), IBallot
+) : RoomCommand(Actor), IBallot
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideVote(this, draft);
 

@@ -17,22 +17,22 @@ public sealed class QuestionTime(Room room)
 
         var text = PlainText.Clean(ask.Text);
         var said = new Utterance(EntryKind.Question, text);
-        if (room.Conversation.Posting.Taken.Answer(ask.By, ask.ClientId, said, draft) is { } repeated)
+        if (room.Conversation.Posting.Taken.Answer(ask.Actor, ask.ClientId, said, draft) is { } repeated)
         {
             return repeated;
         }
 
         var refusal =
-            room.Attendance.Find(ask.By.Member) is not { Inside: true } ? GatheringRefusals.NotInside
-            : room.Log.Fold.IsMuted(ask.By.Member) ? PostRefusals.Muted
-            : !room.Conversation.Rules.HasAccepted(ask.By.Member) ? PostRefusals.Rules
+            room.Attendance.Find(ask.Actor.Member) is not { Inside: true } ? GatheringRefusals.NotInside
+            : room.Log.Fold.IsMuted(ask.Actor.Member) ? PostRefusals.Muted
+            : !room.Conversation.Rules.HasAccepted(ask.Actor.Member) ? PostRefusals.Rules
             : PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints ? FloorRefusals.QuestionText
             : room.Log.Fold.Questions.Open >= RoomLimits.MaxQuestions ? FloorRefusals.QuestionTooMany
-            : room.Steering.AuthorizeWrite(ask.By)
+            : room.Steering.AuthorizeWrite(ask.Actor)
                 ?? room.Conversation.Posting.Spend(
-                    ask.By.Member,
+                    ask.Actor.Member,
                     room.Log.Fold.SlowSeconds,
-                    room.IsOfficer(ask.By),
+                    room.IsOfficer(ask.Actor),
                     draft.At
                 );
         if (refusal is not null)
@@ -44,8 +44,8 @@ public sealed class QuestionTime(Room room)
             draft.NextSeq,
             EntryKind.Question,
             draft.At,
-            ask.By.Member,
-            ask.By.Name,
+            ask.Actor.Member,
+            ask.Actor.Name,
             ask.ClientId,
             Text: text
         );
@@ -72,14 +72,14 @@ public sealed class QuestionTime(Room room)
             }
         }
 
-        TellAuthors(FlowEvent.Merged, merge.By, [Question(merge.Seq)!], draft);
+        TellAuthors(FlowEvent.Merged, merge.Actor, [Question(merge.Seq)!], draft);
         return room.Log.Order(
             draft,
             new Entry(
                 draft.NextSeq,
                 EntryKind.QuestionMerged,
                 draft.At,
-                merge.By.Member,
+                merge.Actor.Member,
                 Target: merge.Seq,
                 Value: merge.Into
             ),
@@ -103,15 +103,15 @@ public sealed class QuestionTime(Room room)
         var answered = room.Log.Fold.Questions.All.Where(it =>
             it.Entry.Seq == answer.Seq || it.MergedInto == answer.Seq
         );
-        TellAuthors(FlowEvent.Answered, answer.By, answered, draft);
+        TellAuthors(FlowEvent.Answered, answer.Actor, answered, draft);
         return room.Log.Order(
             draft,
             new Entry(
                 draft.NextSeq,
                 EntryKind.QuestionAnswered,
                 draft.At,
-                answer.By.Member,
-                answer.By.Name,
+                answer.Actor.Member,
+                answer.Actor.Name,
                 Target: answer.Seq,
                 Text: text.Length > 0 ? text : null
             ),
@@ -120,7 +120,7 @@ public sealed class QuestionTime(Room room)
     }
 
     // The notice holds only the topic, because what is said in a room stays there.
-    private void TellAuthors(FlowEvent outcome, Actor by, IEnumerable<QuestionState> questions, Draft draft)
+    private void TellAuthors(FlowEvent outcome, Actor actor, IEnumerable<QuestionState> questions, Draft draft)
     {
         if (!draft.IsTrial)
         {
@@ -131,7 +131,7 @@ public sealed class QuestionTime(Room room)
                 $"/room/{room.Charter.Id}?questions"
             );
             var authors = questions.Select(static it => it.Entry.Author!).Where(static it => !Guests.IsGuest(it));
-            draft.Add(notice.Send(authors, by.Member, draft.At), by.Member);
+            draft.Add(notice.Send(authors, actor.Member, draft.At), actor.Member);
         }
     }
 

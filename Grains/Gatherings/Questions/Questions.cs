@@ -4,8 +4,8 @@ namespace Grains.Gatherings;
 /// Asks a question (≤<see cref="RoomLimits.QuestionCodePoints"/>). It is up-voted by <see cref="React"/>.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("ask-question")]
-public sealed record AskQuestion(Actor By, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
-    : RoomCommand(By)
+public sealed record AskQuestion(Actor Actor, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
+    : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Questions.DecideAsk(this, draft);
 }
@@ -14,8 +14,8 @@ public sealed record AskQuestion(Actor By, [property: Id(0)] string ClientId, [p
 /// Lets <paramref name="Into"/> stand for <paramref name="Seq"/>: those who up-voted either count there, each once.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("merge-question")]
-public sealed record MergeQuestion(Actor By, [property: Id(0)] long Seq, [property: Id(1)] long Into)
-    : RoomCommand(By),
+public sealed record MergeQuestion(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] long Into)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Questions.DecideMerge(this, draft);
@@ -25,8 +25,8 @@ public sealed record MergeQuestion(Actor By, [property: Id(0)] long Seq, [proper
 /// Marks a question answered; <paramref name="Text"/> may be empty where it was answered by word of mouth.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("answer-question")]
-public sealed record AnswerQuestion(Actor By, [property: Id(0)] long Seq, [property: Id(1)] string Text)
-    : RoomCommand(By),
+public sealed record AnswerQuestion(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Text)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Questions.DecideAnswer(this, draft);

@@ -14,7 +14,7 @@ public enum RecordingState
 }
 
 [GenerateSerializer, Immutable, Alias("set-recording")]
-public sealed record SetRecording(Actor By, [property: Id(0)] bool On) : RoomCommand(By), IOrder
+public sealed record SetRecording(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Recording.DecideRecording(this, draft);
 }

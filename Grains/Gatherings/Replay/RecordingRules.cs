@@ -25,7 +25,7 @@ public sealed class RecordingRules(Room room)
 
     public RoomAnswer DecideRecording(SetRecording set, Draft draft)
     {
-        if (room.Chairing.AuthorizeChair(set.By) is { } notChair)
+        if (room.Chairing.AuthorizeChair(set.Actor) is { } notChair)
         {
             return Refuse(notChair);
         }
@@ -47,7 +47,7 @@ public sealed class RecordingRules(Room room)
         }
 
         // A presenter looks at what they share, and would not see that it is recorded now.
-        if (set.On && room.Proceedings.Screen?.By != set.By.Member)
+        if (set.On && room.Proceedings.Screen?.By != set.Actor.Member)
         {
             room.Feeds.EndScreen(draft);
         }
@@ -60,7 +60,7 @@ public sealed class RecordingRules(Room room)
                 RecordingPaused = null,
             }
         );
-        draft.Audit(set.By.Member, set.On ? RecordingActions.Start : RecordingActions.Stop, room.Id);
+        draft.Audit(set.Actor.Member, set.On ? RecordingActions.Start : RecordingActions.Stop, room.Id);
         return Done with { At = draft.At };
     }
 

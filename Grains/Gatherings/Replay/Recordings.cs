@@ -97,11 +97,11 @@ public sealed class Recordings(HubDatabase database, MediaStore media, CommandRu
             speaker
         );
 
-    public async Task<Refusal?> Delete(string gathering, string by) =>
+    public async Task<Refusal?> Delete(string gathering, string actorId) =>
         await Any(gathering)
             ? await commands.Run(
                 new Changes().May(MediaStore.Remove(AllOf(gathering))).Audit(RecordingActions.Delete, gathering),
-                by
+                actorId
             )
             : null;
 

@@ -63,13 +63,13 @@ public sealed class OpinionRounds(Room room)
     public RoomAnswer Open(OpenRound open, Draft draft)
     {
         var question = PlainText.Clean(open.Question);
-        if (_rounds.Find(it => it.Request == open.ClientId && it.AskedBy == open.By.Member) is { } known)
+        if (_rounds.Find(it => it.Request == open.ClientId && it.AskedBy == open.Actor.Member) is { } known)
         {
             var repeat = (known.Question, known.Minutes) == (question, open.Minutes) ? Repeat.Same : Repeat.Changed;
             return Done with { Seq = known.Seq, At = draft.At, Repeat = repeat };
         }
 
-        if ((room.Chairing.AuthorizeChair(open.By) ?? CheckOpening(open, question)) is { } refusal)
+        if ((room.Chairing.AuthorizeChair(open.Actor) ?? CheckOpening(open, question)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -82,7 +82,7 @@ public sealed class OpinionRounds(Room room)
             draft.NextSeq,
             question,
             open.Minutes,
-            open.By.Member,
+            open.Actor.Member,
             draft.At,
             draft.At + (length * RoundLimits.WritingShare),
             draft.At + length,
@@ -99,7 +99,7 @@ public sealed class OpinionRounds(Room room)
 
     public RoomAnswer Extend(ExtendRound extend, Draft draft)
     {
-        if (room.Chairing.AuthorizeChair(extend.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(extend.Actor) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -126,7 +126,7 @@ public sealed class OpinionRounds(Room room)
 
     public RoomAnswer Advance(AdvanceRound advance, Draft draft)
     {
-        if (room.Chairing.AuthorizeChair(advance.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(advance.Actor) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -159,10 +159,10 @@ public sealed class OpinionRounds(Room room)
 
     public RoomAnswer Move(RoundMove move, Draft draft)
     {
-        var member = move.By.Member;
+        var member = move.Actor.Member;
         if (room.Attendance.Find(member) is not { Inside: true } who)
         {
-            return Refuse(room.Knows(move.By) ? GatheringRefusals.NotInside : Rulebook.NotFound);
+            return Refuse(room.Knows(move.Actor) ? GatheringRefusals.NotInside : Rulebook.NotFound);
         }
 
         if (Running is not { } round || round.Number != move.Round || _play is null)
@@ -170,7 +170,7 @@ public sealed class OpinionRounds(Room room)
             return Refuse(RoundRefusals.Over);
         }
 
-        if (!MayTakePart(who) && !(move is LookAtRound && room.IsOfficer(move.By)))
+        if (!MayTakePart(who) && !(move is LookAtRound && room.IsOfficer(move.Actor)))
         {
             return Refuse(RoundRefusals.NotOnRoster);
         }
@@ -313,7 +313,7 @@ public sealed class OpinionRounds(Room room)
     private RoomAnswer Ordered(RoomCommand order, string action, Draft draft)
     {
         Tell(draft);
-        draft.Audit(order.By.Member, action, room.Id, $"{_rounds.Count}");
+        draft.Audit(order.Actor.Member, action, room.Id, $"{_rounds.Count}");
         return Done with { At = draft.At };
     }
 

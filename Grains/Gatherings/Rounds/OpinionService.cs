@@ -27,8 +27,8 @@ public sealed class OpinionService(
     internal const int MaxMergedAtOnce = 200;
 
     /// <summary>Only ahead, so that merging cannot take a leading opinion out of the record.</summary>
-    public Task<Refusal?> Merge(Actor by, string gathering, string into, MergeOpinions request) =>
-        Change(by, gathering, into, request.RequestId, "merge", (sheet, _) =>
+    public Task<Refusal?> Merge(Actor actor, string gathering, string into, MergeOpinions request) =>
+        Change(actor, gathering, into, request.RequestId, "merge", (sheet, _) =>
         {
             if (request.Opinions is not { Length: > 0 and <= MaxMergedAtOnce } ids || ids.Contains(null))
             {
@@ -49,18 +49,18 @@ public sealed class OpinionService(
             return changes;
         });
 
-    public Task<Refusal?> Unmerge(Actor by, string gathering, string id, UndoOnOpinion request) =>
-        Change(by, gathering, id, request.RequestId, "unmerge", (_, _) =>
+    public Task<Refusal?> Unmerge(Actor actor, string gathering, string id, UndoOnOpinion request) =>
+        Change(actor, gathering, id, request.RequestId, "unmerge", (_, _) =>
             Set(gathering, id, RoundActions.Unmerge, $"merged_into = null")
         );
 
-    public Task<Refusal?> Pick(Actor by, string gathering, string id, PickOpinion request) =>
-        Change(by, gathering, id, request.RequestId, "pick", (sheet, _) =>
+    public Task<Refusal?> Pick(Actor actor, string gathering, string id, PickOpinion request) =>
+        Change(actor, gathering, id, request.RequestId, "pick", (sheet, _) =>
             CheckStands(sheet, id) ?? Set(gathering, id, RoundActions.Pick, $"picked = {request.On}")
         );
 
-    public Task<Refusal?> Hide(Actor by, string gathering, string id, RuleOnOpinion request) =>
-        Change(by, gathering, id, request.RequestId, "hide", (sheet, opinion) =>
+    public Task<Refusal?> Hide(Actor actor, string gathering, string id, RuleOnOpinion request) =>
+        Change(actor, gathering, id, request.RequestId, "hide", (sheet, opinion) =>
         {
             if (Texts.Required(() => request.Reason) is not { } why)
             {
@@ -77,19 +77,19 @@ public sealed class OpinionService(
                     gathering,
                     id,
                     RoundActions.Hide,
-                    $"hidden_by = {by.Member}, hidden_why = {why}, merged_into = null"
+                    $"hidden_by = {actor.Member}, hidden_why = {why}, merged_into = null"
                 )
                 .May($"update opinion set merged_into = null where gathering = {gathering} and merged_into = {id}");
         });
 
     /// <summary>The author's dispute is kept, and waits for a review again if the opinion is hidden once more.</summary>
-    public Task<Refusal?> Restore(Actor by, string gathering, string id, UndoOnOpinion request) =>
-        Change(by, gathering, id, request.RequestId, "restore", (_, _) =>
+    public Task<Refusal?> Restore(Actor actor, string gathering, string id, UndoOnOpinion request) =>
+        Change(actor, gathering, id, request.RequestId, "restore", (_, _) =>
             Set(gathering, id, RoundActions.Restore, $"hidden_by = null, hidden_why = null, upheld_why = null")
         );
 
-    public Task<Refusal?> Uphold(Actor by, string gathering, string id, RuleOnOpinion request) =>
-        Change(by, gathering, id, request.RequestId, "uphold", (_, opinion) =>
+    public Task<Refusal?> Uphold(Actor actor, string gathering, string id, RuleOnOpinion request) =>
+        Change(actor, gathering, id, request.RequestId, "uphold", (_, opinion) =>
         {
             if (opinion is not { IsHidden: true, Dispute: not null, UpheldWhy: null })
             {
@@ -97,11 +97,11 @@ public sealed class OpinionService(
             }
 
             if (
-                opinion.HiddenBy == by.Member
-                && !(Flow.OpinionDispute.IsAlone(by) && OutsideDecision.TryUse(Flow.OpinionDispute))
+                opinion.HiddenBy == actor.Member
+                && !(Flow.OpinionDispute.IsAlone(actor) && OutsideDecision.TryUse(Flow.OpinionDispute))
             )
             {
-                return RoundRefusals.SameOfficer with { GoesOutside = Flow.OpinionDispute.IsAlone(by) };
+                return RoundRefusals.SameOfficer with { GoesOutside = Flow.OpinionDispute.IsAlone(actor) };
             }
 
             return Texts.Required(() => request.Reason) is { } why
@@ -147,13 +147,13 @@ public sealed class OpinionService(
 
     /// <summary>A command on one opinion. Of two at once in one round, one is decided again.</summary>
     public Task<Refusal?> Change(
-        Actor by,
+        Actor actor,
         string gathering,
         string id,
         string? request,
         string what,
         Func<RoundSheet, OpinionRow, DateTimeOffset, Task<Changes>> decide
-    ) => commands.Run(by.Member, request, $"opinion {gathering} {id} {what}", async now =>
+    ) => commands.Run(actor.Member, request, $"opinion {gathering} {id} {what}", async now =>
         {
             if (await results.SheetWith(gathering, id) is not { Round: var round } sheet)
             {
@@ -173,13 +173,13 @@ public sealed class OpinionService(
         : RoundRefusals.Gone;
 
     private Task<Refusal?> Change(
-        Actor by,
+        Actor actor,
         string gathering,
         string id,
         string? request,
         string what,
         Func<RoundSheet, OpinionRow, Changes> decide
-    ) => Change(by, gathering, id, request, what, (sheet, opinion, _) => Task.FromResult(decide(sheet, opinion)));
+    ) => Change(actor, gathering, id, request, what, (sheet, opinion, _) => Task.FromResult(decide(sheet, opinion)));
 
     private static Refusal? CheckMerge(RoundSheet sheet, string into, string[] ids) =>
         CheckStands(sheet, into)

@@ -29,19 +29,19 @@ public sealed record RoundNotice(
 
 [GenerateSerializer, Immutable, Alias("open-round")]
 public sealed record OpenRound(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] string ClientId,
     [property: Id(1)] string Question,
     [property: Id(2)] int Minutes
-) : RoomCommand(By), IOrder
+) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Open(this, draft);
 }
 
 /// <summary>Makes the round last so many minutes in all, if that is longer than before.</summary>
 [GenerateSerializer, Immutable, Alias("extend-round")]
-public sealed record ExtendRound(Actor By, [property: Id(0)] int Round, [property: Id(1)] int Minutes)
-    : RoomCommand(By),
+public sealed record ExtendRound(Actor Actor, [property: Id(0)] int Round, [property: Id(1)] int Minutes)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Extend(this, draft);
@@ -49,8 +49,8 @@ public sealed record ExtendRound(Actor By, [property: Id(0)] int Round, [propert
 
 /// <summary>Takes the round to a later stage now.</summary>
 [GenerateSerializer, Immutable, Alias("advance-round")]
-public sealed record AdvanceRound(Actor By, [property: Id(0)] int Round, [property: Id(1)] RoundStage To)
-    : RoomCommand(By),
+public sealed record AdvanceRound(Actor Actor, [property: Id(0)] int Round, [property: Id(1)] RoundStage To)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Advance(this, draft);
@@ -58,7 +58,7 @@ public sealed record AdvanceRound(Actor By, [property: Id(0)] int Round, [proper
 
 /// <summary>What a person does in a running round. It is in no log, and its answer is that person's <see cref="RoundHand"/>.</summary>
 [GenerateSerializer, Immutable, Alias("round-move")]
-public abstract record RoundMove(Actor By, [property: Id(0)] int Round) : RoomCommand(By)
+public abstract record RoundMove(Actor Actor, [property: Id(0)] int Round) : RoomCommand(Actor)
 {
     internal sealed override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Move(this, draft);
 
@@ -69,38 +69,38 @@ public abstract record RoundMove(Actor By, [property: Id(0)] int Round) : RoomCo
 /// <summary>Changes nothing.</summary>
 /// <param name="Typed">The answer has the opinions that are like this text.</param>
 [GenerateSerializer, Immutable, Alias("look-at-round")]
-public sealed record LookAtRound(Actor By, int Round, [property: Id(0)] string Typed = "") : RoundMove(By, Round);
+public sealed record LookAtRound(Actor Actor, int Round, [property: Id(0)] string Typed = "") : RoundMove(Actor, Round);
 
 /// <param name="Key">Random, and kept by the device: it answers a retry, and later proves the authorship.</param>
 [GenerateSerializer, Immutable, Alias("give-opinion")]
 public sealed record GiveOpinion(
-    Actor By,
+    Actor Actor,
     int Round,
     [property: Id(0)] string Key,
     [property: Id(1)] string Text,
     [property: Id(2)] bool Named = false
-) : RoundMove(By, Round);
+) : RoundMove(Actor, Round);
 
 [GenerateSerializer, Immutable, Alias("join-opinion")]
-public sealed record JoinOpinion(Actor By, int Round, [property: Id(0)] string Opinion) : RoundMove(By, Round);
+public sealed record JoinOpinion(Actor Actor, int Round, [property: Id(0)] string Opinion) : RoundMove(Actor, Round);
 
 /// <summary>Withdraws the opinion that one wrote, or leaves the one that one joined.</summary>
 [GenerateSerializer, Immutable, Alias("withdraw-opinion")]
-public sealed record WithdrawOpinion(Actor By, int Round, [property: Id(0)] string Opinion) : RoundMove(By, Round);
+public sealed record WithdrawOpinion(Actor Actor, int Round, [property: Id(0)] string Opinion) : RoundMove(Actor, Round);
 
 /// <param name="More">Deal also where Hub would pause: after the tenth, or to wait for late opinions.</param>
 [GenerateSerializer, Immutable, Alias("deal-opinion")]
-public sealed record DealOpinion(Actor By, int Round, [property: Id(0)] bool More = false) : RoundMove(By, Round);
+public sealed record DealOpinion(Actor Actor, int Round, [property: Id(0)] bool More = false) : RoundMove(Actor, Round);
 
 /// <summary>Judges the opinion in hand and deals the next, or changes the last judgment.</summary>
 [GenerateSerializer, Immutable, Alias("judge-opinion")]
 public sealed record JudgeOpinion(
-    Actor By,
+    Actor Actor,
     int Round,
     [property: Id(0)] string Opinion,
     [property: Id(1)] Stance Stance,
     [property: Id(2)] bool More = false
-) : RoundMove(By, Round);
+) : RoundMove(Actor, Round);
 
 /// <summary>The numbers are in seals; never change one.</summary>
 public enum Stance : byte

@@ -23,7 +23,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
     /// <param name="cannotWrite">Why this person may not write here, if so.</param>
     public RoomAnswer Decide(RoundMove move, Draft draft, Refusal? cannotWrite = null)
     {
-        var player = box.PlayerOf(move.By.Member) ?? new RoundPlayer();
+        var player = box.PlayerOf(move.Actor.Member) ?? new RoundPlayer();
         var (tookPart, before) = (player.TookPart, StateOf(player));
         var refusal = move switch
         {
@@ -41,7 +41,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
 
         if (StateOf(player) != before)
         {
-            box.Seat(move.By.Member, player);
+            box.Seat(move.Actor.Member, player);
             box.People += (player.TookPart ? 1 : 0) - (tookPart ? 1 : 0);
             Seal(draft);
         }
@@ -120,7 +120,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
             return null;
         }
 
-        (card.Text, card.Author) = (text, give.Named ? give.By.Member : null);
+        (card.Text, card.Author) = (text, give.Named ? give.Actor.Member : null);
         player.Adopt(card);
         if (!give.Named)
         {

@@ -8,7 +8,7 @@ public sealed partial class Conference(Room room)
 {
     public RoomAnswer DecideConference(SetConference set, Draft draft)
     {
-        if (room.Chairing.AuthorizeChair(set.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(set.Actor) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -24,7 +24,7 @@ public sealed partial class Conference(Room room)
             draft.Add(PlanFact.Must($"update gathering set conference = {link} where id = {room.Id}"));
             var at = Math.Max(draft.At.ToUnixTimeMilliseconds(), (room.Proceedings.ConferenceAt ?? 0) + 1);
             room.Proceed(draft, room.Proceedings with { ConferenceAt = link is null ? null : at });
-            draft.Audit(set.By.Member, StageActions.Conference, room.Id);
+            draft.Audit(set.Actor.Member, StageActions.Conference, room.Id);
         }
 
         return Done with
@@ -35,9 +35,9 @@ public sealed partial class Conference(Room room)
 
     public RoomAnswer DecideFollow(FollowConference follow, Draft draft)
     {
-        if (room.Attendance.Find(follow.By.Member) is not { Inside: true } who)
+        if (room.Attendance.Find(follow.Actor.Member) is not { Inside: true } who)
         {
-            return Refuse(room.Knows(follow.By) ? GatheringRefusals.NotInside : Rulebook.NotFound);
+            return Refuse(room.Knows(follow.Actor) ? GatheringRefusals.NotInside : Rulebook.NotFound);
         }
 
         if (room.Proceedings.ConferenceAt is null)

@@ -3,7 +3,7 @@ namespace Grains.Gatherings;
 /// <summary>Sets the link to the company's own video conference; an empty text removes it.</summary>
 /// <param name="Text">The link, or the whole invitation as the conference's app copies it.</param>
 [GenerateSerializer, Immutable, Alias("set-conference")]
-public sealed record SetConference(Actor By, [property: Id(0)] string Text) : RoomCommand(By), IOrder
+public sealed record SetConference(Actor Actor, [property: Id(0)] string Text) : RoomCommand(Actor), IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open;
 
@@ -12,7 +12,7 @@ public sealed record SetConference(Actor By, [property: Id(0)] string Text) : Ro
 
 /// <summary>The sender opens the conference. Their phone will drop the hub's page, and they stay present.</summary>
 [GenerateSerializer, Immutable, Alias("follow-conference")]
-public sealed record FollowConference(Actor By) : RoomCommand(By)
+public sealed record FollowConference(Actor Actor) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conference.DecideFollow(this, draft);
 }

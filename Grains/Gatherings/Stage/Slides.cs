@@ -35,7 +35,7 @@ public sealed record StagePointer([property: Id(0), JsonRequired] int X, [proper
 
 /// <summary>Puts a page on stage, or with null clears it. The sender has looked the deck up.</summary>
 [GenerateSerializer, Immutable, Alias("show-page")]
-public sealed record ShowPage(Actor By, [property: Id(0)] StagePage? Page) : RoomCommand(By)
+public sealed record ShowPage(Actor Actor, [property: Id(0)] StagePage? Page) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Stage.DecideShow(this, draft);
 }

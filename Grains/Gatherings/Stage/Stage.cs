@@ -15,7 +15,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
 
     public RoomAnswer DecideVoice(SetVoice set, Draft draft)
     {
-        if (room.Chairing.AuthorizeChair(set.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(set.Actor) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -32,13 +32,13 @@ public sealed class Stage(Room room) : IMicrophoneHost
         }
 
         room.Proceed(draft, room.Proceedings with { Voice = voice });
-        draft.Audit(set.By.Member, VoiceActions.Mode, room.Id, $"{set.Mode}");
+        draft.Audit(set.Actor.Member, VoiceActions.Mode, room.Id, $"{set.Mode}");
         return Done with { At = draft.At };
     }
 
     public RoomAnswer DecideLecturer(NameLecturer naming, Draft draft)
     {
-        if (room.Chairing.AuthorizeChair(naming.By) is { } refusal)
+        if (room.Chairing.AuthorizeChair(naming.Actor) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -57,7 +57,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
         if (lecturer != room.Proceedings.Lecturer)
         {
             room.Proceed(draft, room.Proceedings with { Lecturer = lecturer });
-            draft.Audit(naming.By.Member, VoiceActions.Lecturer, room.Id, naming.Member ?? "");
+            draft.Audit(naming.Actor.Member, VoiceActions.Lecturer, room.Id, naming.Member ?? "");
         }
 
         return Done with
@@ -68,16 +68,16 @@ public sealed class Stage(Room room) : IMicrophoneHost
 
     public RoomAnswer DecideShow(ShowPage show, Draft draft)
     {
-        var (by, current) = (show.By.Member, room.Proceedings.Stage);
-        if (AuthorizePresent(show.By) is { } refusal)
+        var (actorId, current) = (show.Actor.Member, room.Proceedings.Stage);
+        if (AuthorizePresent(show.Actor) is { } refusal)
         {
             return Refuse(refusal);
         }
 
         // Somebody who asks a question from the floor does not turn the lecturer's pages.
-        var leads = Leads(show.By);
+        var leads = Leads(show.Actor);
         var staying = current?.Deck == show.Page?.Deck ? current : null;
-        if (!leads && (show.Page is null ? current : staying) is { } touched && touched.By != by)
+        if (!leads && (show.Page is null ? current : staying) is { } touched && touched.By != actorId)
         {
             return Refuse(StageRefusals.NotYours);
         }
@@ -85,7 +85,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
         // New slides come to the front.
         if (show.Page is not null && staying is null)
         {
-            if (AuthorizeDisplace(show.By) is { } taken)
+            if (AuthorizeDisplace(show.Actor) is { } taken)
             {
                 return Refuse(taken);
             }
@@ -98,7 +98,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
             ? page with
             {
                 Shown = Math.Max(page.Page, Math.Max(page.Shown, staying?.Shown ?? 0)),
-                By = staying?.By ?? by,
+                By = staying?.By ?? actorId,
             }
             : null;
         if (next != current)

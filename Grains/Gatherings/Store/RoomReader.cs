@@ -180,7 +180,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         var named = room.Chairing.Chair.Member;
         room.Chairing.IsVacant =
             room.Charter.Type.Votes()
-            && commands.Any(it => it is PassChair or Close && it.By.Member != named)
+            && commands.Any(it => it is PassChair or Close && it.Actor.Member != named)
             && await services.GetRequiredService<IOrganisationStore>().Actor(named, default) is { } chair
             && !room.Chairing.MayChair(chair);
     }
@@ -194,7 +194,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
 
         string[] latecomers =
         [
-            .. commands.OfType<FindGroup>().Select(static it => it.By.Member).Where(it => groups.GroupOf(it) is null),
+            .. commands.OfType<FindGroup>().Select(static it => it.Actor.Member).Where(it => groups.GroupOf(it) is null),
         ];
         groups.UnitsOfLatecomers = latecomers.Length == 0 ? [] : await Breakouts.Units(room.Charter, by, latecomers);
     }
@@ -205,7 +205,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         foreach (
             var decide in commands
                 .OfType<DecideAppeal>()
-                .Where(d => d.Restore && d.Seq > 0 && d.Seq <= room.Log.Head && room.IsOfficer(d.By))
+                .Where(d => d.Restore && d.Seq > 0 && d.Seq <= room.Log.Head && room.IsOfficer(d.Actor))
         )
         {
             if (await One(decide.Seq) is { } message)
@@ -230,8 +230,8 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         string[] unknown =
         [
             .. commands
-                .Where(it => it is Enter { IsProgram: false } or CheckIn && room.Attendance.Find(it.By.Member) is null)
-                .Select(static it => it.By.Member),
+                .Where(it => it is Enter { IsProgram: false } or CheckIn && room.Attendance.Find(it.Actor.Member) is null)
+                .Select(static it => it.Actor.Member),
         ];
         return unknown.Length == 0 ? [] : await store.Newcomers(room.Id, unknown, CancellationToken.None);
     }

@@ -73,30 +73,30 @@ public sealed class Summoning(
 ) : IFeature
 {
     /// <summary>The node, unless the person is a stranger to it.</summary>
-    public async Task<NodeRow?> Find(Actor by, string id) =>
+    public async Task<NodeRow?> Find(Actor actor, string id) =>
         await organisation.Node(id, default) is { } node
-        && (Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) || Calls(by, node.Path))
+        && (Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path) || Calls(actor, node.Path))
             ? node
             : null;
 
     /// <summary>Ids of the nodes for which a person calls some meetings without a post that convenes there.</summary>
-    public async Task<string[]> Delegated(Actor by)
+    public async Task<string[]> Delegated(Actor actor)
     {
         string[] paths =
         [
-            .. by
+            .. actor
                 .Offices.Select(static o => o.StandsIn ? o.Path : o.CentreOf)
                 .OfType<string>()
-                .Where(path => !Rights.Convenes(by, path)),
+                .Where(path => !Rights.Convenes(actor, path)),
         ];
         return paths.Length == 0 ? [] : [.. await database.Query<string>($"select id from node where path in {paths}")];
     }
 
-    public static bool Calls(Actor by, string path) =>
-        Rights.AuthorizeSummon(by, path) is null || Rights.Chairs(by, path) || Rights.LeadsCentreOf(by, path);
+    public static bool Calls(Actor actor, string path) =>
+        Rights.AuthorizeSummon(actor, path) is null || Rights.Chairs(actor, path) || Rights.LeadsCentreOf(actor, path);
 
     /// <summary>A meeting that opens now, with nothing chosen yet.</summary>
-    public GatheringCharter Charter(Actor by, NodeRow node, GatheringType type)
+    public GatheringCharter Charter(Actor actor, NodeRow node, GatheringType type)
     {
         var now = clock.Now();
         return new GatheringCharter(
@@ -108,28 +108,28 @@ public sealed class Summoning(
             type,
             "",
             Activists: false,
-            by.Member,
-            by.Name,
+            actor.Member,
+            actor.Name,
             now,
             now
         );
     }
 
-    public async Task<Refusal?> Validate(Actor by, NodeRow node, GatheringType type) =>
-        Validate(by, node, type, type.IsCommittee() ? (await Committee(node.Id)).Length : 0);
+    public async Task<Refusal?> Validate(Actor actor, NodeRow node, GatheringType type) =>
+        Validate(actor, node, type, type.IsCommittee() ? (await Committee(node.Id)).Length : 0);
 
     /// <summary>The same for a meeting that is over, by the committee of its day or today's, whichever is larger.</summary>
-    public async Task<Refusal?> AuthorizePast(Actor by, NodeRow node, GatheringType type, DateTimeOffset heldAt)
+    public async Task<Refusal?> AuthorizePast(Actor actor, NodeRow node, GatheringType type, DateTimeOffset heldAt)
     {
-        var refusal = await Validate(by, node, type);
+        var refusal = await Validate(actor, node, type);
         if (refusal != GatheringRefusals.KindSmallCommittee)
         {
             return refusal;
         }
 
-        var charter = Charter(by, node, type) with { OpensAt = heldAt };
+        var charter = Charter(actor, node, type) with { OpensAt = heldAt };
         var committee = Rosters.PastLines(charter);
-        refusal = Validate(by, node, type, await database.First<int>($"select count(*) from ({committee}) past"));
+        refusal = Validate(actor, node, type, await database.First<int>($"select count(*) from ({committee}) past"));
         return refusal == GatheringRefusals.KindSmallCommittee && heldAt.AddDays(1) < charter.SummonedAt
             ? refusal with
             {
@@ -155,12 +155,12 @@ public sealed class Summoning(
             ? GatheringRefusals.Twice.After(first)
             : null;
 
-    public async Task<MeetingOffer> Offer(Actor by, NodeRow node)
+    public async Task<MeetingOffer> Offer(Actor actor, NodeRow node)
     {
         var committee = await Committee(node.Id);
         var kinds = Array.ConvertAll(Enum.GetValues<GatheringType>(), type => new KindOffer(
             type,
-            Validate(by, node, type, committee.Length),
+            Validate(actor, node, type, committee.Length),
             type.OfferedAgenda(),
             type.Votes(),
             type.HasScope(),
@@ -168,23 +168,23 @@ public sealed class Summoning(
             type.TakesGuests()
         ));
         var others = committee
-            .Where(it => it.Member != by.Member)
+            .Where(it => it.Member != actor.Member)
             .Select(it => new StandIn(it.Member, it.Name, Rights.Chairs(it, node.Path)));
         return new MeetingOffer(
             kinds,
-            Rights.IsSecretary(by, node.Id) ? [.. others] : null,
-            AuthorizeCentre(by, node) is null ? await Centre(node) : null
+            Rights.IsSecretary(actor, node.Id) ? [.. others] : null,
+            AuthorizeCentre(actor, node) is null ? await Centre(node) : null
         );
     }
 
     /// <summary>A 党务干事 who sets up a meeting leaves the chair to another, and takes the minutes.</summary>
     public async Task<(Refusal? Refusal, Proceedings Plan)> WithChair(
-        Actor by,
+        Actor actor,
         GatheringCharter charter,
         Proceedings plan
     )
     {
-        if (RosterScope.MayChair(charter, by) || !RosterScope.Prepares(charter, by))
+        if (RosterScope.MayChair(charter, actor) || !RosterScope.Prepares(charter, actor))
         {
             return (null, plan);
         }
@@ -197,7 +197,7 @@ public sealed class Summoning(
         // A 记录人 reads all that a committee says, so only its chair names one.
         return charter.Type.IsCommittee()
             ? (plan.Recorder is null ? null : AgendaRefusals.ChairOnly, plan with { Chair = chair })
-            : (null, plan with { Chair = chair, Recorder = plan.Recorder ?? NamedPerson.Of(by) });
+            : (null, plan with { Chair = chair, Recorder = plan.Recorder ?? NamedPerson.Of(actor) });
     }
 
     /// <summary>Who chairs a meeting that the 党务干事 sets up: the secretary, or who stands in. Null if there is nobody.</summary>
@@ -282,17 +282,17 @@ public sealed class Summoning(
     }
 
     /// <summary>The naming ends with the post of either of the two.</summary>
-    public Task<Refusal?> Name(Actor by, string node, NameStandIn request) =>
-        commands.Run(by.Member, request.RequestId, $"stand-in {node} {request.Member} {request.Named}", async _ =>
+    public Task<Refusal?> Name(Actor actor, string node, NameStandIn request) =>
+        commands.Run(actor.Member, request.RequestId, $"stand-in {node} {request.Member} {request.Named}", async _ =>
         {
-            if (!Rights.IsSecretary(by, node))
+            if (!Rights.IsSecretary(actor, node))
             {
-                return await Find(by, node) is null ? Rulebook.NotFound : AgendaRefusals.StandInSecretary;
+                return await Find(actor, node) is null ? Rulebook.NotFound : AgendaRefusals.StandInSecretary;
             }
 
             if (
                 request.Member is not { } member
-                || member == by.Member
+                || member == actor.Member
                 || (await Committee(node)).All(it => it.Member != member)
             )
             {
@@ -302,7 +302,7 @@ public sealed class Summoning(
             return new Changes()
                 .Must(
                     OfficeService.NamedBy(
-                        request.Named ? by.Member : "",
+                        request.Named ? actor.Member : "",
                         $"o.node = {node} and o.member = {member} and {Rosters.CommitteePost}"
                     )
                 )
@@ -310,11 +310,11 @@ public sealed class Summoning(
                 .Tell(member, NoticeKinds.Me, member);
         });
 
-    public Task<Refusal?> Name(Actor by, string grid, NameCentre request) =>
-        commands.Run(by.Member, request.RequestId, $"centre {grid} {request.Unit}", async _ =>
+    public Task<Refusal?> Name(Actor actor, string grid, NameCentre request) =>
+        commands.Run(actor.Member, request.RequestId, $"centre {grid} {request.Unit}", async _ =>
         {
-            var node = await Find(by, grid);
-            if ((node is null ? Rulebook.NotFound : AuthorizeCentre(by, node)) is { } refusal)
+            var node = await Find(actor, grid);
+            if ((node is null ? Rulebook.NotFound : AuthorizeCentre(actor, node)) is { } refusal)
             {
                 return refusal;
             }
@@ -341,13 +341,13 @@ public sealed class Summoning(
             return request.Unit is null ? changes : changes.Must(GridCentreRows.Add(grid, request.Unit));
         });
 
-    private Refusal? Validate(Actor by, NodeRow node, GatheringType type, int committee) =>
-        !Calls(by, node.Path) && !type.Votes()
-            ? Rights.AuthorizeSummon(by, node.Path)
-            : type.ValidateOffered(node.Kind, committee) ?? RosterScope.AuthorizeCall(Charter(by, node, type), by);
+    private Refusal? Validate(Actor actor, NodeRow node, GatheringType type, int committee) =>
+        !Calls(actor, node.Path) && !type.Votes()
+            ? Rights.AuthorizeSummon(actor, node.Path)
+            : type.ValidateOffered(node.Kind, committee) ?? RosterScope.AuthorizeCall(Charter(actor, node, type), actor);
 
-    private static Refusal? AuthorizeCentre(Actor by, NodeRow node) =>
-        Rights.AuthorizePersonnel(by, node.Path) ?? (node.Kind == NodeKind.Grid ? null : GatheringRefusals.CentreUnit);
+    private static Refusal? AuthorizeCentre(Actor actor, NodeRow node) =>
+        Rights.AuthorizePersonnel(actor, node.Path) ?? (node.Kind == NodeKind.Grid ? null : GatheringRefusals.CentreUnit);
 
     private async Task<GridCentre> Centre(NodeRow grid) =>
         new(

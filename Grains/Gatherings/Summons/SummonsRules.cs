@@ -10,16 +10,16 @@ internal static class SummonsRules
 
     /// <param name="id">Of the meeting that was asked.</param>
     /// <param name="isRepeat">It exists already, so its time may have passed.</param>
-    public static Refusal? Validate(string id, Actor by, GatheringCharter request, TimeSpan length, bool isRepeat)
+    public static Refusal? Validate(string id, Actor actor, GatheringCharter request, TimeSpan length, bool isRepeat)
     {
         var now = request.SummonedAt;
-        return RosterScope.AuthorizeCall(request, by)
+        return RosterScope.AuthorizeCall(request, actor)
             ?? Trials.Validate(request)
             ?? (
                 request.Id != id || !RoomId.IsWellFormed(id, RoomKind.Meeting) ? GatheringRefusals.Id
                 : PlainText.CodePoints(request.Topic) is 0 or > RoomLimits.TopicCodePoints
                     ? GatheringRefusals.TopicMissing
-                : request.Type.Votes() && !request.WasPlanned() && !isRepeat && !Rights.Chairs(by, request.NodePath)
+                : request.Type.Votes() && !request.WasPlanned() && !isRepeat && !Rights.Chairs(actor, request.NodePath)
                     ? AgendaRefusals.ClerkPlans
                 : length < ShortestLength || length > request.Type.LongestLength() ? GatheringRefusals.LengthOutOfRange
                 : request.OpensAt < now - OpensAtSlack && !isRepeat || request.OpensAt > now + RoomLimits.PlanAhead
@@ -28,6 +28,6 @@ internal static class SummonsRules
             );
     }
 
-    public static bool IsRepeatOf(GatheringCharter stored, Actor by, GatheringCharter request) =>
-        (stored.Summoner, stored.Node, stored.Topic, stored.Trial) == (by.Member, request.Node, request.Topic, request.Trial);
+    public static bool IsRepeatOf(GatheringCharter stored, Actor actor, GatheringCharter request) =>
+        (stored.Summoner, stored.Node, stored.Topic, stored.Trial) == (actor.Member, request.Node, request.Topic, request.Trial);
 }

@@ -92,7 +92,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
     /// <summary>
     /// Changes outside the room that must be committed with it, such as the standing that a vote decides.
     /// </summary>
-    public void Add(Changes changes, string by) => _changes.Add((changes, by));
+    public void Add(Changes changes, string actorId) => _changes.Add((changes, actorId));
 
     public void Set(BallotCount count) => _counts[count.Poll] = () => count;
 

@@ -51,7 +51,7 @@ public sealed class Steering(ISteeredRoom room, PostingBook posting)
         }
 
         SetPins(draft, pin.On ? [.. Pins, pin.Seq] : Without(pin.Seq));
-        draft.Audit(pin.By.Member, pin.On ? SteeringActions.Pin : SteeringActions.Unpin, room.Id, $"{pin.Seq}");
+        draft.Audit(pin.Actor.Member, pin.On ? SteeringActions.Pin : SteeringActions.Unpin, room.Id, $"{pin.Seq}");
         return Done with { At = draft.At };
     }
 
@@ -60,7 +60,7 @@ public sealed class Steering(ISteeredRoom room, PostingBook posting)
         if ((room.Proceedings.Paused ?? false) != pause.On)
         {
             room.Proceed(draft, room.Proceedings with { Paused = pause.On ? true : null });
-            draft.Audit(pause.By.Member, pause.On ? SteeringActions.Pause : SteeringActions.Resume, room.Id);
+            draft.Audit(pause.Actor.Member, pause.On ? SteeringActions.Pause : SteeringActions.Resume, room.Id);
         }
 
         return Done with

@@ -2,8 +2,8 @@ namespace Grains.Gatherings;
 
 /// <summary>Pins a message for everybody in the room, or takes the pin away.</summary>
 [GenerateSerializer, Immutable, Alias("pin-message")]
-public sealed record PinMessage(Actor By, [property: Id(0)] long Seq, [property: Id(1)] bool On)
-    : RoomCommand(By),
+public sealed record PinMessage(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] bool On)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Steering.DecidePin(this, draft);
@@ -11,7 +11,7 @@ public sealed record PinMessage(Actor By, [property: Id(0)] long Seq, [property:
 
 /// <summary>暂停发言: only officers and the lecturer write until it is lifted.</summary>
 [GenerateSerializer, Immutable, Alias("pause-writing")]
-public sealed record PauseWriting(Actor By, [property: Id(0)] bool On) : RoomCommand(By), IOrder
+public sealed record PauseWriting(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Steering.DecidePause(this, draft);
 }

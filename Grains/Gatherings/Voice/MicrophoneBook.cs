@@ -115,17 +115,17 @@ public sealed class MicrophoneBook(long fence)
     /// <summary>Opens it in place of any other of this person, and returns its number.</summary>
     public int Open(OpenMicrophone open, string node, bool onSite, DateTimeOffset now)
     {
-        var own = _open.Find(held => held.Owner.Member == open.By.Member);
+        var own = _open.Find(held => held.Owner.Member == open.Actor.Member);
         if (own is not null && (own.Tap, own.Node, own.Device) == (open.Tap, node, open.Device))
         {
             return own.Shown.Number;
         }
 
-        var shown = new Microphone(NextNumber(), open.By.Name, onSite) { Member = open.By.Member };
+        var shown = new Microphone(NextNumber(), open.Actor.Name, onSite) { Member = open.Actor.Member };
         _open.Remove(own!);
-        _open.Add(new HeldMicrophone(shown, open.By, node, open.Device, open.Tap) { HeardAt = now, SoundedAt = now });
-        _yielded.Remove(open.By.Member);
-        _resumable[open.By.Member] = open.Tap;
+        _open.Add(new HeldMicrophone(shown, open.Actor, node, open.Device, open.Tap) { HeardAt = now, SoundedAt = now });
+        _yielded.Remove(open.Actor.Member);
+        _resumable[open.Actor.Member] = open.Tap;
         NoteChange();
         return shown.Number;
     }

@@ -7,18 +7,18 @@ namespace Grains.Gatherings;
 /// <param name="Resume">The page still holds it after a lost connection. Refused if it was closed meanwhile.</param>
 [GenerateSerializer, Immutable, Alias("open-microphone")]
 public sealed record OpenMicrophone(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] string Device,
     [property: Id(1)] string Tap,
     [property: Id(2)] bool Resume
-) : RoomCommand(By)
+) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Stage.Microphones.Open(this, draft);
 }
 
 /// <summary>Closes one's own microphone, or as an officer anyone's.</summary>
 [GenerateSerializer, Immutable, Alias("close-microphone")]
-public sealed record CloseMicrophone(Actor By, [property: Id(0)] int Number) : RoomCommand(By)
+public sealed record CloseMicrophone(Actor Actor, [property: Id(0)] int Number) : RoomCommand(Actor)
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Stage.Microphones.Close(this, draft);
 }

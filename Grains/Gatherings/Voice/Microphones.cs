@@ -28,18 +28,18 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
 
     public RoomAnswer Open(OpenMicrophone open, Draft draft)
     {
-        var member = open.By.Member;
+        var member = open.Actor.Member;
         if (!host.IsAt(member, draft.Node, open.Device))
         {
-            return Refuse(people.Knows(open.By) ? GatheringRefusals.NotInside : Rulebook.NotFound);
+            return Refuse(people.Knows(open.Actor) ? GatheringRefusals.NotInside : Rulebook.NotFound);
         }
 
         var refusal =
             !RequestId.IsValid(open.Tap) ? PostRefusals.ClientId
-            : host.AuthorizeHeard(open.By) is { } silenced ? silenced
+            : host.AuthorizeHeard(open.Actor) is { } silenced ? silenced
             : open.Resume ? Book.ValidateResume(member, open.Tap)
-            : host.AuthorizeNew(open.By);
-        if (refusal is not null || !Book.TryMakeRoom(open.By, host.PrecedenceOf, draft.At))
+            : host.AuthorizeNew(open.Actor);
+        if (refusal is not null || !Book.TryMakeRoom(open.Actor, host.PrecedenceOf, draft.At))
         {
             return Refuse(refusal ?? VoiceRefusals.AllInUse);
         }
@@ -50,12 +50,12 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
 
     public RoomAnswer Close(CloseMicrophone close, Draft draft)
     {
-        if (!people.Knows(close.By))
+        if (!people.Knows(close.Actor))
         {
             return Refuse(Rulebook.NotFound);
         }
 
-        if (Book.OwnerOf(close.Number) is { } owner && owner != close.By.Member && !people.IsOfficer(close.By))
+        if (Book.OwnerOf(close.Number) is { } owner && owner != close.Actor.Member && !people.IsOfficer(close.Actor))
         {
             return Refuse(RightRefusals.OfficerOnly);
         }

@@ -14,7 +14,7 @@ public enum VoiceMode
 }
 
 [GenerateSerializer, Immutable, Alias("set-voice")]
-public sealed record SetVoice(Actor By, [property: Id(0)] VoiceMode Mode) : RoomCommand(By), IOrder
+public sealed record SetVoice(Actor Actor, [property: Id(0)] VoiceMode Mode) : RoomCommand(Actor), IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open;
 
@@ -24,8 +24,8 @@ public sealed record SetVoice(Actor By, [property: Id(0)] VoiceMode Mode) : Room
 /// <summary>Names the 主讲人, who needs no post; without <paramref name="Member"/> there is none.</summary>
 /// <param name="Name">Given if the person is invited. A room knows its people only once it is open.</param>
 [GenerateSerializer, Immutable, Alias("name-lecturer")]
-public sealed record NameLecturer(Actor By, [property: Id(0)] string? Member, [property: Id(1)] string? Name)
-    : RoomCommand(By),
+public sealed record NameLecturer(Actor Actor, [property: Id(0)] string? Member, [property: Id(1)] string? Name)
+    : RoomCommand(Actor),
         IOrder
 {
     internal override Phase During => Phase.Planned | Phase.Open;

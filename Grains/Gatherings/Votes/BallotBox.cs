@@ -69,7 +69,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     public bool HasVoted(string member) => Tally.HasVoted(member);
 
     /// <summary>Recognises a retry, even after the key is gone. Only the voter's device knows the random id.</summary>
-    public bool HasTaken(CastBallot cast) => Tally.HasTaken(cast.By.Member, cast.ClientId);
+    public bool HasTaken(CastBallot cast) => Tally.HasTaken(cast.Actor.Member, cast.ClientId);
 
     public Refusal? Check(CastBallot cast)
     {
@@ -102,7 +102,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
             return null;
         }
 
-        if (_named.Find(it => it.Member == cast.By.Member)?.Choices is not { } first)
+        if (_named.Find(it => it.Member == cast.Actor.Member)?.Choices is not { } first)
         {
             return Repeat.Unknown;
         }
@@ -121,12 +121,12 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         var places = PlacesOf(cast);
         if (IsSealed)
         {
-            Tally.Add(cast.By.Member, cast.ClientId, places);
+            Tally.Add(cast.Actor.Member, cast.ClientId, places);
             draft.Set(Tally);
         }
         else
         {
-            var ballot = new Ballot(Key, cast.By.Member, cast.ClientId, places);
+            var ballot = new Ballot(Key, cast.Actor.Member, cast.ClientId, places);
             Add(ballot);
             draft.Add(ballot);
         }

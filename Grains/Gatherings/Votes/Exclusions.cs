@@ -73,12 +73,12 @@ public sealed class Exclusions(
     public Task<IReadOnlyList<Exclusion>> Of(string node) =>
         database.Query<Exclusion>($"{Select} where e.node = {node} order by e.asked_at desc, e.id limit {MaxListed}");
 
-    public Task<Refusal?> Request(Actor by, string node, RequestExclusion request) =>
-        commands.Run(by.Member, request.RequestId, $"{node}/exclude/{request.Member}", async now =>
+    public Task<Refusal?> Request(Actor actor, string node, RequestExclusion request) =>
+        commands.Run(actor.Member, request.RequestId, $"{node}/exclude/{request.Member}", async now =>
         {
             if (
                 await organisation.Node(node, default) is not { } place
-                || Rights.AuthorizePersonnel(by, place.Path) is not null
+                || Rights.AuthorizePersonnel(actor, place.Path) is not null
             )
             {
                 return Rulebook.NotFound;
@@ -103,19 +103,19 @@ public sealed class Exclusions(
                 .Must(
                     $"""
                     insert into exclusion (id, node, member, ground, state, asked_by, asked_at, reason)
-                    values ({id}, {node}, {person.Member}, {request.Ground}, {ExclusionState.Asked}, {by.Member}, {now},
+                    values ({id}, {node}, {person.Member}, {request.Ground}, {ExclusionState.Asked}, {actor.Member}, {now},
                         '')
                     """
                 );
         });
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideExclusion request) =>
-        commands.Run(by.Member, request.RequestId, $"{id}/{request.State}", async now =>
+    public Task<Refusal?> Decide(Actor actor, string id, DecideExclusion request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id}/{request.State}", async now =>
         {
             if (
                 await database.First<Exclusion>($"{Select} where e.id = {id}") is not { } found
                 || await organisation.Node(found.Node, default) is not { } place
-                || Rights.AuthorizePersonnel(by, place.Path) is not null
+                || Rights.AuthorizePersonnel(actor, place.Path) is not null
             )
             {
                 return Rulebook.NotFound;
@@ -128,10 +128,10 @@ public sealed class Exclusions(
                 _ => FlowEvent.Dropped,
             };
             var notice = new FlowNotice(Flow.Exclusion, outcome, place.Name, $"/org/voting?node={place.Id}");
-            return ValidateDecision(by, found, place, request) is { } refusal
+            return ValidateDecision(actor, found, place, request) is { } refusal
                 ? refusal
                 : Notify(place)
-                    .Then(notice.Send([found.AskedBy], by.Member, now))
+                    .Then(notice.Send([found.AskedBy], actor.Member, now))
                     .Must(
                         $"update exclusion set state = {request.State}, decided_at = {now}, reason = {Texts.Required(() => request.Reason) ?? ""} where id = {id} and state = {found.State}"
                     )
@@ -224,14 +224,14 @@ public sealed class Exclusions(
     private Task<IReadOnlyList<Exclusion>> Running(string node) =>
         database.Query<Exclusion>($"{Select} where e.node = {node} and e.state in ('Asked', 'Consented')");
 
-    private static Refusal? ValidateDecision(Actor by, Exclusion found, NodeRow place, DecideExclusion request) =>
+    private static Refusal? ValidateDecision(Actor actor, Exclusion found, NodeRow place, DecideExclusion request) =>
         request.State switch
         {
             ExclusionState.Withdrawn => found.State is ExclusionState.Asked or ExclusionState.Consented
                 ? null
                 : VoteRefusals.ExclusionDecided,
             not (ExclusionState.Consented or ExclusionState.Declined) => Rulebook.Invalid,
-            _ when ApprovalOf(found, place).Check(by) is { } refusal => refusal,
+            _ when ApprovalOf(found, place).Check(actor) is { } refusal => refusal,
             ExclusionState.Declined when Texts.Required(() => request.Reason) is null => VoteRefusals.Reason,
             _ => null,
         };
@@ -241,7 +241,7 @@ public sealed class Exclusions(
         {
             Authors = [it.AskedBy],
             Concerned = [it.Member],
-            Officer = by => PhonePermissions.AuthorizeAbove(by, place),
+            Officer = actor => PhonePermissions.AuthorizeAbove(actor, place),
             Settled = it.State == ExclusionState.Asked ? null : VoteRefusals.ExclusionDecided,
         };
 

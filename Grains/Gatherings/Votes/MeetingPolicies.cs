@@ -98,10 +98,10 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
             $"select id, name from node where kind = {NodeKind.Committee} and parent is not null and dissolved_at is null order by path"
         );
 
-    public Task<Refusal?> Set(Actor by, SetMeetingPolicy request) =>
-        commands.Run(by.Member, request.RequestId, $"meeting-policy {request.Version}", async now =>
+    public Task<Refusal?> Set(Actor actor, SetMeetingPolicy request) =>
+        commands.Run(actor.Member, request.RequestId, $"meeting-policy {request.Version}", async now =>
         {
-            if (Rights.AuthorizePolicy(by) is { } refusal)
+            if (Rights.AuthorizePolicy(actor) is { } refusal)
             {
                 return refusal;
             }

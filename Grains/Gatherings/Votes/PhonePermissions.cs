@@ -30,10 +30,10 @@ public sealed class PhonePermissions(
 
     public async Task<bool> Allows(string node, DateOnly day) => (await Latest(node))?.Until >= day;
 
-    public Task<Refusal?> Set(Actor by, string node, AllowPhones request) =>
-        commands.Run(by.Member, request.RequestId, $"{node}/phones", async now =>
+    public Task<Refusal?> Set(Actor actor, string node, AllowPhones request) =>
+        commands.Run(actor.Member, request.RequestId, $"{node}/phones", async now =>
         {
-            if (AuthorizeAbove(by, await organisation.Node(node, default)) is { } refusal)
+            if (AuthorizeAbove(actor, await organisation.Node(node, default)) is { } refusal)
             {
                 return refusal;
             }
@@ -48,24 +48,24 @@ public sealed class PhonePermissions(
                 ? VoteRefusals.PhonesUntil
                 : new Changes()
                     .Must(
-                        $"insert into phone_permission (node, version, reason, until, decided_by, at) values ({node}, {version}, {reason}, {request.Until}, {by.Member}, {now})"
+                        $"insert into phone_permission (node, version, reason, until, decided_by, at) values ({node}, {version}, {reason}, {request.Until}, {actor.Member}, {now})"
                     )
                     .Audit(VoteActions.Phones, node, $"version {version}")
                     .TellPage(node, NoticeKinds.Offices, node);
         });
 
     /// <summary>Whether the officer speaks for the level above the node. The root speaks for itself.</summary>
-    public static Refusal? AuthorizeAbove(Actor by, NodeRow? node)
+    public static Refusal? AuthorizeAbove(Actor actor, NodeRow? node)
     {
         if (
             node is null
             || OutsideTree.IsOutside(node.Path)
-            || !(Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path))
+            || !(Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path))
         )
         {
             return Rulebook.NotFound;
         }
 
-        return DataRights.AuthorizeStanding(by, node.Kind, node.Path) is null ? null : RightRefusals.SuperiorOnly;
+        return DataRights.AuthorizeStanding(actor, node.Kind, node.Path) is null ? null : RightRefusals.SuperiorOnly;
     }
 }

@@ -5,31 +5,31 @@ public sealed class VoteAccess(Room room)
 {
     private const int MaxElectableListed = 300;
 
-    public bool RunsVotes(Actor by) =>
+    public bool RunsVotes(Actor actor) =>
         room.Charter.Type.Votes()
         && (
             room.Terms.State == GatheringState.Planned
-                ? RosterScope.MayChair(room.Charter, by)
-                : room.Chairing.AuthorizeChair(by) is null
+                ? RosterScope.MayChair(room.Charter, actor)
+                : room.Chairing.AuthorizeChair(actor) is null
         );
 
-    public Refusal? AuthorizeVoter(Actor by)
+    public Refusal? AuthorizeVoter(Actor actor)
     {
         if (room.Terms.State != GatheringState.Planned)
         {
-            return room.Votes.ValidateVoter(by.Member) ?? by.CheckOwner();
+            return room.Votes.ValidateVoter(actor.Member) ?? actor.CheckOwner();
         }
 
         var belongs =
-            RosterScope.Covers(room.Charter, by) is not null
-            && (room.Charter.Type.IsCommittee() || by.Path.StartsWith(room.Charter.NodePath, StringComparison.Ordinal));
-        return belongs ? Rights.Authorize(by.Category, by.Relation, Right.Vote) ?? by.CheckOwner() : RightRefusals.GuestHere;
+            RosterScope.Covers(room.Charter, actor) is not null
+            && (room.Charter.Type.IsCommittee() || actor.Path.StartsWith(room.Charter.NodePath, StringComparison.Ordinal));
+        return belongs ? Rights.Authorize(actor.Category, actor.Relation, Right.Vote) ?? actor.CheckOwner() : RightRefusals.GuestHere;
     }
 
-    public MeetingVotes VotesFor(Actor by)
+    public MeetingVotes VotesFor(Actor actor)
     {
-        var (box, whyNot, chair) = (room.Votes.Open, AuthorizeVoter(by), RunsVotes(by));
-        var scrutineer = box?.IsScrutineer(by.Member) == true;
+        var (box, whyNot, chair) = (room.Votes.Open, AuthorizeVoter(actor), RunsVotes(actor));
+        var scrutineer = box?.IsScrutineer(actor.Member) == true;
         var electable = box?.Rolls.Electable switch
         {
             null or [] => null,
@@ -55,14 +55,14 @@ public sealed class VoteAccess(Room room)
             gates,
             chair,
             whyNot,
-            box?.HasVoted(by.Member) == true,
+            box?.HasVoted(actor.Member) == true,
             electable,
             scrutineer ? box!.Rolls.Entered : null,
             [
                 .. room.Votes.Announced.Select(one => new AnnouncedVote(
                     one.Vote.Subject,
                     one.Vote.Title,
-                    one.Has(by.Member)
+                    one.Has(actor.Member)
                 )),
             ],
             box is not null && whyNot is null
@@ -70,19 +70,19 @@ public sealed class VoteAccess(Room room)
                 : []
         )
         {
-            TakesPart = chair || room.Attendance.Find(by.Member)?.Line is not null,
+            TakesPart = chair || room.Attendance.Find(actor.Member)?.Line is not null,
         };
     }
 
     /// <summary>
     /// Only for voters who are inside, and only after the close: earlier it would be a partial result.
     /// </summary>
-    public VoteNames? NamesFor(Actor by, string vote)
+    public VoteNames? NamesFor(Actor actor, string vote)
     {
         if (
             room.Votes.Find(vote) is not { Vote: { Method: VoteMethod.Open, State: VoteState.Closed } } box
-            || !box.IsVoter(by.Member)
-            || room.Attendance.Find(by.Member) is not { Inside: true }
+            || !box.IsVoter(actor.Member)
+            || room.Attendance.Find(actor.Member) is not { Inside: true }
         )
         {
             return null;

@@ -14,7 +14,7 @@ internal sealed class VoteClerk(
     private const int MaxVotes = 200;
     private const int MaxNames = 500;
 
-    public async Task<VoteAnswer> Decide(Room room, Draft draft, Actor by, VoteOrder order)
+    public async Task<VoteAnswer> Decide(Room room, Draft draft, Actor actor, VoteOrder order)
     {
         room.Votes.NoteArrivals();
         return order switch
@@ -23,27 +23,27 @@ internal sealed class VoteClerk(
             CloseVote
             or EnterCount
             or ConfirmCount
-            or SendOpinion when room.Knows(by) && by.CheckOwner() is { } reset => reset,
-            OpenVote or CloseVote or VoidVote when room.Chairing.AuthorizeChair(by) is not null => AgendaRefusals.ChairOnly,
-            OpenVote open => await Open(room, draft, by, open.Asked),
+            or SendOpinion when room.Knows(actor) && actor.CheckOwner() is { } reset => reset,
+            OpenVote or CloseVote or VoidVote when room.Chairing.AuthorizeChair(actor) is not null => AgendaRefusals.ChairOnly,
+            OpenVote open => await Open(room, draft, actor, open.Asked),
             CloseVote close when room.Votes.Find(close.Vote) is { } box => await Close(
                 room,
                 draft,
-                by,
+                actor,
                 box,
                 close.Hands ?? Marks.None
             ),
-            VoidVote end when room.Votes.Find(end.Vote) is { } box => Void(room, draft, by, box, end.Reason),
-            EnterCount enter when room.Votes.Find(enter.Vote) is { } box => Enter(room, draft, by, box, enter.Count),
+            VoidVote end when room.Votes.Find(end.Vote) is { } box => Void(room, draft, actor, box, end.Reason),
+            EnterCount enter when room.Votes.Find(enter.Vote) is { } box => Enter(room, draft, actor, box, enter.Count),
             ConfirmCount confirm when room.Votes.Find(confirm.Vote) is { } box => await Confirm(
                 room,
                 draft,
-                by,
+                actor,
                 box,
                 confirm.Version
             ),
-            AnnounceVote announce => await Announce(room, draft, by, announce),
-            SendOpinion opinion => Opine(room, draft, by, opinion),
+            AnnounceVote announce => await Announce(room, draft, actor, announce),
+            SendOpinion opinion => Opine(room, draft, actor, opinion),
             _ => Rulebook.NotFound,
         };
     }
@@ -61,7 +61,7 @@ internal sealed class VoteClerk(
         : await phones.Allows(room.Charter.Node, calendar.DateOf(now)) ? Enum.GetValues<VoteMethod>()
         : [VoteMethod.Open, VoteMethod.Paper];
 
-    private async Task<VoteAnswer> Open(Room room, Draft draft, Actor by, VoteRequest request)
+    private async Task<VoteAnswer> Open(Room room, Draft draft, Actor actor, VoteRequest request)
     {
         if (room.Votes.Find(request.Id) is { } known)
         {
@@ -98,11 +98,11 @@ internal sealed class VoteClerk(
             VoteMethod.Open when motion.Secret || motion.Candidates.Length > 0 => VoteRefusals.Secret,
             VoteMethod.Phone when !await phones.Allows(room.Charter.Node, calendar.DateOf(draft.At)) =>
                 VoteRefusals.Phones,
-            _ => new Voting(room, draft).Open(by, request, motion),
+            _ => new Voting(room, draft).Open(actor, request, motion),
         };
         if (answer.Refusal is null)
         {
-            draft.Add(new Changes().May(CommandFact.Made(by.Member, draft.At, room.Charter.Id, request.Id)), by.Member);
+            draft.Add(new Changes().May(CommandFact.Made(actor.Member, draft.At, room.Charter.Id, request.Id)), actor.Member);
         }
 
         return answer;
@@ -118,7 +118,7 @@ internal sealed class VoteClerk(
         : room.Votes.All.Length >= MaxVotes ? VoteRefusals.TooMany
         : null;
 
-    private async Task<VoteAnswer> Close(Room room, Draft draft, Actor by, BallotBox box, Marks hands) =>
+    private async Task<VoteAnswer> Close(Room room, Draft draft, Actor actor, BallotBox box, Marks hands) =>
         box.Vote switch
         {
             { State: VoteState.Closed } => VoteAnswer.Done,
@@ -127,37 +127,37 @@ internal sealed class VoteClerk(
             { Method: VoteMethod.Phone } when box.Ballots < Gates.FewestOnPhones && !box.Lost =>
                 VoteRefusals.FewBallots,
             _ when hands.Total > room.Votes.HandsLeft() => new VoteAnswer(VoteRefusals.Hands, "hands"),
-            _ => await Conclude(room, draft, by, box, hands, confirmed: null),
+            _ => await Conclude(room, draft, actor, box, hands, confirmed: null),
         };
 
-    private static VoteAnswer Void(Room room, Draft draft, Actor by, BallotBox box, string? typed) =>
+    private static VoteAnswer Void(Room room, Draft draft, Actor actor, BallotBox box, string? typed) =>
         box.Vote.State switch
         {
             VoteState.Void => VoteAnswer.Done,
             VoteState.Closed => VoteRefusals.Over,
             _ => PlainText.Line(typed, RoomLimits.ReasonCodePoints) is { } reason
-                ? new Voting(room, draft).Void(box, by.Member, reason)
+                ? new Voting(room, draft).Void(box, actor.Member, reason)
                 : new VoteAnswer(VoteRefusals.Reason, "reason"),
         };
 
-    private static VoteAnswer Enter(Room room, Draft draft, Actor by, BallotBox box, PaperCount count) =>
+    private static VoteAnswer Enter(Room room, Draft draft, Actor actor, BallotBox box, PaperCount count) =>
         box switch
         {
-            _ when room.Chairing.AuthorizeChair(by) is not null && !box.IsScrutineer(by.Member) =>
+            _ when room.Chairing.AuthorizeChair(actor) is not null && !box.IsScrutineer(actor.Member) =>
                 VoteRefusals.ScrutineerOnly,
             { Vote.Method: not VoteMethod.Paper } => VoteRefusals.NotPaper,
             { IsOpen: false } => VoteRefusals.Over,
-            _ => new Voting(room, draft).Enter(by, box, count),
+            _ => new Voting(room, draft).Enter(actor, box, count),
         };
 
-    private async Task<VoteAnswer> Confirm(Room room, Draft draft, Actor by, BallotBox box, long version)
+    private async Task<VoteAnswer> Confirm(Room room, Draft draft, Actor actor, BallotBox box, long version)
     {
-        if (!box.IsScrutineer(by.Member))
+        if (!box.IsScrutineer(actor.Member))
         {
             return VoteRefusals.ScrutineerOnly;
         }
 
-        if (box.Vote.Confirmed?.Contains(by.Member) == true)
+        if (box.Vote.Confirmed?.Contains(actor.Member) == true)
         {
             return VoteAnswer.Done;
         }
@@ -167,12 +167,12 @@ internal sealed class VoteClerk(
             return box.IsOpen ? VoteRefusals.Recounted : VoteRefusals.Over;
         }
 
-        if (box.CountFavours(by.Member))
+        if (box.CountFavours(actor.Member))
         {
             return VoteRefusals.ScrutineerElected;
         }
 
-        string[] confirmed = [.. box.Vote.Confirmed!, by.Member];
+        string[] confirmed = [.. box.Vote.Confirmed!, actor.Member];
         return confirmed.Length < Voting.FewestScrutineers
             ? new Voting(room, draft).Publish(
                 box,
@@ -180,16 +180,16 @@ internal sealed class VoteClerk(
                 {
                     Confirmed = confirmed,
                 },
-                by.Member,
+                actor.Member,
                 VoteActions.Confirm
             )
-            : await Conclude(room, draft, by, box, Marks.None, confirmed);
+            : await Conclude(room, draft, actor, box, Marks.None, confirmed);
     }
 
     private async Task<VoteAnswer> Conclude(
         Room room,
         Draft draft,
-        Actor by,
+        Actor actor,
         BallotBox box,
         Marks hands,
         string[]? confirmed
@@ -206,14 +206,14 @@ internal sealed class VoteClerk(
             Confirmed = confirmed,
         };
         var conclusion = await TopicOf(counted.Topic)!.Conclude(MeetingOf(room, draft.At), counted);
-        return conclusion.Changes.Refusal is { } refusal ? refusal : voting.Close(by, box, counted, conclusion);
+        return conclusion.Changes.Refusal is { } refusal ? refusal : voting.Close(actor, box, counted, conclusion);
     }
 
-    private async Task<VoteAnswer> Announce(Room room, Draft draft, Actor by, AnnounceVote request)
+    private async Task<VoteAnswer> Announce(Room room, Draft draft, Actor actor, AnnounceVote request)
     {
-        if (!room.VoteAccess.RunsVotes(by) || !room.Charter.IsAhead(room.Terms, draft.At))
+        if (!room.VoteAccess.RunsVotes(actor) || !room.Charter.IsAhead(room.Terms, draft.At))
         {
-            return room.VoteAccess.RunsVotes(by) ? GatheringRefusals.HasOpened : AgendaRefusals.ChairOnly;
+            return room.VoteAccess.RunsVotes(actor) ? GatheringRefusals.HasOpened : AgendaRefusals.ChairOnly;
         }
 
         var announced = room.Votes.Announced.Find(one => one.Vote.Subject == request.Subject);
@@ -228,7 +228,7 @@ internal sealed class VoteClerk(
             draft.Set(new BallotCount(announced.Key, Counts: null));
             draft.Add(
                 changes.Must($"delete from announced_vote where gathering = {room.Id} and subject = {request.Subject}"),
-                by.Member
+                actor.Member
             );
         }
         else if (announced is null && request.On)
@@ -249,17 +249,17 @@ internal sealed class VoteClerk(
                 changes.Must(
                     $"insert into announced_vote (gathering, subject, topic, title) values ({room.Id}, {vote.Subject}, {vote.Topic}, {vote.Title})"
                 ),
-                by.Member
+                actor.Member
             );
         }
 
         return VoteAnswer.Done;
     }
 
-    private static VoteAnswer Opine(Room room, Draft draft, Actor by, SendOpinion opinion)
+    private static VoteAnswer Opine(Room room, Draft draft, Actor actor, SendOpinion opinion)
     {
         if (
-            (room.Charter.IsAhead(room.Terms, draft.At) ? room.VoteAccess.AuthorizeVoter(by) : VoteRefusals.OpinionLate) is
+            (room.Charter.IsAhead(room.Terms, draft.At) ? room.VoteAccess.AuthorizeVoter(actor) : VoteRefusals.OpinionLate) is
             { } refusal
         )
         {
@@ -271,7 +271,7 @@ internal sealed class VoteClerk(
             return Rulebook.NotFound;
         }
 
-        opinions.Set(by.Member, opinion.Choice);
+        opinions.Set(actor.Member, opinion.Choice);
         draft.Set(opinions.Seal());
         return VoteAnswer.Done;
     }

@@ -5,12 +5,12 @@ namespace Grains.Gatherings;
 /// <param name="WriteIns">Members' ids, or names that only one electable member has.</param>
 [GenerateSerializer, Immutable, Alias("cast-ballot")]
 public sealed record CastBallot(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] string Vote,
     [property: Id(1)] string ClientId,
     [property: Id(2)] Choice[] Choices,
     [property: Id(3)] string[] WriteIns
-) : RoomCommand(By), IBallot
+) : RoomCommand(Actor), IBallot
 {
     // A retry gets the same answer after the meeting has ended.
     internal override Phase During => Phase.Open | Phase.Over;

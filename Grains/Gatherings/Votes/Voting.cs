@@ -13,7 +13,7 @@ public sealed class Voting(Room room, Draft draft)
 
     private VoteBook Book => room.Votes;
 
-    public VoteAnswer Open(Actor by, VoteRequest request, Motion motion)
+    public VoteAnswer Open(Actor actor, VoteRequest request, Motion motion)
     {
         var rolls = Freeze(motion, request.Method);
         var (voters, present) = (rolls.Base.Count, rolls.Came.Count(rolls.Base.Contains));
@@ -59,12 +59,12 @@ public sealed class Voting(Room room, Draft draft)
             draft.Set(box.Tally);
         }
 
-        return Publish(box, vote, by.Member, VoteActions.Open);
+        return Publish(box, vote, actor.Member, VoteActions.Open);
     }
 
     public Refusal? Cast(CastBallot cast)
     {
-        if (room.Attendance.Find(cast.By.Member) is not { } who || Book.Find(cast.Vote) is not { } box)
+        if (room.Attendance.Find(cast.Actor.Member) is not { } who || Book.Find(cast.Vote) is not { } box)
         {
             return Rulebook.NotFound;
         }
@@ -84,7 +84,7 @@ public sealed class Voting(Room room, Draft draft)
         return null;
     }
 
-    public VoteAnswer Enter(Actor by, BallotBox box, PaperCount count)
+    public VoteAnswer Enter(Actor actor, BallotBox box, PaperCount count)
     {
         if (count.Lines.Length != box.Lines)
         {
@@ -103,10 +103,10 @@ public sealed class Voting(Room room, Draft draft)
 
         if (PaperDesk.IsVoid(count))
         {
-            Audit(box, by.Member, VoteActions.Count);
+            Audit(box, actor.Member, VoteActions.Count);
             return Void(
                 box,
-                by.Member,
+                actor.Member,
                 $"收回 {count.Sums.Returned} 张，多于发出的 {count.Sums.Issued} 张，须重新投票"
             );
         }
@@ -118,10 +118,10 @@ public sealed class Voting(Room room, Draft draft)
         }
 
         box.Rolls.Entered = new EnteredCount(draft.NextSeq, count);
-        return Publish(box, box.Vote with { Confirmed = [] }, by.Member, VoteActions.Count);
+        return Publish(box, box.Vote with { Confirmed = [] }, actor.Member, VoteActions.Count);
     }
 
-    public VoteAnswer Close(Actor by, BallotBox box, VoteRecord counted, Conclusion conclusion)
+    public VoteAnswer Close(Actor actor, BallotBox box, VoteRecord counted, Conclusion conclusion)
     {
         var result = counted.Result! with
         {
@@ -131,7 +131,7 @@ public sealed class Voting(Room room, Draft draft)
         };
         if (result.Hands > 0 || result.Paper is not null)
         {
-            Audit(box, by.Member, result.Hands > 0 ? VoteActions.Hands : VoteActions.Confirm);
+            Audit(box, actor.Member, result.Hands > 0 ? VoteActions.Hands : VoteActions.Confirm);
         }
 
         if (Book.OpinionsOn(counted) is { } opinions)
@@ -140,14 +140,14 @@ public sealed class Voting(Room room, Draft draft)
             draft.Set(opinions.Seal());
         }
 
-        draft.Add(conclusion.Changes, by.Member);
-        End(box, counted with { Result = result, Resolution = conclusion.Resolution }, by.Member, VoteActions.Close);
+        draft.Add(conclusion.Changes, actor.Member);
+        End(box, counted with { Result = result, Resolution = conclusion.Resolution }, actor.Member, VoteActions.Close);
         Book.ApplyExclusions(box);
         return VoteAnswer.Done;
     }
 
-    public VoteAnswer Void(BallotBox box, string by, string reason) =>
-        End(box, box.Vote with { State = VoteState.Void, VoidReason = reason }, by, VoteActions.Void);
+    public VoteAnswer Void(BallotBox box, string actorId, string reason) =>
+        End(box, box.Vote with { State = VoteState.Void, VoidReason = reason }, actorId, VoteActions.Void);
 
     /// <summary>Time never closes a vote. It only voids one that was abandoned or can no longer be counted.</summary>
     public void Beat(DateTimeOffset overtimeBegins)
@@ -171,12 +171,12 @@ public sealed class Voting(Room room, Draft draft)
     public bool IsLost(BallotBox box) => box.Lost || box.Rolls.Written != (Book.OpinionsOn(box.Vote)?.Sum.Total ?? 0);
 
     /// <summary>Stores the vote's new state, shows it to the room and audits the step.</summary>
-    public VoteAnswer Publish(BallotBox box, VoteRecord vote, string by, string action)
+    public VoteAnswer Publish(BallotBox box, VoteRecord vote, string actorId, string action)
     {
         box.Vote = vote with { Version = draft.NextSeq };
         room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Vote, draft.At) { Vote = box.Vote });
         draft.Add(box.Row(draft.At));
-        Audit(box, by, action);
+        Audit(box, actorId, action);
         if (Book.Late)
         {
             Notify(vote, ring: action == VoteActions.Open);
@@ -185,7 +185,7 @@ public sealed class Voting(Room room, Draft draft)
         return VoteAnswer.Done;
     }
 
-    private VoteAnswer End(BallotBox box, VoteRecord vote, string by, string action)
+    private VoteAnswer End(BallotBox box, VoteRecord vote, string actorId, string action)
     {
         if (box.IsSealed)
         {
@@ -195,7 +195,7 @@ public sealed class Voting(Room room, Draft draft)
         // With these, a reader of the database could subtract one vote from another, or the paper from the written opinions.
         box.Rolls.Came.Clear();
         box.Rolls.Entered = null;
-        return Publish(box, vote, by, action);
+        return Publish(box, vote, actorId, action);
     }
 
     private VoteRolls Freeze(Motion motion, VoteMethod method)
@@ -302,7 +302,7 @@ public sealed class Voting(Room room, Draft draft)
         }
     }
 
-    private void Audit(BallotBox box, string by, string action) => draft.Audit(by, action, room.Id, box.Vote.Id);
+    private void Audit(BallotBox box, string actorId, string action) => draft.Audit(actorId, action, room.Id, box.Vote.Id);
 
     private static Candidate Named(Attendee who) => new(who.Member, who.Name);
 }

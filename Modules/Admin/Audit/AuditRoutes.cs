@@ -24,7 +24,7 @@ public sealed class AuditRoutes : IRoutes
     }
 
     private static async Task<Answer<AuditPageView>> Read(
-        Acting by,
+        Acting acting,
         IOrganisationStore organisation,
         NodeArchive archive,
         AuditQueries audit,
@@ -40,7 +40,7 @@ public sealed class AuditRoutes : IRoutes
     {
         string[] own =
         [
-            .. DataRights.Audits(by).Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1]),
+            .. DataRights.Audits(acting).Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1]),
         ];
         if (own.Length == 0)
         {
@@ -57,14 +57,14 @@ public sealed class AuditRoutes : IRoutes
         }
 
         if (
-            await archive.Open(by, node is { Length: > 0 } ? node : own[0], cancellation) is not var (row, reader)
+            await archive.Open(acting, node is { Length: > 0 } ? node : own[0], cancellation) is not var (row, reader)
             || DataRights.AuthorizeAudit(reader, row.Path) is not null
         )
         {
             return Rulebook.NotFound;
         }
 
-        var position = before is null ? null : await audit.PositionOf(by, row.Path, before, cancellation);
+        var position = before is null ? null : await audit.PositionOf(acting, row.Path, before, cancellation);
         if (before is not null && position is null)
         {
             return Rulebook.Invalid;
@@ -72,7 +72,7 @@ public sealed class AuditRoutes : IRoutes
 
         showing.LookAt([row.Id], kind);
 
-        var entries = await audit.OfSubtreeAsync(by, row.Path, kind ?? "", from, to, position, cancellation);
+        var entries = await audit.OfSubtreeAsync(acting, row.Path, kind ?? "", from, to, position, cancellation);
         var nodes = await audit.NodesAsync(own, cancellation);
         var names = await audit.NamesAsync(
             [.. entries.SelectMany(static e => Words(e.Detail)).Distinct()],
@@ -91,7 +91,7 @@ public sealed class AuditRoutes : IRoutes
             cancellation
         );
         var hidden = await rule.Withheld(
-            new ListReader(by),
+            new ListReader(acting),
             people.Values.Where(static it => it.Offices.Length == 0).Select(static it => it.Member)
         );
         return new AuditPageView(
@@ -103,7 +103,7 @@ public sealed class AuditRoutes : IRoutes
                 .DistinctBy(static n => n.Id)
                 .Where(n => !hidden.Contains(n.Id))
                 .ToDictionary(static n => n.Id, static n => n.Name),
-            entries.Count == AuditQueries.Page ? await audit.MarkOf(by, row.Path, entries[^1], cancellation) : null
+            entries.Count == AuditQueries.Page ? await audit.MarkOf(acting, row.Path, entries[^1], cancellation) : null
         );
     }
 

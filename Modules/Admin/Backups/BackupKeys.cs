@@ -49,7 +49,7 @@ public sealed class BackupKeys(HubDatabase database, IOptions<BackupOptions> set
         await SavedId(cancellation) is { } saved && saved == (await Current(cancellation))?.Id;
 
     /// <summary>Hands the key out to be saved, and audits that. Null once it has been saved: from then on nobody gets it.</summary>
-    public async Task<BackupKey?> HandOut(string by, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<BackupKey?> HandOut(string actorId, DateTimeOffset now, CancellationToken cancellation)
     {
         await MakeIfMissing(cancellation);
         if (await IsSaved(cancellation))
@@ -58,7 +58,7 @@ public sealed class BackupKeys(HubDatabase database, IOptions<BackupOptions> set
         }
 
         var key = await Current(cancellation) ?? throw new BackupRefusedException(BackupCause.KeyFile(Path));
-        await database.WriteAudited(new(now, by, BackupActions.KeyHandedOut, "backup", key.Id), [], cancellation);
+        await database.WriteAudited(new(now, actorId, BackupActions.KeyHandedOut, "backup", key.Id), [], cancellation);
         return key;
     }
 
@@ -80,7 +80,7 @@ public sealed class BackupKeys(HubDatabase database, IOptions<BackupOptions> set
     /// <summary>Notes that the key is saved, if this is a true copy of it.</summary>
     public async Task<Refusal?> ConfirmSaved(
         BackupKey? copy,
-        string by,
+        string actorId,
         DateTimeOffset now,
         CancellationToken cancellation
     )
@@ -99,7 +99,7 @@ public sealed class BackupKeys(HubDatabase database, IOptions<BackupOptions> set
         {
             Sql note = $"update daily_backup set saved_key = {copy.Id}";
             await database.WriteAudited(
-                new(now, by, BackupActions.KeySaved, "backup", copy.Id),
+                new(now, actorId, BackupActions.KeySaved, "backup", copy.Id),
                 [note, StoreIfSaved(copy)],
                 cancellation
             );

@@ -59,7 +59,7 @@ public sealed class BackupRoutes : IRoutes
             "/backups/key",
             static async (
                 BackupKeyCopy copy,
-                Operating by,
+                Operating caller,
                 BackupKeys keys,
                 TimeProvider clock,
                 CancellationToken cancellation
@@ -67,15 +67,15 @@ public sealed class BackupRoutes : IRoutes
                 Answers.Done(
                     await keys.ConfirmSaved(
                         BackupKey.Parse(copy.Secret ?? ""),
-                        by.Operator.Id,
+                        caller.Operator.Id,
                         clock.GetUtcNow(),
                         cancellation
                     )
                 )
         );
-        system.MapLazyPost("/backups/confirm", static async (Operating by, RestoreHold hold, TimeProvider clock) =>
+        system.MapLazyPost("/backups/confirm", static async (Operating caller, RestoreHold hold, TimeProvider clock) =>
         {
-            await hold.Confirm(by.Operator.Id, clock.GetUtcNow());
+            await hold.Confirm(caller.Operator.Id, clock.GetUtcNow());
             return Answers.Done(null);
         });
     }

@@ -35,26 +35,26 @@ public sealed class SafekeepingRoutes : IRoutes
     }
 
     private static async Task<Answer<SafekeepingView>> Read(
-        Acting by,
+        Acting acting,
         Safekeeping safekeeping,
         TimeProvider clock,
         CancellationToken cancellation
-    ) => Rights.AuthorizePolicy(by) is { } refusal ? refusal : await safekeeping.Read(clock.Now(), cancellation);
+    ) => Rights.AuthorizePolicy(acting) is { } refusal ? refusal : await safekeeping.Read(clock.Now(), cancellation);
 
     private static async Task<Answer<BackupKeyCopy>> DownloadAsSecretary(
-        Acting by,
+        Acting acting,
         Safekeeping safekeeping,
         BackupKeys keys,
         TimeProvider clock
-    ) => await safekeeping.AuthorizeForKey(by) is { } refusal ? refusal : await Download(by.Actor.Member, keys, clock);
+    ) => await safekeeping.AuthorizeForKey(acting) is { } refusal ? refusal : await Download(acting.Actor.Member, keys, clock);
 
     private static async Task<Answer> ConfirmAsSecretary(
         BackupKeyCopy copy,
-        Acting by,
+        Acting acting,
         BackupKeys keys,
         TimeProvider clock
     ) =>
-        Rights.AuthorizePolicy(by) is { } refusal ? Answers.Done(refusal) : await Confirm(by.Actor.Member, copy, keys, clock);
+        Rights.AuthorizePolicy(acting) is { } refusal ? Answers.Done(refusal) : await Confirm(acting.Actor.Member, copy, keys, clock);
 
     private static async Task<Answer<BackupKeyCopy>> Download(string actor, BackupKeys keys, TimeProvider clock) =>
         new BackupKeyCopy((await keys.HandOut(actor, clock.Now(), default))?.Text());
@@ -62,12 +62,12 @@ public sealed class SafekeepingRoutes : IRoutes
     private static async Task<Answer> Confirm(string actor, BackupKeyCopy copy, BackupKeys keys, TimeProvider clock) =>
         Answers.Done(await keys.ConfirmSaved(BackupKey.Parse(copy.Secret ?? ""), actor, clock.Now(), default));
 
-    private static async Task<Answer> ConfirmClock(Acting by, ClockGuard guard)
+    private static async Task<Answer> ConfirmClock(Acting acting, ClockGuard guard)
     {
-        var refusal = Rights.AuthorizePolicy(by);
+        var refusal = Rights.AuthorizePolicy(acting);
         if (refusal is null)
         {
-            await guard.Confirm(by.Actor.Member);
+            await guard.Confirm(acting.Actor.Member);
         }
 
         return Answers.Done(refusal);
@@ -75,10 +75,10 @@ public sealed class SafekeepingRoutes : IRoutes
 
     private static async Task<Answer> Release(
         ConfirmRetention request,
-        Acting by,
+        Acting acting,
         IRetentionHolds holds,
         TimeProvider clock
-    ) => Answers.Done(Rights.AuthorizePolicy(by) ?? await holds.Confirm(by.Actor.Member, request, clock.Now()));
+    ) => Answers.Done(Rights.AuthorizePolicy(acting) ?? await holds.Confirm(acting.Actor.Member, request, clock.Now()));
 }
 
 public sealed record BackupKeyState(bool IsSaved);

@@ -39,7 +39,7 @@ public sealed class CertificateDesk(
         return pair is null ? refusal! : CertificateFacts.Of(pair.Open());
     }
 
-    public async Task<Answer<HttpsState>> Install(HttpRequest request, CertificateUpload upload, string by)
+    public async Task<Answer<HttpsState>> Install(HttpRequest request, CertificateUpload upload, string actorId)
     {
         var (pair, refusal) = Read(request, upload);
         if (pair is null)
@@ -49,15 +49,15 @@ public sealed class CertificateDesk(
 
         // What is stored must never keep a node from starting.
         _ = pair.Open();
-        await uploads.Install(by, HostOf(request), pair);
+        await uploads.Install(actorId, HostOf(request), pair);
         await stored.Follow();
         return State(request);
     }
 
-    public async Task<Answer<HttpsState>> Withdraw(HttpContext context, string by)
+    public async Task<Answer<HttpsState>> Withdraw(HttpContext context, string actorId)
     {
         if (
-            await uploads.Withdraw(by)
+            await uploads.Withdraw(actorId)
             && https.Served?.Source is CertificateSource.Uploaded or CertificateSource.SelfMade
         )
         {

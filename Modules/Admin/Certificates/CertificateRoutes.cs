@@ -18,8 +18,8 @@ public sealed class CertificateRoutes : IRoutes
     {
         var system = api.MapAdmin(Duty.System);
         MapShared(system);
-        system.MapLazyDelete("/certificate", static (HttpContext context, Operating by, CertificateDesk desk) =>
-            desk.Withdraw(context, by.Operator.Id)
+        system.MapLazyDelete("/certificate", static (HttpContext context, Operating caller, CertificateDesk desk) =>
+            desk.Withdraw(context, caller.Operator.Id)
         );
         MapShared(SetupRoutes.MapLinked(api));
     }

@@ -27,7 +27,7 @@ public sealed class UploadedCertificates(HubDatabase database, TimeProvider cloc
             : null;
 
     /// <summary>The same certificate a second time changes nothing.</summary>
-    public async Task Install(string by, string host, CertificatePair pair)
+    public async Task Install(string actorId, string host, CertificatePair pair)
     {
         using var own = pair.Own();
         Sql store = $"""
@@ -38,13 +38,13 @@ public sealed class UploadedCertificates(HubDatabase database, TimeProvider cloc
             where uploaded_certificate.chain <> excluded.chain or uploaded_certificate.host <> excluded.host
             returning host
             """;
-        await Change(store, by, HttpsActions.Install, CertificateFacts.FingerprintOf(own));
+        await Change(store, actorId, HttpsActions.Install, CertificateFacts.FingerprintOf(own));
     }
 
     /// <summary>False where there was none.</summary>
-    public Task<bool> Withdraw(string by) => Change($"{Forget} returning host", by, HttpsActions.Withdraw, "");
+    public Task<bool> Withdraw(string actorId) => Change($"{Forget} returning host", actorId, HttpsActions.Withdraw, "");
 
-    private Task<bool> Change(Sql change, string by, string action, string detail) =>
+    private Task<bool> Change(Sql change, string actorId, string action, string detail) =>
         database.WriteAsync(
             async (connection, transaction) =>
             {
@@ -54,7 +54,7 @@ public sealed class UploadedCertificates(HubDatabase database, TimeProvider cloc
                     return false;
                 }
 
-                var record = new AuditFact(clock.Now(), by, action, host, detail);
+                var record = new AuditFact(clock.Now(), actorId, action, host, detail);
                 await AuditRows.AppendAsync(database, connection, transaction, [record], CancellationToken.None);
                 return true;
             },

@@ -16,9 +16,9 @@ public sealed class JobRoutes : IRoutes
             static async (JobBoard board, ClockGuard guard, TimeProvider clock, CancellationToken cancellation) =>
                 Answers.Ok(new JobsView(await board.Read(cancellation), await guard.Doubt(clock.Now(), cancellation)))
         );
-        system.MapLazyPost("/jobs/confirm-clock", static async (Operating by, ClockGuard guard) =>
+        system.MapLazyPost("/jobs/confirm-clock", static async (Operating caller, ClockGuard guard) =>
         {
-            await guard.Confirm(by.Operator.Id);
+            await guard.Confirm(caller.Operator.Id);
             return Answers.Done(null);
         });
     }

@@ -25,30 +25,30 @@ public sealed class OperateRoutes : IRoutes
         api.MapLazyGet("/operate/messages", Messages);
         api.MapLazyPost(
             "/operate/messages",
-            static async (SetMessagePolicy request, Acting by, MessagePolicies policies) =>
-                Answers.Done(Rights.AuthorizeOperator(by) ?? await policies.Set(by, request))
+            static async (SetMessagePolicy request, Acting acting, MessagePolicies policies) =>
+                Answers.Done(Rights.AuthorizeOperator(acting) ?? await policies.Set(acting, request))
         );
     }
 
     private static async Task<Answer<MessagesPolicyView>> Messages(
-        Acting by,
+        Acting acting,
         MessagePolicies policies,
         Alarms alarms,
         CancellationToken cancellation
     ) =>
-        Rights.AuthorizeOperator(by)
+        Rights.AuthorizeOperator(acting)
         ?? Answers.Ok(
             new MessagesPolicyView(
                 await policies.Now(cancellation),
                 await policies.Latest(cancellation),
-                Rights.AuthorizePolicy(by) is null,
+                Rights.AuthorizePolicy(acting) is null,
                 [.. await alarms.Troubles(cancellation)]
             )
         );
 
     private static async Task<Answer<OperateView>> Read(
         long? after,
-        Acting by,
+        Acting acting,
         IGrainFactory grains,
         GatheringQueries gatherings,
         FigureQueries figures,
@@ -56,7 +56,7 @@ public sealed class OperateRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (Rights.AuthorizeOperator(by) is { } refusal)
+        if (Rights.AuthorizeOperator(acting) is { } refusal)
         {
             return Answers.Refused(refusal);
         }

@@ -25,7 +25,7 @@ public enum AccountStep
 public sealed class AccountLocks(HubDatabase database, TimeProvider clock) : IFeature
 {
     /// <summary>Records the step, also a mere look. Answers the state after it and the sessions that ended.</summary>
-    public Task<(AccountState State, IReadOnlyList<string> Ended)> Take(Operator by, string member, AccountStep step) =>
+    public Task<(AccountState State, IReadOnlyList<string> Ended)> Take(Operator caller, string member, AccountStep step) =>
         database.WriteAsync(
             async (connection, transaction) =>
             {
@@ -49,7 +49,7 @@ public sealed class AccountLocks(HubDatabase database, TimeProvider clock) : IFe
                     database,
                     connection,
                     transaction,
-                    [new AuditFact(now, by.Id, LockActions.Of(step), member, "")],
+                    [new AuditFact(now, caller.Id, LockActions.Of(step), member, "")],
                     CancellationToken.None
                 );
                 return (state[0], ended);

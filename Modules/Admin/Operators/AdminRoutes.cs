@@ -25,7 +25,7 @@ public sealed class AdminRoutes : IRoutes
             )
             .AllowAnonymous();
         var anyone = api.MapAdmin();
-        anyone.MapLazyGet("/me", static (Operating by) => Answers.Ok(by.Operator));
+        anyone.MapLazyGet("/me", static (Operating caller) => Answers.Ok(caller.Operator));
         anyone.MapLazyPost("/sign-out", SignOut);
         anyone.MapLazyGet("/overview", Overview);
         api.MapAdmin(Duty.Security).MapLazyPost("/accounts", Account);
@@ -44,7 +44,7 @@ public sealed class AdminRoutes : IRoutes
     }
 
     private static async Task<Answer<OverviewView>> Overview(
-        Operating by,
+        Operating caller,
         Alarms alarms,
         OperatorAccounts operators,
         DisasterRecovery recovery,
@@ -59,7 +59,7 @@ public sealed class AdminRoutes : IRoutes
         return new OverviewView(
             now,
             [.. await alarms.Troubles(cancellation)],
-            (await alarms.AddressesOf(by.Operator.Id, cancellation)).Count > 0,
+            (await alarms.AddressesOf(caller.Operator.Id, cancellation)).Count > 0,
             database.Product,
             [
                 .. told
@@ -74,7 +74,7 @@ public sealed class AdminRoutes : IRoutes
 
     private static async Task<Answer<AccountState>> Account(
         AccountRequest request,
-        Operating by,
+        Operating caller,
         AccountService accounts,
         AccountLocks locks,
         SessionEnds sessions,
@@ -91,7 +91,7 @@ public sealed class AdminRoutes : IRoutes
             return AccountRefusals.Unknown;
         }
 
-        var (state, ended) = await locks.Take(by, member, request.Step);
+        var (state, ended) = await locks.Take(caller, member, request.Step);
         sessions.Ended(member, ended);
         return state;
     }

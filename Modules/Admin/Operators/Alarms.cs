@@ -82,25 +82,25 @@ public sealed class Alarms(
         ];
 
     /// <param name="typed">Empty: the channel no longer reaches the operator.</param>
-    public Task<Refusal?> SetAddress(Operator by, Way way, string typed)
+    public Task<Refusal?> SetAddress(Operator caller, Way way, string typed)
     {
         var changes = new Changes()
-            .May($"delete from operator_address where operator = {by.Id} and channel = {way}")
-            .Audit(OperatorActions.Address, by.Name, $"{way}");
+            .May($"delete from operator_address where operator = {caller.Id} and channel = {way}")
+            .Audit(OperatorActions.Address, caller.Name, $"{way}");
         return commands.Run(
             typed.Length == 0 ? changes
                 : Read(way, typed) is { } address
                     ? changes.Must(
-                        $"insert into operator_address (operator, channel, address) values ({by.Id}, {way}, {address})"
+                        $"insert into operator_address (operator, channel, address) values ({caller.Id}, {way}, {address})"
                     )
                 : AddressRefusals.Shape,
-            by.Id
+            caller.Id
         );
     }
 
     /// <summary>Sends the operator a message as any member would get it.</summary>
-    public async Task<Trial> Try(Operator by, Way way) =>
-        (await AddressesOf(by.Id)).FirstOrDefault(it => it.Channel == way) is { } to
+    public async Task<Trial> Try(Operator caller, Way way) =>
+        (await AddressesOf(caller.Id)).FirstOrDefault(it => it.Channel == way) is { } to
             ? await Send(to, Usual, awaitsReceipt: true)
             : new Trial(Miss.Refused, null);
 

@@ -18,7 +18,7 @@ public sealed class OutsideRoutes : IRoutes
         anyone.MapLazyGet(
             "/channels",
             static async (
-                Operating by,
+                Operating caller,
                 ChannelHealth health,
                 Alarms alarms,
                 ProviderErrors errors,
@@ -27,16 +27,16 @@ public sealed class OutsideRoutes : IRoutes
                 Answers.Ok(
                     new ChannelsView(
                         [.. await health.Read(cancellation)],
-                        [.. await alarms.AddressesOf(by.Operator.Id, cancellation)],
+                        [.. await alarms.AddressesOf(caller.Operator.Id, cancellation)],
                         [.. await errors.Read(cancellation)]
                     )
                 )
         );
-        anyone.MapLazyPost("/channels/address", static async (AddressRequest request, Operating by, Alarms alarms) =>
-            Answers.Done(await alarms.SetAddress(by, request.Channel, request.Address?.Trim() ?? ""))
+        anyone.MapLazyPost("/channels/address", static async (AddressRequest request, Operating caller, Alarms alarms) =>
+            Answers.Done(await alarms.SetAddress(caller, request.Channel, request.Address?.Trim() ?? ""))
         );
-        anyone.MapLazyPost("/channels/try", static async (TryRequest request, Operating by, Alarms alarms) =>
-            Answers.Ok(await (request.Browser is { } browser ? alarms.Try(browser) : alarms.Try(by, request.Channel)))
+        anyone.MapLazyPost("/channels/try", static async (TryRequest request, Operating caller, Alarms alarms) =>
+            Answers.Ok(await (request.Browser is { } browser ? alarms.Try(browser) : alarms.Try(caller, request.Channel)))
         );
         anyone.MapLazyGet("/channels/push", static async (WebPush push) => Answers.Ok(new PushKey(await push.Key())));
 
@@ -47,18 +47,18 @@ public sealed class OutsideRoutes : IRoutes
         security
             .MapLazyPost(
                 "/webhooks",
-                static async Task<Answer<WebhookSecret>> (WebhookRequest request, Operating by, Webhooks webhooks) =>
+                static async Task<Answer<WebhookSecret>> (WebhookRequest request, Operating caller, Webhooks webhooks) =>
                 {
-                    var (refusal, made) = await webhooks.Add(by.Operator.Id, request.Url);
+                    var (refusal, made) = await webhooks.Add(caller.Operator.Id, request.Url);
                     return refusal is null ? Answers.Created(made!) : refusal;
                 }
             )
             .Creates();
-        security.MapLazyPost("/webhooks/{id}/resume", static async (string id, Operating by, Webhooks webhooks) =>
-            Answers.Done(await webhooks.Resume(by.Operator.Id, id))
+        security.MapLazyPost("/webhooks/{id}/resume", static async (string id, Operating caller, Webhooks webhooks) =>
+            Answers.Done(await webhooks.Resume(caller.Operator.Id, id))
         );
-        security.MapLazyDelete("/webhooks/{id}", static async (string id, Operating by, Webhooks webhooks) =>
-            Answers.Done(await webhooks.Remove(by.Operator.Id, id))
+        security.MapLazyDelete("/webhooks/{id}", static async (string id, Operating caller, Webhooks webhooks) =>
+            Answers.Done(await webhooks.Remove(caller.Operator.Id, id))
         );
     }
 }

@@ -16,37 +16,37 @@ public sealed class DirectoryRoutes : IRoutes
     {
         var admin = api.MapAdmin(Duty.System);
         admin.MapLazyGet("/directory", Read);
-        admin.MapLazyPost("/directory/runs", static async (Operating by, DirectoryRuns runs) =>
-            Answers.Done(await runs.Validate(by.Operator.Id))
+        admin.MapLazyPost("/directory/runs", static async (Operating caller, DirectoryRuns runs) =>
+            Answers.Done(await runs.Validate(caller.Operator.Id))
         );
         admin.MapLazyPost(
             "/directory/runs/{id}",
-            static async (string id, DecideRun request, Operating by, DirectoryRuns runs) =>
-                Answers.Done(await runs.Decide(by.Operator.Id, id, request.Accept))
+            static async (string id, DecideRun request, Operating caller, DirectoryRuns runs) =>
+                Answers.Done(await runs.Decide(caller.Operator.Id, id, request.Accept))
         );
         admin.MapLazyPost(
             "/directory/officers/{id}",
-            static async (string id, DecideReading request, Operating by, PausedOfficers officers) =>
-                Answers.Done(await officers.DecideAsOperator(by.Operator.Id, id, request))
+            static async (string id, DecideReading request, Operating caller, PausedOfficers officers) =>
+                Answers.Done(await officers.DecideAsOperator(caller.Operator.Id, id, request))
         );
 
         api.MapLazyGet("/leavers/officers", Officers).Shows(Shown.Office, DirectoryActions.Look);
         api.MapLazyPost(
             "/leavers/{id}/reading",
-            static async (string id, DecideReading request, Acting by, PausedOfficers officers) =>
-                Answers.Done(await officers.Decide(by, id, request))
+            static async (string id, DecideReading request, Acting acting, PausedOfficers officers) =>
+                Answers.Done(await officers.Decide(acting, id, request))
         );
         api.MapLazyGet("/leavers", List).Shows(Shown.Roster, DirectoryActions.Look);
         api.MapLazyPost(
             "/leavers/{id}/transfer",
-            static async (string id, BeginTransfer request, Acting by, Leavers leavers) =>
-                Answers.Done(await leavers.Transfer(by, id, request))
+            static async (string id, BeginTransfer request, Acting acting, Leavers leavers) =>
+                Answers.Done(await leavers.Transfer(acting, id, request))
         );
-        api.MapLazyPost("/leavers/{id}/keep", static async (string id, KeepLeaver request, Acting by, Leavers leavers) =>
-            Answers.Done(await leavers.Keep(by, id, request))
+        api.MapLazyPost("/leavers/{id}/keep", static async (string id, KeepLeaver request, Acting acting, Leavers leavers) =>
+            Answers.Done(await leavers.Keep(acting, id, request))
         );
-        api.MapLazyPost("/leavers/{id}/unkeep", async (string id, TakeStepBack request, Acting by, Leavers leavers) =>
-            Answers.Done(await leavers.Unkeep(by, id, request))
+        api.MapLazyPost("/leavers/{id}/unkeep", async (string id, TakeStepBack request, Acting acting, Leavers leavers) =>
+            Answers.Done(await leavers.Unkeep(acting, id, request))
         );
     }
 
@@ -87,23 +87,23 @@ public sealed class DirectoryRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<DepartedOfficer[]>> Officers(Acting by, PausedOfficers officers, Showing showing)
+    private static async Task<Answer<DepartedOfficer[]>> Officers(Acting acting, PausedOfficers officers, Showing showing)
     {
-        var found = await officers.Of(by);
-        showing.LookAt(found.Select(static it => it.Member).Except([by.Actor.Member]));
+        var found = await officers.Of(acting);
+        showing.LookAt(found.Select(static it => it.Member).Except([acting.Actor.Member]));
 
         return found;
     }
 
     private static async Task<Answer<IReadOnlyList<Leaver>>> List(
-        Acting by,
+        Acting acting,
         Leavers leavers,
         Showing showing,
         CancellationToken cancellation,
         bool kept = false
     )
     {
-        var found = await leavers.Of(by, kept, cancellation);
+        var found = await leavers.Of(acting, kept, cancellation);
         showing.LookAt(found.Select(static it => it.Node));
 
         return Answers.Ok(found);

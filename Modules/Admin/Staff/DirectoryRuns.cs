@@ -95,12 +95,12 @@ public sealed class DirectoryRuns(
         );
 
     /// <summary>Asks for a run now. The clock starts it within seconds.</summary>
-    public async Task<Refusal?> Validate(string by) =>
+    public async Task<Refusal?> Validate(string actorId) =>
         !options.Value.IsOn
             ? DirectoryRefusals.Off
             : await Commit(
                 new Changes().Must(Waiting(allowed: 0)).Audit(DirectoryActions.Ask, "directory"),
-                by,
+                actorId,
                 DirectoryRefusals.Running
             );
 
@@ -108,7 +108,7 @@ public sealed class DirectoryRuns(
     /// Accepts or dismisses the latest run if it is doubtful. Accepting starts a new run that allows that many leavers,
     /// so stale data is never applied.
     /// </summary>
-    public async Task<Refusal?> Decide(string by, string id, bool accept)
+    public async Task<Refusal?> Decide(string actorId, string id, bool accept)
     {
         if (await Latest(1) is not [{ State: RunState.Doubtful } run] || run.Id != id)
         {
@@ -125,7 +125,7 @@ public sealed class DirectoryRuns(
                 "directory",
                 $"{state} {run.Gone}"
             ),
-            by,
+            actorId,
             DirectoryRefusals.Decided
         );
     }
@@ -387,8 +387,8 @@ public sealed class DirectoryRuns(
         }
     }
 
-    private async Task<Refusal?> Commit(Changes changes, string by, Refusal overtaken) =>
-        await commands.Run(changes, by) is var refusal && refusal == Rulebook.Overtaken ? overtaken : refusal;
+    private async Task<Refusal?> Commit(Changes changes, string actorId, Refusal overtaken) =>
+        await commands.Run(changes, actorId) is var refusal && refusal == Rulebook.Overtaken ? overtaken : refusal;
 
     private Sql Waiting(int allowed) =>
         $"insert into directory_run (id, at, state, busy, allowed) values ({Ids.New("dr-")}, {clock.Now()}, {RunState.Waiting}, 1, {allowed}) on conflict do nothing";

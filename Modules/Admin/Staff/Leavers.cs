@@ -60,19 +60,19 @@ public sealed class Leavers(
             Name = new MatterName(it.Name, it.Member),
         });
 
-    public async Task<Refusal?> Transfer(Actor by, string member, BeginTransfer request) =>
-        await Find(by, member) is { } leaver ? await transfers.Draft(by, leaver, request) : Rulebook.NotFound;
+    public async Task<Refusal?> Transfer(Actor actor, string member, BeginTransfer request) =>
+        await Find(actor, member) is { } leaver ? await transfers.Draft(actor, leaver, request) : Rulebook.NotFound;
 
-    public Task<Refusal?> Keep(Actor by, string member, KeepLeaver request) =>
-        commands.Run(by.Member, request.RequestId, $"keep {member}", async now =>
-            await Find(by, member) is null
+    public Task<Refusal?> Keep(Actor actor, string member, KeepLeaver request) =>
+        commands.Run(actor.Member, request.RequestId, $"keep {member}", async now =>
+            await Find(actor, member) is null
                 ? Rulebook.NotFound
                 : new Changes().Must(LeaverRows.MarkKept(member, now)).Audit(DirectoryActions.Keep, member)
         );
 
     /// <summary>The leaver waits for a decision again.</summary>
-    public Task<Refusal?> Unkeep(Actor by, string member, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"unkeep {member}", async now => await Find(by, member)
+    public Task<Refusal?> Unkeep(Actor actor, string member, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"unkeep {member}", async now => await Find(actor, member)
                 is not { } leaver
                 ? Rulebook.NotFound
             : await database.First<long?>($"select kept_at from leaver where member = {member}") is null
@@ -83,15 +83,15 @@ public sealed class Leavers(
                 .Audit(DirectoryActions.Unkeep, member)
                 .Then(
                     new DecisionRecord(AmendmentKind.KeptLeaver, member) { Members = [member] }.By(
-                        by,
+                        actor,
                         request.Reason,
                         now
                     )
                 ));
 
-    private async Task<Actor?> Find(Actor by, string member) =>
+    private async Task<Actor?> Find(Actor actor, string member) =>
         await organisation.Actor(member, default) is { } leaver
-        && Rights.AuthorizePersonnel(by, leaver.Path) is null
+        && Rights.AuthorizePersonnel(actor, leaver.Path) is null
         && await database.First<string>($"select member from leaver where member = {member} and left_at is not null")
             is not null
             ? leaver

@@ -46,16 +46,16 @@ public sealed class PausedOfficers(
                 .Select(static it => it.View(mayDecide: true) with { Name = null, Reason = null }),
         ];
 
-    public Task<Refusal?> Decide(Actor by, string member, DecideReading request) =>
-        commands.Run(by.Member, request.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
+    public Task<Refusal?> Decide(Actor actor, string member, DecideReading request) =>
+        commands.Run(actor.Member, request.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
                 is not [var it]
-            || !it.Concerns(by)
+            || !it.Concerns(actor)
                 ? Rulebook.NotFound
-            : !it.IsDecidedBy(by) ? DirectoryRefusals.Decider
+            : !it.IsDecidedBy(actor) ? DirectoryRefusals.Decider
             : Store(it, request, now));
 
-    public Task<Refusal?> DecideAsOperator(string by, string member, DecideReading request) =>
-        commands.Run(by, request.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
+    public Task<Refusal?> DecideAsOperator(string actorId, string member, DecideReading request) =>
+        commands.Run(actorId, request.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
                 is not [var it]
                 ? Rulebook.NotFound
             : it.Above is not [] ? DirectoryRefusals.Decider
@@ -152,14 +152,14 @@ public sealed class PausedOfficers(
 
         private IEnumerable<Office> Posts => Officer.Offices.Where(static it => !OutsideTree.IsOutside(it.Path));
 
-        public bool IsDecidedBy(Actor by) =>
-            IsAbove(by) || (Above is [] && !Approval.Bars(by, Row.Member) && Posts.All(post => SitsOver(by, post)));
+        public bool IsDecidedBy(Actor actor) =>
+            IsAbove(actor) || (Above is [] && !Approval.Bars(actor, Row.Member) && Posts.All(post => SitsOver(actor, post)));
 
-        public bool Concerns(Actor by) =>
-            by.Member == Row.Member || IsAbove(by) || Posts.Any(post => SitsOver(by, post));
+        public bool Concerns(Actor actor) =>
+            actor.Member == Row.Member || IsAbove(actor) || Posts.Any(post => SitsOver(actor, post));
 
         /// <summary>Only the nearest level that can decide has it under 待办.</summary>
-        public bool WaitsFor(Actor by) => IsDecidedBy(by) && Above.All(other => Nearness(other) <= Nearness(by));
+        public bool WaitsFor(Actor actor) => IsDecidedBy(actor) && Above.All(other => Nearness(other) <= Nearness(actor));
 
         public DepartedOfficer View(bool mayDecide) =>
             new(
@@ -174,15 +174,15 @@ public sealed class PausedOfficers(
                 mayDecide
             );
 
-        private static bool SitsOver(Actor by, Office post) =>
-            by.TrustedOffices.Any(it =>
+        private static bool SitsOver(Actor actor, Office post) =>
+            actor.TrustedOffices.Any(it =>
                 Rights.CommitteeRoles.Contains(it.Role) && TreeRules.IsWithin(post.Path, it.Path)
             );
 
-        private bool IsAbove(Actor by) =>
-            !Approval.Bars(by, Row.Member) && Posts.All(post => Rights.AuthorizeSuperior(by, post.Path) is null);
+        private bool IsAbove(Actor actor) =>
+            !Approval.Bars(actor, Row.Member) && Posts.All(post => Rights.AuthorizeSuperior(actor, post.Path) is null);
 
-        private int Nearness(Actor by) =>
-            by.Offices.Max(it => IsAbove(by with { Offices = [it] }) ? it.Path.Length : 0);
+        private int Nearness(Actor actor) =>
+            actor.Offices.Max(it => IsAbove(actor with { Offices = [it] }) ? it.Path.Length : 0);
     }
 }

@@ -11,32 +11,32 @@ public sealed class AppealRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/me/decisions", async (Acting by, AppealService appeals, CancellationToken cancellation) =>
-                Answers.Ok(await appeals.Choices(by, cancellation))
+        api.MapLazyGet("/me/decisions", async (Acting acting, AppealService appeals, CancellationToken cancellation) =>
+                Answers.Ok(await appeals.Choices(acting, cancellation))
             )
             .Shows(Shown.Office);
         api.MapLazyPost(
             "/appeals/preview",
-            async (FileAppeal request, Acting by, AppealService appeals, CancellationToken cancellation) =>
-                Answers.Either(await appeals.Preview(by, request, cancellation))
+            async (FileAppeal request, Acting acting, AppealService appeals, CancellationToken cancellation) =>
+                Answers.Either(await appeals.Preview(acting, request, cancellation))
         );
-        api.MapLazyPost("/appeals", async (FileAppeal request, Acting by, AppealService appeals) =>
-            CaseRoutes.Filed(await appeals.File(by, request))
+        api.MapLazyPost("/appeals", async (FileAppeal request, Acting acting, AppealService appeals) =>
+            CaseRoutes.Filed(await appeals.File(acting, request))
         );
         api.MapLazyGet(
             "/appeals/{id}",
-            async (string id, Acting by, AppealService appeals, CancellationToken cancellation) =>
-                Answers.Found(await appeals.Read(by, id, cancellation))
+            async (string id, Acting acting, AppealService appeals, CancellationToken cancellation) =>
+                Answers.Found(await appeals.Read(acting, id, cancellation))
         );
         api.MapLazyPost(
             "/appeals/{id}/extend",
-            async (string id, AppealOrder request, Acting by, AppealService appeals) =>
-                Answers.Done(await appeals.Extend(by, id, request))
+            async (string id, AppealOrder request, Acting acting, AppealService appeals) =>
+                Answers.Done(await appeals.Extend(acting, id, request))
         );
         api.MapLazyPost(
             "/appeals/{id}/suspend",
-            async (string id, AppealOrder request, Acting by, AppealService appeals) =>
-                Answers.Done(await appeals.Suspend(by, id, request))
+            async (string id, AppealOrder request, Acting acting, AppealService appeals) =>
+                Answers.Done(await appeals.Suspend(acting, id, request))
         );
     }
 }

@@ -65,26 +65,26 @@ public sealed class AppealService(
     private static readonly Limit Extension = Limit.CalendarDays(30);
     private static readonly DateOnly FirstDay = new(1921, 7, 1);
 
-    public async Task<AppealChoices> Choices(Actor by, CancellationToken cancellation = default)
+    public async Task<AppealChoices> Choices(Actor actor, CancellationToken cancellation = default)
     {
-        var (filed, listed) = (await Filed(by), new List<AppealableDecision>());
-        foreach (var decision in (await Against(by)).OrderByDescending(static it => it.At))
+        var (filed, listed) = (await Filed(actor), new List<AppealableDecision>());
+        foreach (var decision in (await Against(actor)).OrderByDescending(static it => it.At))
         {
             var (id, plan) = (
                 filed.GetValueOrDefault(decision.Key),
-                await Plan(by, decision, new FileAppeal(null, null, null, null, null), clock.Now())
+                await Plan(actor, decision, new FileAppeal(null, null, null, null, null), clock.Now())
             );
             listed.Add(
                 new AppealableDecision(
                     decision,
                     plan.Body.Name,
                     id,
-                    id is null ? await cases.Preview(by, plan.Case, cancellation) : null
+                    id is null ? await cases.Preview(actor, plan.Case, cancellation) : null
                 )
             );
         }
 
-        return new AppealChoices([.. listed], await Bodies(by));
+        return new AppealChoices([.. listed], await Bodies(actor));
     }
 
     Flow IFlowDeciders.Flow => Flow.Appeal;
@@ -102,45 +102,45 @@ public sealed class AppealService(
 
     /// <summary>Who would read the appeal as it is written now.</summary>
     public async Task<(Refusal?, CaseReadership?)> Preview(
-        Actor by,
+        Actor actor,
         FileAppeal request,
         CancellationToken cancellation = default
     ) =>
-        await Find(by, request, clock.Now()) is not { } decision ? (Unknown(request), null)
-        : await cases.Preview(by, (await Plan(by, decision, request, clock.Now())).Case, cancellation) is { } readership
+        await Find(actor, request, clock.Now()) is not { } decision ? (Unknown(request), null)
+        : await cases.Preview(actor, (await Plan(actor, decision, request, clock.Now())).Case, cancellation) is { } readership
             ? (null, readership)
         : (CaseRefusals.NoDesk, null);
 
     /// <summary>Answers the id of the case. A second appeal against the same decision is the first one.</summary>
-    public Task<CommandOutcome> File(Actor by, FileAppeal request) =>
-        commands.RunFor(by.Member, request.RequestId, $"appeal {request.Decision}", async now =>
+    public Task<CommandOutcome> File(Actor actor, FileAppeal request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"appeal {request.Decision}", async now =>
         {
-            if (request.Decision is { } key && (await Filed(by)).TryGetValue(key, out var known))
+            if (request.Decision is { } key && (await Filed(actor)).TryGetValue(key, out var known))
             {
                 return new Changes().Answer(known);
             }
 
-            if (await Find(by, request, now) is not { } it)
+            if (await Find(actor, request, now) is not { } it)
             {
                 return Unknown(request);
             }
 
-            var plan = await Plan(by, it, request, now);
+            var plan = await Plan(actor, it, request, now);
             return request.Decision is null && Texts.Required(() => request.Text) is null
                 ? CaseRefusals.Text
-                : await cases.File(CaseCaller.Of(by), plan.Case, now, file => new Changes().Must(
+                : await cases.File(CaseCaller.Of(actor), plan.Case, now, file => new Changes().Must(
                         $"""
                         insert into case_appeal (file, member, decision_key, kind, decision_id, node, at, what, reason,
                             decider, body_name, explainer, state)
-                        values ({file.Id}, {by.Member}, {request.Decision}, {it.Kind}, {it.Id}, {it.Node}, {it.At},
+                        values ({file.Id}, {actor.Member}, {request.Decision}, {it.Kind}, {it.Id}, {it.Node}, {it.At},
                             {it.What}, {it.Reason}, {it.Decider}, {plan.Body.Name}, {plan.Explainer},
                             {DecisionState.Holds})
                         """
                     ));
         });
 
-    public async Task<AppealView?> Read(Actor by, string id, CancellationToken cancellation = default) =>
-        (await cases.Open(CaseCaller.Of(by), id, cancellation), await appeals.Find(id, cancellation))
+    public async Task<AppealView?> Read(Actor actor, string id, CancellationToken cancellation = default) =>
+        (await cases.Open(CaseCaller.Of(actor), id, cancellation), await appeals.Find(id, cancellation))
             is ({ } file, { } appeal)
             ? new AppealView(
                 appeal.Decision,
@@ -155,29 +155,29 @@ public sealed class AppealService(
             )
             : null;
 
-    public Task<Refusal?> Extend(Actor by, string id, AppealOrder request) =>
-        Order(by, id, request, "extend", ValidateExtend, (file, reason) =>
+    public Task<Refusal?> Extend(Actor actor, string id, AppealOrder request) =>
+        Order(actor, id, request, "extend", ValidateExtend, (file, reason) =>
         {
             file.Extend(Extension, reason);
             return Task.FromResult(new Changes());
         });
 
     /// <summary>The decision does not hold until the appeal is decided or withdrawn.</summary>
-    public Task<Refusal?> Suspend(Actor by, string id, AppealOrder request) =>
-        Order(by, id, request, "suspend", ValidateSuspend, (file, reason) =>
+    public Task<Refusal?> Suspend(Actor actor, string id, AppealOrder request) =>
+        Order(actor, id, request, "suspend", ValidateSuspend, (file, reason) =>
         {
             file.Note("suspend", Readers.All, reason);
             return appeals.Move(file, DecisionState.Suspended);
         });
 
     private Task<Refusal?> Order(
-        Actor by,
+        Actor actor,
         string id,
         AppealOrder request,
         string what,
         Func<CaseFile, AppealRow, Refusal?> ask,
         Func<CaseFile, string, Task<Changes>> take
-    ) => cases.Act(CaseCaller.Of(by), id, request.RequestId, what, async file => await appeals.Find(id) is not { } appeal
+    ) => cases.Act(CaseCaller.Of(actor), id, request.RequestId, what, async file => await appeals.Find(id) is not { } appeal
                 ? Rulebook.NotFound
             : (ask(file, appeal) ?? file.Handle()) is { } refusal ? refusal
             : Texts.Required(() => request.Reason) is { } reason ? await take(file, reason)
@@ -204,19 +204,19 @@ public sealed class AppealService(
     private static Refusal Unknown(FileAppeal request) =>
         request.Decision is null ? AppealRefusals.Decision : Rulebook.NotFound;
 
-    private async Task<Decision?> Find(Actor by, FileAppeal request, DateTimeOffset now) =>
-        request.Decision is { } key ? (await Against(by)).FirstOrDefault(it => it.Key == key)
+    private async Task<Decision?> Find(Actor actor, FileAppeal request, DateTimeOffset now) =>
+        request.Decision is { } key ? (await Against(actor)).FirstOrDefault(it => it.Key == key)
         : request.Typed
             is { Kind: DecisionKind.Sanction or DecisionKind.Appraisal or DecisionKind.Other, Day: { } day } typed
         && day >= FirstDay
         && day <= calendar.DateOf(now)
-        && (await Bodies(by)).Any(it => it.Id == typed.Body)
+        && (await Bodies(actor)).Any(it => it.Id == typed.Body)
             ? new Decision(typed.Kind.Value, "", typed.Body!, calendar.At(day, TimeOnly.MinValue), "", "", null)
         : null;
 
     /// <summary>The body that decided, who explains for it, and the case for the committee above it.</summary>
     private async Task<(NodeRow Body, string? Explainer, NewCase Case)> Plan(
-        Actor by,
+        Actor actor,
         Decision decision,
         FileAppeal request,
         DateTimeOffset now
@@ -244,11 +244,11 @@ public sealed class AppealService(
             )
         )!;
         var committee = posts
-            .Where(it => it.Node == body.Id && it.Member != by.Member && Rights.CommitteeRoles.Contains(it.Role))
+            .Where(it => it.Node == body.Id && it.Member != actor.Member && Rights.CommitteeRoles.Contains(it.Role))
             .OrderBy(static it => it.Role)
             .ToList();
         var explainer =
-            string.IsNullOrEmpty(decision.Decider) || decision.Decider == by.Member
+            string.IsNullOrEmpty(decision.Decider) || decision.Decider == actor.Member
                 ? committee.Find(static it => it.IsHeld).Member
                 : decision.Decider;
 
@@ -257,7 +257,7 @@ public sealed class AppealService(
             .Append(explainer)
             .OfType<string>()
             .Union(decision.TookPart.Intersect(posts.Select(static it => it.Member)))
-            .Where(it => it != by.Member);
+            .Where(it => it != actor.Member);
         var limit = decision.Kind == DecisionKind.Sanction ? ForSanctions : await limits.Of(CaseLimit.Appeal, now);
         var subject = request.Subject ?? (decision.Id.Length > 0 ? $"对{body.Name}的决定不服" : "");
         return (
@@ -269,7 +269,7 @@ public sealed class AppealService(
                 limit,
                 subject,
                 request.Text ?? "",
-                [CaseParty.Of(by), .. barred.Select(CaseParty.Barred)]
+                [CaseParty.Of(actor), .. barred.Select(CaseParty.Barred)]
             )
             {
                 Names = request.Typed?.Names ?? "",
@@ -277,14 +277,14 @@ public sealed class AppealService(
         );
     }
 
-    private async Task<IEnumerable<Decision>> Against(Actor by) =>
-        (await Task.WhenAll(features.Select(it => it.Against(by.Member)))).SelectMany(static it => it);
+    private async Task<IEnumerable<Decision>> Against(Actor actor) =>
+        (await Task.WhenAll(features.Select(it => it.Against(actor.Member)))).SelectMany(static it => it);
 
     /// <summary>The member's appeals by the keys of their decisions.</summary>
-    private async Task<Dictionary<string, string>> Filed(Actor by) =>
+    private async Task<Dictionary<string, string>> Filed(Actor actor) =>
         (
             await database.Query<(string, string)>(
-                $"select decision_key, file from case_appeal where member = {by.Member} and decision_key is not null"
+                $"select decision_key, file from case_appeal where member = {actor.Member} and decision_key is not null"
             )
         ).ToDictionary();
 
@@ -292,18 +292,18 @@ public sealed class AppealService(
     /// The member's branches of today and of the past, and everything above them. Today's come first, from the branch
     /// upwards.
     /// </summary>
-    private async Task<IReadOnlyList<DecidingBody>> Bodies(Actor by)
+    private async Task<IReadOnlyList<DecidingBody>> Bodies(Actor actor)
     {
         var paths = await database.Query<string>(
             $"""
-            select n.path from membership s join node n on n.id = s.node where s.member = {by.Member}
+            select n.path from membership s join node n on n.id = s.node where s.member = {actor.Member}
                 and s.kind in ({MembershipKind.Home}, {MembershipKind.Card}) order by s.since desc
             """
         );
         string[] ids =
         [
             .. paths
-                .Prepend(by.Path)
+                .Prepend(actor.Path)
                 .Where(static path => path.StartsWith("/b-", StringComparison.Ordinal))
                 .SelectMany(NodePaths.Upwards)
                 .Distinct(),

@@ -66,8 +66,8 @@ public sealed class CaseLimits(CommandRunner commands, HubDatabase database, Hub
         ));
     }
 
-    public Task<Refusal?> Set(Actor by, SetCaseLimit request) =>
-        commands.Run(by.Member, request.RequestId, $"case limit {request.Name}", now =>
+    public Task<Refusal?> Set(Actor actor, SetCaseLimit request) =>
+        commands.Run(actor.Member, request.RequestId, $"case limit {request.Name}", now =>
         {
             var (today, source) = (calendar.DateOf(now), Texts.Required(() => request.Source));
             var isComplete =
@@ -77,19 +77,19 @@ public sealed class CaseLimits(CommandRunner commands, HubDatabase database, Hub
                 && request.Starts <= today.AddYears(2)
                 && source is not null;
             return Task.FromResult(
-                Rights.AuthorizePolicy(by)
+                Rights.AuthorizePolicy(actor)
                     ?? (isComplete ? null : CaseRefusals.LimitValues)
                     ?? new Changes()
                         .Audit(
                             CaseActions.Limit,
-                            by.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
+                            actor.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
                             $"{request.Name} {request.Days}"
                         )
                         .Must(
                             $"""
                             insert into case_limit (name, version, days, starts, source, set_by, set_at)
                             select {request.Name}, coalesce(max(version), 0) + 1, {request.Days}, {request.Starts}, {source},
-                                {by.Member}, {now} from case_limit where name = {request.Name}
+                                {actor.Member}, {now} from case_limit where name = {request.Name}
                             """
                         )
             );

@@ -13,21 +13,21 @@ public sealed class CaseRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/me/cases", async (Acting by, CaseDesk desk, CancellationToken cancellation) =>
+        api.MapLazyGet("/me/cases", async (Acting acting, CaseDesk desk, CancellationToken cancellation) =>
                 Answers.Ok(
-                    new OwnCasesView([.. (await desk.Of(by, threads: false, cancellation)).Select(CaseSummary.Of)])
+                    new OwnCasesView([.. (await desk.Of(acting, threads: false, cancellation)).Select(CaseSummary.Of)])
                 )
             )
             .Shows(Shown.Request);
         api.MapLazyGet(
                 "/cases",
-                async (Acting by, CaseDesk desk, string? after, CancellationToken cancellation, bool done = false) =>
-                    Answers.Ok(await desk.List(by, done, after, cancellation))
+                async (Acting acting, CaseDesk desk, string? after, CancellationToken cancellation, bool done = false) =>
+                    Answers.Ok(await desk.List(acting, done, after, cancellation))
             )
             .Shows(Shown.Request);
         api.MapLazyGet("/cases/{id}", Read).Shows(Shown.Request | Shown.Office, CaseActions.Look);
-        api.MapLazyPost("/cases/{id}/steps", async (string id, TakeCaseStep request, Acting by, CaseService cases) =>
-            Answers.Done(await cases.Take(CaseCaller.Of(by), id, request))
+        api.MapLazyPost("/cases/{id}/steps", async (string id, TakeCaseStep request, Acting acting, CaseService cases) =>
+            Answers.Done(await cases.Take(CaseCaller.Of(acting), id, request))
         );
 
         api.MapLazyPost("/case-code", (CaseCode request, HttpContext context, CaseCodes codes, CaseService cases) =>
@@ -58,14 +58,14 @@ public sealed class CaseRoutes : IRoutes
 
         api.MapLazyGet(
                 "/case-limits",
-                async (Acting by, CaseLimits limits, TimeProvider clock, CancellationToken cancellation) =>
+                async (Acting acting, CaseLimits limits, TimeProvider clock, CancellationToken cancellation) =>
                     Answers.Ok(
-                        new CaseLimitsView(await limits.All(clock.Now(), cancellation), Rights.AuthorizePolicy(by) is null)
+                        new CaseLimitsView(await limits.All(clock.Now(), cancellation), Rights.AuthorizePolicy(acting) is null)
                     )
             )
             .Shows(Shown.Office);
-        api.MapLazyPost("/case-limits", async (SetCaseLimit request, Acting by, CaseLimits limits) =>
-            Answers.Done(await limits.Set(by, request))
+        api.MapLazyPost("/case-limits", async (SetCaseLimit request, Acting acting, CaseLimits limits) =>
+            Answers.Done(await limits.Set(acting, request))
         );
     }
 
@@ -78,12 +78,12 @@ public sealed class CaseRoutes : IRoutes
     /// </summary>
     private static async Task<Answer<CaseView>> Read(
         string id,
-        Acting by,
+        Acting acting,
         CaseService cases,
         Showing showing,
         CancellationToken cancellation
     ) =>
-        await cases.Open(CaseCaller.Of(by), id, cancellation) is not { } file
+        await cases.Open(CaseCaller.Of(acting), id, cancellation) is not { } file
             ? Rulebook.NotFound
             : showing.Look(CaseView.Of(file), file.AtDesk ? file.Row.Node : null, id);
 }

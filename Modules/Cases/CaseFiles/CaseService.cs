@@ -86,8 +86,8 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
         });
 
     /// <summary>Null: nobody could handle it.</summary>
-    public async Task<CaseReadership?> Preview(Actor by, NewCase filing, CancellationToken cancellation = default) =>
-        await store.Draft(CaseCaller.Of(by), Cleaned(filing), clock.Now(), cancellation) is { } file
+    public async Task<CaseReadership?> Preview(Actor actor, NewCase filing, CancellationToken cancellation = default) =>
+        await store.Draft(CaseCaller.Of(actor), Cleaned(filing), clock.Now(), cancellation) is { } file
             ? new CaseReadership(file.NameOf(file.Row.Node), CaseView.ReadersOf(file), file.Row.DueAt)
             : null;
 

@@ -9,11 +9,11 @@ public sealed class DisclosureNoticeSource(DisclosureMatters disclosures) : IFea
 {
     public bool KnowsUnread => true;
 
-    public Sql Sign(NoticeRequest request) => $"{request.By.Offices.Length} > 0";
+    public Sql Sign(NoticeRequest request) => $"{request.Actor.Offices.Length} > 0";
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
-        var count = await disclosures.Unread(request.By, request.Now, cancellation);
+        var count = await disclosures.Unread(request.Actor, request.Now, cancellation);
         return count > 0
             ? [new NoticeView(NoticeKind.Sealed, "sealed", "", "", request.Now) { New = true, Title = $"{count}" }]
             : [];

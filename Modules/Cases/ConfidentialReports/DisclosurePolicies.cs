@@ -37,8 +37,8 @@ public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase datab
     /// <summary>The last version, which may not apply yet.</summary>
     public Task<DisclosurePolicy> Latest() => On(DateOnly.MaxValue);
 
-    public Task<Refusal?> Set(Actor by, SetDisclosurePolicy request) =>
-        commands.Run(by.Member, request.RequestId, $"disclosure-policy {request.Version}", async now => Rights.AuthorizePolicy(by)
+    public Task<Refusal?> Set(Actor actor, SetDisclosurePolicy request) =>
+        commands.Run(actor.Member, request.RequestId, $"disclosure-policy {request.Version}", async now => Rights.AuthorizePolicy(actor)
                 is { } refusal
                 ? refusal
             : Texts.Required(() => request.Reason) is not { } reason

@@ -115,14 +115,14 @@ public sealed class ReaderKeys(
             : null;
 
     /// <summary>Null: locked, or idle for 15 minutes. Otherwise those minutes begin anew.</summary>
-    public async Task<OpenReaderKey?> Resume(Actor by, string session, string? token)
+    public async Task<OpenReaderKey?> Resume(Actor actor, string session, string? token)
     {
         var now = clock.Now();
         if (
             await database.First<SessionRow>(
                 $"""
                 select s.seal, r.salt from disclosure_session s, disclosure_reader r where s.session = {session}
-                    and s.until > {now} and r.member = {by.Member}
+                    and s.until > {now} and r.member = {actor.Member}
                 """
             )
                 is not { } row
@@ -133,7 +133,7 @@ public sealed class ReaderKeys(
         }
 
         await database.Execute($"update disclosure_session set until = {now + Idle} where session = {session}");
-        return new OpenReaderKey(by, Import(secret));
+        return new OpenReaderKey(actor, Import(secret));
     }
 
     public Task Lock(string session) =>

@@ -67,22 +67,22 @@ public sealed class SealedRoutes : IRoutes
         api.MapLazyGet(
             "/disclosure-policy",
             static async Task<Answer<DisclosurePolicyView>> (
-                Acting by,
+                Acting acting,
                 DisclosurePolicies policies,
                 DisclosureRounds rounds
             ) =>
-                Rights.AuthorizeOperator(by) is { } refusal
+                Rights.AuthorizeOperator(acting) is { } refusal
                     ? refusal
                     : new DisclosurePolicyView(
                         await policies.Latest(),
-                        Rights.AuthorizePolicy(by) is null,
+                        Rights.AuthorizePolicy(acting) is null,
                         await rounds.Quarters()
                     )
         );
         api.MapLazyPost(
             "/disclosure-policy",
-            static async (SetDisclosurePolicy request, Acting by, DisclosurePolicies policies) =>
-                Answers.Done(await policies.Set(by, request))
+            static async (SetDisclosurePolicy request, Acting acting, DisclosurePolicies policies) =>
+                Answers.Done(await policies.Set(acting, request))
         );
         api.MapAdmin()
             .MapLazyGet("/disclosures", static async (DisclosureRounds rounds) => Answers.Ok(await rounds.Quarters()));
@@ -95,9 +95,9 @@ public sealed class SealedRoutes : IRoutes
         EndpointFilterDelegate next
     )
     {
-        var by = await Acting.BindAsync(call.HttpContext);
-        call.HttpContext.Features.Set(by);
-        return ReaderKeys.IsInspector(by) ? await next(call) : Answers.Refused(Rulebook.NotFound);
+        var acting = await Acting.BindAsync(call.HttpContext);
+        call.HttpContext.Features.Set(acting);
+        return ReaderKeys.IsInspector(acting) ? await next(call) : Answers.Refused(Rulebook.NotFound);
     }
 
     private static ValueTask<object?> FewGuesses(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>

@@ -227,14 +227,14 @@ public sealed record ConsultationEntry(
 /// <summary>
 /// What the member or an officer asks of a consultation. Every command may be sent again: a call that timed out is.
 /// </summary>
-/// <param name="By">The caller, never what a request says.</param>
+/// <param name="Actor">The caller, never what a request says.</param>
 [GenerateSerializer, Immutable, Alias("consultation-command")]
-public abstract record ConsultationCommand([property: Id(0), JsonIgnore] Actor By);
+public abstract record ConsultationCommand([property: Id(0), JsonIgnore] Actor Actor);
 
 /// <summary>A new question with its first message.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-ask")]
 public sealed record OpenConsultation(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] ConsultationTopic? Topic,
     [property: Id(1)] [Text(ConsultationLimits.SubjectCodePoints)] string? Subject,
     [property: Id(2)] string? ClientId,
@@ -242,62 +242,62 @@ public sealed record OpenConsultation(
     [Optional] [property: Id(4)] PictureRef? Picture,
     [property: Id(5)] string? Id,
     [property: Id(6)] FileRef? File = null
-) : ConsultationCommand(By);
+) : ConsultationCommand(Actor);
 
 /// <summary>Says something: the member, or the officer who has it in hand.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-say")]
 public sealed record Say(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] string? ClientId,
     [property: Id(1)] [Text(PlainText.MaxMessage, Lines = true)] string? Text,
     [Optional] [property: Id(2)] PictureRef? Picture,
     [property: Id(3)] FileRef? File = null
-) : ConsultationCommand(By);
+) : ConsultationCommand(Actor);
 
 /// <summary>An officer takes in hand what nobody has.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-take")]
-public sealed record TakeInHand(Actor By) : ConsultationCommand(By);
+public sealed record TakeInHand(Actor Actor) : ConsultationCommand(Actor);
 
 /// <summary>Passes it to another officer of the desk: by who has it, or by the secretary or a deputy.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-hand-over")]
-public sealed record HandOver(Actor By, [property: Id(0)] string? To) : ConsultationCommand(By);
+public sealed record HandOver(Actor Actor, [property: Id(0)] string? To) : ConsultationCommand(Actor);
 
 /// <summary>Ends it: by the member, or by the officer who has it in hand.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-settle")]
-public sealed record Settle(Actor By) : ConsultationCommand(By);
+public sealed record Settle(Actor Actor) : ConsultationCommand(Actor);
 
 /// <summary>
 /// The member has more to ask: it goes back to who had it, or to the waiting list where that one holds no office any
 /// more.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("consultation-reopen")]
-public sealed record Reopen(Actor By) : ConsultationCommand(By);
+public sealed record Reopen(Actor Actor) : ConsultationCommand(Actor);
 
 /// <summary>The member says whether it helped, once it is closed; may be said anew.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-rate")]
-public sealed record Rate(Actor By, [property: Id(0)] bool? Helped) : ConsultationCommand(By);
+public sealed record Rate(Actor Actor, [property: Id(0)] bool? Helped) : ConsultationCommand(Actor);
 
 /// <summary>What the member does once the limit has passed: waits, or also asks the committee above.</summary>
 /// <param name="Subject">For the committee above, as is <paramref name="Text"/>. Absent: the same as here.</param>
 [GenerateSerializer, Immutable, Alias("consultation-choose")]
 public sealed record ChooseAfterWait(
-    Actor By,
+    Actor Actor,
     [property: Id(0)] bool AsksAbove,
     [Optional] [property: Id(1)] [Text(ConsultationLimits.SubjectCodePoints)] string? Subject,
     [Optional] [property: Id(2)] [Text(PlainText.MaxMessage, Lines = true)] string? Text
-) : ConsultationCommand(By);
+) : ConsultationCommand(Actor);
 
 /// <summary>An officer suggests the service desk. Nothing goes there unless the member files it.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-refer")]
-public sealed record ReferToServices(Actor By) : ConsultationCommand(By);
+public sealed record ReferToServices(Actor Actor) : ConsultationCommand(Actor);
 
 /// <summary>The member has filed it as a request to the service desk.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-go-on")]
-public sealed record GoOnAsRequest(Actor By) : ConsultationCommand(By);
+public sealed record GoOnAsRequest(Actor Actor) : ConsultationCommand(Actor);
 
 /// <summary>Read up to <paramref name="Seq"/>.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-mark-read")]
-public sealed record MarkRead(Actor By, [property: Id(0)] long Seq) : ConsultationCommand(By);
+public sealed record MarkRead(Actor Actor, [property: Id(0)] long Seq) : ConsultationCommand(Actor);
 
 /// <summary>A refusal, or the consultation as it stands after the commit.</summary>
 /// <param name="Seq">

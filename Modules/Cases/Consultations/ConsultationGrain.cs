@@ -62,13 +62,13 @@ internal sealed class ConsultationGrain(
             : PlainText.CodePoints(subject) is 0 or > ConsultationLimits.SubjectCodePoints
                 ? ConsultationRefusals.Subject
             : ConsultationRules.ValidateText(ask.ClientId, ask.Text, ask.Picture, ask.File)
-                ?? (Turn.State is null ? await Found(ask.By, topic, subject, below) : null);
+                ?? (Turn.State is null ? await Found(ask.Actor, topic, subject, below) : null);
         if (refusal is not null)
         {
             return new ConsultationAnswer(refusal);
         }
 
-        if (Turn.State is not { } found || found.Row.Member != ask.By.Member)
+        if (Turn.State is not { } found || found.Row.Member != ask.Actor.Member)
         {
             return new ConsultationAnswer(Turn.Missing);
         }
@@ -78,11 +78,11 @@ internal sealed class ConsultationGrain(
             return new ConsultationAnswer(Rulebook.Conflict, Repeat: found.Head > 0 ? Repeat.Changed : null);
         }
 
-        var repeat = found.Taken(new Say(ask.By, ask.ClientId, ask.Text, ask.Picture, ask.File))?.Repeat
+        var repeat = found.Taken(new Say(ask.Actor, ask.ClientId, ask.Text, ask.Picture, ask.File))?.Repeat
             ?? Repeat.Changed;
         return found.Head > 0
-            ? new ConsultationAnswer(null, 0, clock.Now(), found.Brief(HasMoved(ask.By, found)), repeat)
-            : await Decide(ask.By, (thread, draft) =>
+            ? new ConsultationAnswer(null, 0, clock.Now(), found.Brief(HasMoved(ask.Actor, found)), repeat)
+            : await Decide(ask.Actor, (thread, draft) =>
                 ValueTask.FromResult<(Refusal?, long)>((null, draft.RulesOf(thread).Begin(ask)))
             );
     }
@@ -95,7 +95,7 @@ internal sealed class ConsultationGrain(
         }
 
         var repeat = command is Say say ? Turn.State.Taken(say)?.Repeat : null;
-        var answer = await Decide(command.By, async (thread, draft) =>
+        var answer = await Decide(command.Actor, async (thread, draft) =>
         {
             var (refusal, seq) = draft.RulesOf(thread).Decide(command);
             if (refusal is null && command is ChooseAfterWait choice)
@@ -110,7 +110,7 @@ internal sealed class ConsultationGrain(
     }
 
     public async Task<bool> Tick() =>
-        Turn.State is { Head: > 0 } && (await Decide(by: null, DoWhatIsDue)).Refusal is null;
+        Turn.State is { Head: > 0 } && (await Decide(actor: null, DoWhatIsDue)).Refusal is null;
 
     public async Task<ConsultationThread?> Load(
         ConsultationThread? discarded,
@@ -177,14 +177,14 @@ internal sealed class ConsultationGrain(
 
     /// <summary>One turn, with the parties as they are now.</summary>
     private Task<ConsultationAnswer> Decide(
-        Actor? by,
+        Actor? actor,
         Func<ConsultationThread, ConsultationDraft, ValueTask<(Refusal? Refusal, long Seq)>> decide
     ) =>
         Turn.Run(
             async (thread, draft) =>
             {
                 var member = thread.Row.Member;
-                var asker = by?.Member == member ? by : await organisation.Actor(member, CancellationToken.None);
+                var asker = actor?.Member == member ? actor : await organisation.Actor(member, CancellationToken.None);
                 draft.AskerHasMoved = asker is null || HasMoved(asker, thread);
                 draft.Parties = await consultations.Parties(thread.Row, draft.At);
                 var (refusal, seq) = await decide(thread, draft);
@@ -229,7 +229,7 @@ internal sealed class ConsultationGrain(
             above = RoomId.New(RoomKind.Consultation);
             var text = choice.Text ?? (await consultations.Entries(Id, 1, 1))[0].Text;
             var ask = new OpenConsultation(
-                choice.By,
+                choice.Actor,
                 it.Topic,
                 choice.Subject ?? it.Subject,
                 "above",
@@ -249,11 +249,11 @@ internal sealed class ConsultationGrain(
 
     private Wait WaitOf(ConsultationThread thread) => new(thread, options.Value.FirstReplyLimit);
 
-    private async Task<Refusal?> Found(Actor by, ConsultationTopic topic, string subject, Consultation? below)
+    private async Task<Refusal?> Found(Actor actor, ConsultationTopic topic, string subject, Consultation? below)
     {
         var now = clock.Now();
         if (
-            await (below is null ? consultations.Desk(by.Member, now) : consultations.DeskAbove(below, now))
+            await (below is null ? consultations.Desk(actor.Member, now) : consultations.DeskAbove(below, now))
             is not { } desk
         )
         {
@@ -261,7 +261,7 @@ internal sealed class ConsultationGrain(
         }
 
         // Five questions without a reply must not keep the member from asking above.
-        if (below is null && await consultations.OpenCount(by.Member) >= ConsultationLimits.MaxOpen)
+        if (below is null && await consultations.OpenCount(actor.Member) >= ConsultationLimits.MaxOpen)
         {
             return ConsultationRefusals.TooMany;
         }
@@ -270,8 +270,8 @@ internal sealed class ConsultationGrain(
             new Consultation
             {
                 Id = Id,
-                Member = by.Member,
-                MemberName = by.Name,
+                Member = actor.Member,
+                MemberName = actor.Name,
                 Node = desk.Node,
                 NodeName = desk.NodeName,
                 Topic = topic,

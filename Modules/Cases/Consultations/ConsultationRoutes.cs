@@ -25,8 +25,8 @@ public sealed class ConsultationRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/consultations", async (Acting by, OwnConsultations own, CancellationToken cancellation) =>
-                Answers.Ok(await own.Read(by.Actor.Member, cancellation))
+        api.MapLazyGet("/consultations", async (Acting acting, OwnConsultations own, CancellationToken cancellation) =>
+                Answers.Ok(await own.Read(acting.Actor.Member, cancellation))
             )
             .Shows(Shown.Office);
         api.MapLazyPost("/consultations", Open).Shows(Shown.Consultation).GuardsPrivateTexts().Creates();
@@ -40,7 +40,7 @@ public sealed class ConsultationRoutes : IRoutes
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
         api.MapLazyPost("/consultations/{id}/hand-over", ([AsParameters] ConsultationCall on, HandOver request) =>
-                on.Do(request with { By = on.By })
+                on.Do(request with { Actor = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
@@ -51,17 +51,17 @@ public sealed class ConsultationRoutes : IRoutes
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
         api.MapLazyPost("/consultations/{id}/rating", ([AsParameters] ConsultationCall on, Rate request) =>
-                on.Do(request with { By = on.By })
+                on.Do(request with { Actor = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
         api.MapLazyPost("/consultations/{id}/read", ([AsParameters] ConsultationCall on, MarkRead request) =>
-                on.Do(request with { By = on.By })
+                on.Do(request with { Actor = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
         api.MapLazyPost("/consultations/{id}/choice", ([AsParameters] ConsultationCall on, ChooseAfterWait request) =>
-                on.Do(request with { By = on.By })
+                on.Do(request with { Actor = on.By })
             )
             .Shows(Shown.Consultation)
             .GuardsPrivateTexts();
@@ -72,29 +72,29 @@ public sealed class ConsultationRoutes : IRoutes
             .GuardsPrivateTexts();
         api.MapLazyPost(
             "/consultations/{id}/readers",
-            async (string id, ShareConsultation request, Acting by, ConsultationSharing sharing) =>
-                Answers.Done(await sharing.Share(by, id, request))
+            async (string id, ShareConsultation request, Acting acting, ConsultationSharing sharing) =>
+                Answers.Done(await sharing.Share(acting, id, request))
         );
         api.MapLazyGet("/nodes/{id}/consultations", Figures);
 
         api.MapLazyGet(
                 "/desk-duty",
-                async Task<Answer<DeskDutyView>> (Acting by, DeskDuty duty, CancellationToken cancellation) =>
-                    ConsultationQueries.DesksOf(by) is []
+                async Task<Answer<DeskDutyView>> (Acting acting, DeskDuty duty, CancellationToken cancellation) =>
+                    ConsultationQueries.DesksOf(acting) is []
                         ? RightRefusals.OfficerOnly
-                        : await duty.Read(by, cancellation)
+                        : await duty.Read(acting, cancellation)
             )
             .Shows(Shown.Office);
-        api.MapLazyPost("/desk-duty/hours", async (SetDeskHours request, Acting by, DeskDuty duty) =>
-            Answers.Done(await duty.SetHours(by, request))
+        api.MapLazyPost("/desk-duty/hours", async (SetDeskHours request, Acting acting, DeskDuty duty) =>
+            Answers.Done(await duty.SetHours(acting, request))
         );
-        api.MapLazyPost("/nodes/{id}/desk-rota", async (string id, SetDeskRota request, Acting by, DeskDuty duty) =>
-            Answers.Done(await duty.SetRota(by, id, request))
+        api.MapLazyPost("/nodes/{id}/desk-rota", async (string id, SetDeskRota request, Acting acting, DeskDuty duty) =>
+            Answers.Done(await duty.SetRota(acting, id, request))
         );
     }
 
     private static async Task<Answer<DeskConsultationsView>> AtDesk(
-        Acting by,
+        Acting acting,
         ConsultationQueries consultations,
         IOptions<ConsultationOptions> options,
         TimeProvider clock,
@@ -102,19 +102,19 @@ public sealed class ConsultationRoutes : IRoutes
         CancellationToken cancellation = default
     )
     {
-        var nodes = ConsultationQueries.DesksOf(by);
+        var nodes = ConsultationQueries.DesksOf(acting);
         return nodes.Length == 0
             ? RightRefusals.OfficerOnly
             : new DeskConsultationsView(
                 Limit(options),
-                await consultations.OfDesk(nodes, by.Actor.Member, closed, cancellation),
-                await consultations.LateBelow(by, clock.Now(), cancellation)
+                await consultations.OfDesk(nodes, acting.Actor.Member, closed, cancellation),
+                await consultations.LateBelow(acting, clock.Now(), cancellation)
             );
     }
 
     private static async Task<Answer<ConsultationPageView>> Page(
         string id,
-        Acting by,
+        Acting acting,
         ConsultationQueries consultations,
         IOptions<ConsultationOptions> options,
         IGrainFactory grains,
@@ -123,7 +123,7 @@ public sealed class ConsultationRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await consultations.Open(by, id, cancellation) is not { } it)
+        if (await consultations.Open(acting, id, cancellation) is not { } it)
         {
             return Rulebook.NotFound;
         }
@@ -159,7 +159,7 @@ public sealed class ConsultationRoutes : IRoutes
 
     private static async Task<Answer<ConsultationLogView>> Log(
         string id,
-        Acting by,
+        Acting acting,
         ConsultationQueries consultations,
         long after = 0,
         int count = MaxLog,
@@ -171,7 +171,7 @@ public sealed class ConsultationRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        if (await consultations.Open(by, id, cancellation) is not { } it)
+        if (await consultations.Open(acting, id, cancellation) is not { } it)
         {
             return Rulebook.NotFound;
         }
@@ -185,7 +185,7 @@ public sealed class ConsultationRoutes : IRoutes
 
     private static async Task<Answer<Consultation>> Open(
         OpenConsultation request,
-        Acting by,
+        Acting acting,
         ConsultationMedia uploads,
         IGrainFactory grains,
         CancellationToken cancellation
@@ -196,16 +196,16 @@ public sealed class ConsultationRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        var refusal = await ValidatePicture(request.Picture, request.Id, by, uploads, cancellation)
-            ?? await ValidateFile(request.File, request.Id, by, uploads, cancellation);
+        var refusal = await ValidatePicture(request.Picture, request.Id, acting, uploads, cancellation)
+            ?? await ValidateFile(request.File, request.Id, acting, uploads, cancellation);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var answer = await grains.GetGrain<IConsultationGrain>(request.Id).Open(request with { By = by });
+        var answer = await grains.GetGrain<IConsultationGrain>(request.Id).Open(request with { Actor = acting });
         SentContent.Note(answer.Repeat);
-        return answer.Refusal is { } refused ? refused : Answers.Created(answer.Consultation!.For(by.Actor.Member));
+        return answer.Refusal is { } refused ? refused : Answers.Created(answer.Consultation!.For(acting.Actor.Member));
     }
 
     private static async Task<Answer<ConsultationAckView>> Say(
@@ -215,7 +215,7 @@ public sealed class ConsultationRoutes : IRoutes
     ) =>
         await ValidatePicture(request.Picture, on.Id, on.By, uploads, on.Cancellation)
         ?? await ValidateFile(request.File, on.Id, on.By, uploads, on.Cancellation)
-        ?? await on.Do(request with { By = on.By });
+        ?? await on.Do(request with { Actor = on.By });
 
     private static async Task<Answer<ConsultationFigures>> Figures(
         string id,
@@ -234,24 +234,24 @@ public sealed class ConsultationRoutes : IRoutes
     private static async Task<Refusal?> ValidatePicture(
         PictureRef? picture,
         string id,
-        Acting by,
+        Acting acting,
         ConsultationMedia uploads,
         CancellationToken cancellation
     ) =>
         picture is null ? null
         : !Shape.Picture(picture.Media, picture.Width, picture.Height) ? Rulebook.Invalid
-        : await uploads.ValidateConsultAsync(id, by.Actor.Member, picture, cancellation);
+        : await uploads.ValidateConsultAsync(id, acting.Actor.Member, picture, cancellation);
 
     private static async Task<Refusal?> ValidateFile(
         FileRef? file,
         string id,
-        Acting by,
+        Acting acting,
         ConsultationMedia uploads,
         CancellationToken cancellation
     ) =>
         file is null ? null
         : !Shape.Id(file.Media) ? Rulebook.Invalid
-        : await uploads.ValidateFileAsync(id, by.Actor.Member, file, cancellation);
+        : await uploads.ValidateFileAsync(id, acting.Actor.Member, file, cancellation);
 
     internal static long Limit(IOptions<ConsultationOptions> options) =>
         (long)options.Value.FirstReplyLimit.TotalSeconds;

@@ -23,16 +23,16 @@ internal sealed class ConsultationRules(
     /// <summary>Writes what the command does; the refusal, or the seq of the entry (0: none).</summary>
     public (Refusal? Refusal, long Seq) Decide(ConsultationCommand command)
     {
-        var by = command.By;
-        var mine = by.Member == It.Member;
-        if (!mine && !desk.Any(officer => officer.Member == by.Member))
+        var actor = command.Actor;
+        var mine = actor.Member == It.Member;
+        if (!mine && !desk.Any(officer => officer.Member == actor.Member))
         {
             return (Rulebook.NotFound, 0);
         }
 
         if (command is MarkRead read)
         {
-            thread.Read(by.Member, Math.Clamp(read.Seq, 0, thread.Head), now);
+            thread.Read(actor.Member, Math.Clamp(read.Seq, 0, thread.Head), now);
             return default;
         }
 
@@ -41,18 +41,18 @@ internal sealed class ConsultationRules(
             : command switch
             {
                 Say say => DecideSay(say, mine),
-                TakeInHand => mine ? (RightRefusals.OfficerOnly, 0) : DecideTake(by),
+                TakeInHand => mine ? (RightRefusals.OfficerOnly, 0) : DecideTake(actor),
                 HandOver hand => mine ? (RightRefusals.OfficerOnly, 0) : DecideHandOver(hand),
-                Settle when !mine && It.Officer != by.Member => (ConsultationRefusals.Hand, 0),
+                Settle when !mine && It.Officer != actor.Member => (ConsultationRefusals.Hand, 0),
                 // Only a message stops the clock.
                 Settle => !mine && It.WaitingSince is not null
                     ? (ConsultationRefusals.Unanswered, 0)
-                    : DecideSettle(by, ConsultationEntryKind.Closed),
-                Reopen => mine ? DecideReopen(by) : (ConsultationRefusals.MemberOnly, 0),
-                Rate { Helped: { } helped } => mine ? DecideRate(by, helped) : (ConsultationRefusals.MemberOnly, 0),
-                ReferToServices => mine ? (RightRefusals.OfficerOnly, 0) : DecideRefer(by),
+                    : DecideSettle(actor, ConsultationEntryKind.Closed),
+                Reopen => mine ? DecideReopen(actor) : (ConsultationRefusals.MemberOnly, 0),
+                Rate { Helped: { } helped } => mine ? DecideRate(actor, helped) : (ConsultationRefusals.MemberOnly, 0),
+                ReferToServices => mine ? (RightRefusals.OfficerOnly, 0) : DecideRefer(actor),
                 GoOnAsRequest => mine
-                    ? DecideSettle(by, ConsultationEntryKind.Converted)
+                    ? DecideSettle(actor, ConsultationEntryKind.Converted)
                     : (ConsultationRefusals.MemberOnly, 0),
                 ChooseAfterWait => mine ? default : (ConsultationRefusals.MemberOnly, 0),
                 _ => (Rulebook.Invalid, 0),
@@ -62,8 +62,8 @@ internal sealed class ConsultationRules(
     /// <summary>The first entries of a question that was just founded.</summary>
     public long Begin(OpenConsultation ask)
     {
-        thread.Write(ConsultationEntryKind.Opened, now, ask.By);
-        var said = Write(ask.By, ask.ClientId!, ask.Text, ask.Picture, ask.File);
+        thread.Write(ConsultationEntryKind.Opened, now, ask.Actor);
+        var said = Write(ask.Actor, ask.ClientId!, ask.Text, ask.Picture, ask.File);
         thread.Change(It with { State = ConsultationState.Waiting, WaitingSince = now });
         return said;
     }
@@ -80,7 +80,7 @@ internal sealed class ConsultationRules(
 
     private (Refusal?, long) DecideSay(Say say, bool mine)
     {
-        var by = say.By.Member;
+        var actorId = say.Actor.Member;
         if (thread.Taken(say) is var (taken, _))
         {
             return (null, taken);
@@ -89,9 +89,9 @@ internal sealed class ConsultationRules(
         var refusal = ValidateText(say.ClientId, say.Text, say.Picture, say.File)
             ?? (
                 IsClosed ? ConsultationRefusals.Closed
-                : !mine && Holder is { } officer && officer != by ? ConsultationRefusals.Hand
+                : !mine && Holder is { } officer && officer != actorId ? ConsultationRefusals.Hand
                 : thread.Head >= ConsultationLimits.MaxEntries ? ConsultationRefusals.Full
-                : thread.Recent(by, now) >= ConsultationLimits.MessagesAMinute ? PostRefusals.TooFast
+                : thread.Recent(actorId, now) >= ConsultationLimits.MessagesAMinute ? PostRefusals.TooFast
                 : null
             );
         if (refusal is not null)
@@ -102,10 +102,10 @@ internal sealed class ConsultationRules(
         // Who answers first has it in hand.
         if (!mine && Holder is null)
         {
-            DecideTake(say.By);
+            DecideTake(say.Actor);
         }
 
-        var seq = Write(say.By, say.ClientId!, say.Text, say.Picture, say.File);
+        var seq = Write(say.Actor, say.ClientId!, say.Text, say.Picture, say.File);
         thread.Change(
             mine
                 ? It with
@@ -123,17 +123,17 @@ internal sealed class ConsultationRules(
     }
 
     // Sent again by who has it: done. Two at once: the first has it.
-    private (Refusal?, long) DecideTake(Actor by) =>
+    private (Refusal?, long) DecideTake(Actor actor) =>
         IsClosed ? (ConsultationRefusals.Closed, 0)
-        : Holder is not null ? (It.Officer == by.Member ? null : ConsultationRefusals.Taken, 0)
+        : Holder is not null ? (It.Officer == actor.Member ? null : ConsultationRefusals.Taken, 0)
         : Change(
-            by,
+            actor,
             ConsultationEntryKind.Taken,
             It with
             {
                 State = ConsultationState.Taken,
-                Officer = by.Member,
-                OfficerName = by.Name,
+                Officer = actor.Member,
+                OfficerName = actor.Name,
                 TakenAt = now,
             },
             ConsultationActions.Take
@@ -141,17 +141,17 @@ internal sealed class ConsultationRules(
 
     private (Refusal?, long) DecideHandOver(HandOver hand)
     {
-        var by = hand.By;
+        var actor = hand.Actor;
         var to = desk.FirstOrDefault(o => o.Member == hand.To && o.Member != It.Member);
         var refusal =
             IsClosed ? ConsultationRefusals.Closed
-            : It.Officer != by.Member && !Rights.LeadsDesk(by, It.Node) ? ConsultationRefusals.Hand
+            : It.Officer != actor.Member && !Rights.LeadsDesk(actor, It.Node) ? ConsultationRefusals.Hand
             : to is null ? ConsultationRefusals.Officer
             : null;
         return refusal is not null || It.Officer == to!.Member
             ? (refusal, 0)
             : Change(
-                by,
+                actor,
                 ConsultationEntryKind.HandedOver,
                 It with
                 {
@@ -166,17 +166,17 @@ internal sealed class ConsultationRules(
             );
     }
 
-    private (Refusal?, long) DecideRefer(Actor by) =>
+    private (Refusal?, long) DecideRefer(Actor actor) =>
         IsClosed ? (ConsultationRefusals.Closed, 0)
-        : (Holder ?? by.Member) != by.Member ? (ConsultationRefusals.Hand, 0)
+        : (Holder ?? actor.Member) != actor.Member ? (ConsultationRefusals.Hand, 0)
         : thread.EndsWith(ConsultationEntryKind.Referred) is > 0 and var seq ? (null, seq)
-        : Change(by, ConsultationEntryKind.Referred, It, null);
+        : Change(actor, ConsultationEntryKind.Referred, It, null);
 
-    private (Refusal?, long) DecideSettle(Actor by, ConsultationEntryKind how) =>
+    private (Refusal?, long) DecideSettle(Actor actor, ConsultationEntryKind how) =>
         IsClosed
             ? default
             : Change(
-                by,
+                actor,
                 how,
                 It with
                 {
@@ -189,13 +189,13 @@ internal sealed class ConsultationRules(
                 ConsultationActions.Close
             );
 
-    private (Refusal?, long) DecideReopen(Actor by)
+    private (Refusal?, long) DecideReopen(Actor actor)
     {
         var still = desk.Any(o => o.Member == It.Officer);
         return !IsClosed
             ? default
             : Change(
-                by,
+                actor,
                 ConsultationEntryKind.Reopened,
                 It with
                 {
@@ -210,10 +210,10 @@ internal sealed class ConsultationRules(
             );
     }
 
-    private (Refusal?, long) DecideRate(Actor by, bool helped) =>
+    private (Refusal?, long) DecideRate(Actor actor, bool helped) =>
         !IsClosed ? (ConsultationRefusals.Open, 0)
         : It.Helped == helped ? default
-        : Change(by, ConsultationEntryKind.Rated, It with { Helped = helped }, null, "", e =>
+        : Change(actor, ConsultationEntryKind.Rated, It with { Helped = helped }, null, "", e =>
             e with
             {
                 Value = helped ? 1 : 0,
@@ -221,7 +221,7 @@ internal sealed class ConsultationRules(
         );
 
     private (Refusal?, long) Change(
-        Actor by,
+        Actor actor,
         ConsultationEntryKind kind,
         Consultation next,
         string? audit,
@@ -229,19 +229,19 @@ internal sealed class ConsultationRules(
         Func<ConsultationEntry, ConsultationEntry>? with = null
     )
     {
-        var entry = thread.Write(kind, now, by, with);
+        var entry = thread.Write(kind, now, actor, with);
         thread.Change(next);
         if (audit is not null)
         {
-            thread.Audit(now, by.Member, audit, detail);
+            thread.Audit(now, actor.Member, audit, detail);
         }
 
         return (null, entry.Seq);
     }
 
-    private long Write(Actor by, string clientId, string? text, PictureRef? picture, FileRef? file) =>
+    private long Write(Actor actor, string clientId, string? text, PictureRef? picture, FileRef? file) =>
         thread
-            .Write(ConsultationEntryKind.Message, now, by, e =>
+            .Write(ConsultationEntryKind.Message, now, actor, e =>
                 e with
                 {
                     ClientId = clientId,

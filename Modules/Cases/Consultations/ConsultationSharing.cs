@@ -6,21 +6,21 @@ public sealed record ShareConsultation(string? RequestId, string? Officer);
 /// <summary>Lets officers into a consultation that began without them.</summary>
 public sealed class ConsultationSharing(CommandRunner commands, ConsultationQueries consultations) : IFeature
 {
-    public Task<Refusal?> Share(Actor by, string id, ShareConsultation request) =>
-        commands.Run(by.Member, request.RequestId, $"share {id} {request.Officer}", async now =>
+    public Task<Refusal?> Share(Actor actor, string id, ShareConsultation request) =>
+        commands.Run(actor.Member, request.RequestId, $"share {id} {request.Officer}", async now =>
         {
-            if (await consultations.Open(by, id, default) is not { } it)
+            if (await consultations.Open(actor, id, default) is not { } it)
             {
                 return Rulebook.NotFound;
             }
 
-            if (it.Member != by.Member)
+            if (it.Member != actor.Member)
             {
                 return ConsultationRefusals.MemberOnly;
             }
 
             var desk = await consultations.Officers(it.Node, now);
-            if (request.Officer == by.Member || !desk.Any(officer => officer.Member == request.Officer))
+            if (request.Officer == actor.Member || !desk.Any(officer => officer.Member == request.Officer))
             {
                 return ConsultationRefusals.Reader;
             }

@@ -45,7 +45,7 @@ internal sealed class ConsultationThread(Consultation row)
     /// <summary>The message that was stored under this one's client id, if any.</summary>
     public (long Seq, Repeat Repeat)? Taken(Say say) =>
         _taken.Find(
-            say.By.Member,
+            say.Actor.Member,
             say.ClientId ?? "",
             Said(PlainText.Clean(say.Text, lines: true), say.Picture, say.File)
         );
@@ -86,16 +86,16 @@ internal sealed class ConsultationThread(Consultation row)
     public ConsultationEntry Write(
         ConsultationEntryKind kind,
         DateTimeOffset at,
-        Actor by,
+        Actor actor,
         Func<ConsultationEntry, ConsultationEntry>? with = null
     )
     {
-        var entry = new ConsultationEntry(Head + 1, kind, at, by.Member, by.Name);
+        var entry = new ConsultationEntry(Head + 1, kind, at, actor.Member, actor.Name);
         entry = with is null ? entry : with(entry);
         _entries.Add(entry);
         Load(entry);
         // Who speaks has read what came before.
-        Read(by.Member, entry.Seq, at);
+        Read(actor.Member, entry.Seq, at);
         return entry;
     }
 

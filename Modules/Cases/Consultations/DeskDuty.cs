@@ -77,12 +77,12 @@ public sealed class DeskDuty(
             : desk[0].Member;
     }
 
-    public async Task<DeskDutyView> Read(Actor by, CancellationToken cancellation = default)
+    public async Task<DeskDutyView> Read(Actor actor, CancellationToken cancellation = default)
     {
         var (now, desks) = (clock.Now(), new List<DeskRota>());
         foreach (
             var (node, name) in await database.Query<(string, string)>(
-                $"select id, name from node where id in {ConsultationQueries.DesksOf(by)} order by path",
+                $"select id, name from node where id in {ConsultationQueries.DesksOf(actor)} order by path",
                 cancellation
             )
         )
@@ -95,7 +95,7 @@ public sealed class DeskDuty(
                 new DeskRota(
                     node,
                     name,
-                    Rights.LeadsDesk(by, node),
+                    Rights.LeadsDesk(actor, node),
                     [.. officers],
                     [.. round.Select((it, nth) => new DutyWeek(MondayOf(now).AddDays(nth * Week), it.Member, it.Name))]
                 )
@@ -104,14 +104,14 @@ public sealed class DeskDuty(
 
         return new DeskDutyView(
             await Hours(now, cancellation),
-            Rights.AuthorizePolicy(by) is null,
+            Rights.AuthorizePolicy(actor) is null,
             await Versions(cancellation),
             [.. desks]
         );
     }
 
-    public Task<Refusal?> SetHours(Actor by, SetDeskHours request) =>
-        commands.Run(by.Member, request.RequestId, "desk hours", now =>
+    public Task<Refusal?> SetHours(Actor actor, SetDeskHours request) =>
+        commands.Run(actor.Member, request.RequestId, "desk hours", now =>
         {
             var (today, source) = (days.Calendar.DateOf(now), Texts.Required(() => request.Source));
             var isComplete =
@@ -121,35 +121,35 @@ public sealed class DeskDuty(
                 && request.Starts <= today.AddYears(2)
                 && source is not null;
             return Task.FromResult(
-                Rights.AuthorizePolicy(by)
+                Rights.AuthorizePolicy(actor)
                     ?? (isComplete ? null : ConsultationRefusals.DeskHours)
                     ?? new Changes()
                         .Audit(
                             DeskDutyActions.Hours,
-                            by.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
+                            actor.Offices.First(static it => Rights.IsRoot(it.Path)).Node,
                             $"{request.Opens}-{request.Closes}"
                         )
                         .Must(
                             $"""
                             insert into desk_hours (version, opens, closes, starts, source, set_by, set_at)
                             select coalesce(max(version), 0) + 1, {request.Opens}, {request.Closes}, {request.Starts},
-                                {source}, {by.Member}, {now} from desk_hours
+                                {source}, {actor.Member}, {now} from desk_hours
                             """
                         )
             );
         });
 
-    public Task<Refusal?> SetRota(Actor by, string node, SetDeskRota request) =>
-        commands.Run(by.Member, request.RequestId, $"desk rota {node}", async now =>
+    public Task<Refusal?> SetRota(Actor actor, string node, SetDeskRota request) =>
+        commands.Run(actor.Member, request.RequestId, $"desk rota {node}", async now =>
         {
             var stored = await database.First<string>($"select officers from desk_rota where node = {node}");
             var eligible = (await consultations.Officers(node, now)).Select(static it => it.Member).ToArray();
             var round = (await Round(node, now, default)).Intersect(eligible);
             var clash = Edits.Merge(request, request with { Officers = [.. round] }, out var edit);
             var officers = (edit.Officers ?? []).Distinct().ToArray();
-            return Rights.AuthorizeDesk(by, node)
+            return Rights.AuthorizeDesk(actor, node)
                 ?? (
-                    !Rights.LeadsDesk(by, node) ? ConsultationRefusals.DeskRota
+                    !Rights.LeadsDesk(actor, node) ? ConsultationRefusals.DeskRota
                     : officers.Except(eligible).Any() ? ConsultationRefusals.DeskRotaOfficers
                     : clash
                 )

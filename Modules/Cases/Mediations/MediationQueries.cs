@@ -20,22 +20,22 @@ public sealed class MediationQueries(
     /// A secretary, or a liaison: anybody else who holds an officer's post in the tree, group leaders and instructors
     /// included.
     /// </summary>
-    internal static bool IsLiaison(Actor by) => Posts(by).Any();
+    internal static bool IsLiaison(Actor actor) => Posts(actor).Any();
 
     /// <summary>The bodies on the member's own line and on those of their posts, the nearest first.</summary>
-    internal static string[] Bodies(Actor by) =>
-        [.. Posts(by).Select(static it => it.Path).Append(by.Path).SelectMany(NodePaths.Upwards).Distinct()];
+    internal static string[] Bodies(Actor actor) =>
+        [.. Posts(actor).Select(static it => it.Path).Append(actor.Path).SelectMany(NodePaths.Upwards).Distinct()];
 
-    public async Task<MediationChoices> Choices(Actor by, CancellationToken cancellation = default)
+    public async Task<MediationChoices> Choices(Actor actor, CancellationToken cancellation = default)
     {
         var (limit, bodies) = (
             await limits.Of(CaseLimit.Mediation, clock.Now(), cancellation),
             new List<MediatingBody>()
         );
-        foreach (var node in Bodies(by))
+        foreach (var node in Bodies(actor))
         {
             if (
-                await cases.Preview(by, new NewCase(CaseKind.Mediation, node, limit, "", ""), cancellation) is
+                await cases.Preview(actor, new NewCase(CaseKind.Mediation, node, limit, "", ""), cancellation) is
                 { } readership
             )
             {
@@ -44,7 +44,7 @@ public sealed class MediationQueries(
         }
 
         // A group, or a branch without officers, leads to the same desk as the body above it.
-        return new MediationChoices([.. bodies.DistinctBy(static it => it.Readership.NodeName)], IsLiaison(by));
+        return new MediationChoices([.. bodies.DistinctBy(static it => it.Readership.NodeName)], IsLiaison(actor));
     }
 
     /// <summary>A liaison who only follows the case reads none of this.</summary>
@@ -91,12 +91,12 @@ public sealed class MediationQueries(
     /// For the mediator: members at and below the desk who have exactly the name of a side. Null: not for the caller.
     /// </summary>
     public async Task<(string Node, IReadOnlyList<Namesake> People)?> Namesakes(
-        Actor by,
+        Actor actor,
         string id,
         string? side,
         CancellationToken cancellation = default
     ) =>
-        await cases.Open(CaseCaller.Of(by), id, cancellation) is { Row.Kind: CaseKind.Mediation } file
+        await cases.Open(CaseCaller.Of(actor), id, cancellation) is { Row.Kind: CaseKind.Mediation } file
         && MediationService.Validate(file, MediationStep.Invite) is null
         && MediationKind.Sides.Contains(side)
             ? (file.Row.Node, await Namesakes(file, side!))
@@ -129,8 +129,8 @@ public sealed class MediationQueries(
             cancellation
         );
 
-    private static IEnumerable<Office> Posts(Actor by) =>
-        by.TrustedOffices.Where(static it =>
+    private static IEnumerable<Office> Posts(Actor actor) =>
+        actor.TrustedOffices.Where(static it =>
             Rights.IsOfficer(it.Role) && it.Path.StartsWith("/b-", StringComparison.Ordinal)
         );
 

@@ -15,23 +15,23 @@ public sealed class MediationRoutes : IRoutes
     {
         api.MapLazyGet(
                 "/me/mediators",
-                async (Acting by, MediationQueries mediations, CancellationToken cancellation) =>
-                    Answers.Ok(await mediations.Choices(by, cancellation))
+                async (Acting acting, MediationQueries mediations, CancellationToken cancellation) =>
+                    Answers.Ok(await mediations.Choices(acting, cancellation))
             )
             .Shows(Shown.Office);
-        api.MapLazyPost("/mediations", async (RaiseMediation request, Acting by, MediationService mediations) =>
-            CaseRoutes.Filed(await mediations.Raise(by, request))
+        api.MapLazyPost("/mediations", async (RaiseMediation request, Acting acting, MediationService mediations) =>
+            CaseRoutes.Filed(await mediations.Raise(acting, request))
         );
         api.MapLazyGet(
             "/mediations/{id}",
-            async (string id, Acting by, MediationQueries mediations, CancellationToken cancellation) =>
-                Answers.Found(await mediations.Open(CaseCaller.Of(by), id, cancellation))
+            async (string id, Acting acting, MediationQueries mediations, CancellationToken cancellation) =>
+                Answers.Found(await mediations.Open(CaseCaller.Of(acting), id, cancellation))
         );
         api.MapLazyGet("/mediations/{id}/namesakes", Namesakes).Shows(Shown.Request, CaseActions.Look);
         api.MapLazyPost(
             "/mediations/{id}/steps",
-            async (string id, TakeMediationStep request, Acting by, MediationService mediations) =>
-                Answers.Done(await mediations.Take(CaseCaller.Of(by), id, request, CaseCodes.SecretOf(request.Code)))
+            async (string id, TakeMediationStep request, Acting acting, MediationService mediations) =>
+                Answers.Done(await mediations.Take(CaseCaller.Of(acting), id, request, CaseCodes.SecretOf(request.Code)))
         );
 
         api.MapLazyPost(
@@ -53,12 +53,12 @@ public sealed class MediationRoutes : IRoutes
     private static async Task<Answer<NamesakesView>> Namesakes(
         string id,
         string? side,
-        Acting by,
+        Acting acting,
         MediationQueries mediations,
         Showing showing,
         CancellationToken cancellation
     ) =>
-        await mediations.Namesakes(by, id, side, cancellation) is not var (node, people)
+        await mediations.Namesakes(acting, id, side, cancellation) is not var (node, people)
             ? Rulebook.NotFound
             : showing.Look(new NamesakesView(people), node, id);
 }

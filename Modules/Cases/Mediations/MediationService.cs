@@ -20,23 +20,23 @@ public sealed class MediationService(
     /// <summary>
     /// What is written here is for the mediator. The other side learns of the case when the mediator invites it.
     /// </summary>
-    public Task<CommandOutcome> Raise(Actor by, RaiseMediation request) =>
-        commands.RunFor(by.Member, request.RequestId, "mediation", async now =>
+    public Task<CommandOutcome> Raise(Actor actor, RaiseMediation request) =>
+        commands.RunFor(actor.Member, request.RequestId, "mediation", async now =>
         {
-            if (request.Own is null && !MediationQueries.IsLiaison(by))
+            if (request.Own is null && !MediationQueries.IsLiaison(actor))
             {
                 return RightRefusals.OfficerOnly;
             }
 
             var (first, second) = (
-                request.Own == MediationKind.First ? by.Name : Texts.Required(() => request.First),
-                request.Own == MediationKind.Second ? by.Name : Texts.Required(() => request.Second)
+                request.Own == MediationKind.First ? actor.Name : Texts.Required(() => request.First),
+                request.Own == MediationKind.Second ? actor.Name : Texts.Required(() => request.Second)
             );
             if (
                 first is null
                 || second is null
                 || (request.Own is not null && !MediationKind.Sides.Contains(request.Own))
-                || !MediationQueries.Bodies(by).Contains(request.Node)
+                || !MediationQueries.Bodies(actor).Contains(request.Node)
                 || request.AroseOn > calendar.DateOf(now)
                 || request.AroseOn?.Year < 1950
             )
@@ -61,15 +61,15 @@ public sealed class MediationService(
             {
                 Readers = request.Own ?? Readers.Desk,
                 Names = $"{first}\n{second}",
-                Officer = by.Member,
+                Officer = actor.Member,
             };
             return Texts.Required(() => request.Text) is null ? CaseRefusals.Text
                 : isUnnamed && Folded.Names(request.Subject ?? "", first) ? MediationRefusals.Names
-                : await cases.File(CaseCaller.Of(by), filing, now, file =>
+                : await cases.File(CaseCaller.Of(actor), filing, now, file =>
                 {
                     if (file.Me is null && !file.AtDesk)
                     {
-                        file.Join(new CaseParty("liaison", PartyRole.Follower, by.Name) { Member = by.Member });
+                        file.Join(new CaseParty("liaison", PartyRole.Follower, actor.Name) { Member = actor.Member });
                     }
 
                     return request.AroseOn is null
@@ -80,7 +80,7 @@ public sealed class MediationService(
                 });
 
             CaseParty Side(string side, string name) =>
-                side == request.Own ? CaseParty.Of(by) with { Side = side } : new CaseParty(side, PartyRole.Party, name);
+                side == request.Own ? CaseParty.Of(actor) with { Side = side } : new CaseParty(side, PartyRole.Party, name);
         });
 
     /// <param name="secret">What is stored of <see cref="TakeMediationStep.Code"/>.</param>

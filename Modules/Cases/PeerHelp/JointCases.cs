@@ -35,22 +35,22 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
     /// <summary>So that one that both have forgotten does not stay among their open cases for ever.</summary>
     private static readonly Limit Longest = Limit.Months(12);
 
-    public Task<CommandOutcome> Request(Actor by, RequestPeerHelp request) =>
-        commands.RunFor(by.Member, request.RequestId, $"ask peer {request.Member}", async now => PeerCards.PostOf(by)
+    public Task<CommandOutcome> Request(Actor actor, RequestPeerHelp request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"ask peer {request.Member}", async now => PeerCards.PostOf(actor)
                 is not { } post
                 ? PeerRefusals.SecretaryOnly
             : request.Member is null ? Rulebook.NotFound
-            : await cards.NameOf(by.Member) is null ? PeerRefusals.CardFirst
-            : request.Member == by.Member || await cards.NameOf(request.Member) is not { } name ? Rulebook.NotFound
+            : await cards.NameOf(actor.Member) is null ? PeerRefusals.CardFirst
+            : request.Member == actor.Member || await cards.NameOf(request.Member) is not { } name ? Rulebook.NotFound
             : await cases.File(
-                CaseCaller.Of(by),
+                CaseCaller.Of(actor),
                 new NewCase(
                     CaseKind.Joint,
                     post.Node,
                     ToAnswer,
                     request.Subject ?? "",
                     request.Text ?? "",
-                    CaseParty.Of(by)
+                    CaseParty.Of(actor)
                 ),
                 now,
                 file =>
@@ -60,13 +60,13 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
                 }
             ));
 
-    public async Task<JointView?> Open(Actor by, string id, CancellationToken cancellation = default) =>
-        await cases.Open(CaseCaller.Of(by), id, cancellation) is { Row.Kind: CaseKind.Joint } file
+    public async Task<JointView?> Open(Actor actor, string id, CancellationToken cancellation = default) =>
+        await cases.Open(CaseCaller.Of(actor), id, cancellation) is { Row.Kind: CaseKind.Joint } file
             ? new JointView([.. Enum.GetValues<JointStep>().Where(step => May(file, step))], Accord.Of(file))
             : null;
 
-    public Task<Refusal?> Take(Actor by, string id, TakeJointStep request) =>
-        cases.Act(CaseCaller.Of(by), id, request.RequestId, $"joint {request.Step}", file => Task.FromResult(
+    public Task<Refusal?> Take(Actor actor, string id, TakeJointStep request) =>
+        cases.Act(CaseCaller.Of(actor), id, request.RequestId, $"joint {request.Step}", file => Task.FromResult(
                 file.Row.Kind != CaseKind.Joint ? Rulebook.NotFound
                 : !May(file, request.Step) ? CaseRefusals.MovedOn
                 : Take(file, request)

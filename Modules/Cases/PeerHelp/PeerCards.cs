@@ -17,17 +17,17 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
     private const int ShownFrom = 5;
 
     /// <summary>The highest secretary's post that the member has in the tree.</summary>
-    public static Office? PostOf(Actor by) =>
-        by
+    public static Office? PostOf(Actor actor) =>
+        actor
             .TrustedOffices.Where(static it =>
                 it.Role == Role.Secretary && it.Path.StartsWith("/b-", StringComparison.Ordinal)
             )
             .MinBy(static it => it.Path.Length);
 
-    public Task<Refusal?> Set(Actor by, SetPeerCard request) =>
-        commands.Run(by.Member, request.RequestId, "peer card", now => Task.FromResult<Changes>(
-                PostOf(by) is not { } post ? PeerRefusals.SecretaryOnly
-                : request.Card is not { } card ? new Changes().May($"delete from peer_card where member = {by.Member}")
+    public Task<Refusal?> Set(Actor actor, SetPeerCard request) =>
+        commands.Run(actor.Member, request.RequestId, "peer card", now => Task.FromResult<Changes>(
+                PostOf(actor) is not { } post ? PeerRefusals.SecretaryOnly
+                : request.Card is not { } card ? new Changes().May($"delete from peer_card where member = {actor.Member}")
                 : !Enum.IsDefined(card.Level)
                 || (
                     Texts.Required(() => card.Industry),
@@ -40,7 +40,7 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
                 : new Changes().Must(
                     $"""
                     insert into peer_card (member, node, level, industry, offers, needs, at)
-                        values ({by.Member}, {post.Node}, {card.Level}, {industry}, {offers}, {needs}, {now})
+                        values ({actor.Member}, {post.Node}, {card.Level}, {industry}, {offers}, {needs}, {now})
                     on conflict (member) do update set node = excluded.node, level = excluded.level,
                         industry = excluded.industry, offers = excluded.offers, needs = excluded.needs, at = excluded.at
                     """
@@ -49,15 +49,15 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
 
     /// <summary>Null: the reader is no secretary.</summary>
     /// <param name="word">Only cards that have it somewhere.</param>
-    public async Task<PeersView?> List(Actor by, string? word, int skip, CancellationToken cancellation = default)
+    public async Task<PeersView?> List(Actor actor, string? word, int skip, CancellationToken cancellation = default)
     {
-        if (PostOf(by) is not { } post)
+        if (PostOf(actor) is not { } post)
         {
             return null;
         }
 
         var rows = await Read($"1 = 1", cancellation);
-        var own = rows.FirstOrDefault(it => it.Member == by.Member);
+        var own = rows.FirstOrDefault(it => it.Member == actor.Member);
         var peers = own is null
             ? []
             : await Sorted(own, rows.Where(it => it != own && it.Has(Folded.Of(word ?? ""))), cancellation);

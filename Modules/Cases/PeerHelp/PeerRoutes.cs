@@ -13,33 +13,33 @@ public sealed class PeerRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/peers", List).Shows(Shown.Office, PeerActions.Look);
-        api.MapLazyPost("/peers/card", async (SetPeerCard request, Acting by, PeerCards cards) =>
-            Answers.Done(await cards.Set(by, request))
+        api.MapLazyPost("/peers/card", async (SetPeerCard request, Acting acting, PeerCards cards) =>
+            Answers.Done(await cards.Set(acting, request))
         );
-        api.MapLazyPost("/joint-cases", async (RequestPeerHelp request, Acting by, JointCases joint) =>
-            CaseRoutes.Filed(await joint.Request(by, request))
+        api.MapLazyPost("/joint-cases", async (RequestPeerHelp request, Acting acting, JointCases joint) =>
+            CaseRoutes.Filed(await joint.Request(acting, request))
         );
         api.MapLazyGet(
             "/joint-cases/{id}",
-            async (string id, Acting by, JointCases joint, CancellationToken cancellation) =>
-                Answers.Found(await joint.Open(by, id, cancellation))
+            async (string id, Acting acting, JointCases joint, CancellationToken cancellation) =>
+                Answers.Found(await joint.Open(acting, id, cancellation))
         );
         api.MapLazyPost(
             "/joint-cases/{id}/steps",
-            async (string id, TakeJointStep request, Acting by, JointCases joint) =>
-                Answers.Done(await joint.Take(by, id, request))
+            async (string id, TakeJointStep request, Acting acting, JointCases joint) =>
+                Answers.Done(await joint.Take(acting, id, request))
         );
     }
 
     private static async Task<Answer<PeersView>> List(
         string? q,
         string? after,
-        Acting by,
+        Acting acting,
         PeerCards cards,
         Showing showing,
         CancellationToken cancellation
     ) =>
-        await cards.List(by, q, int.TryParse(after, out var skip) ? Math.Max(0, skip) : 0, cancellation) is not { } view
+        await cards.List(acting, q, int.TryParse(after, out var skip) ? Math.Max(0, skip) : 0, cancellation) is not { } view
             ? PeerRefusals.SecretaryOnly
-            : showing.Look(view, view.Items.Length > 0 ? PeerCards.PostOf(by)!.Node : null);
+            : showing.Look(view, view.Items.Length > 0 ? PeerCards.PostOf(acting)!.Node : null);
 }

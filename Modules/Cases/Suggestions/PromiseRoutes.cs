@@ -19,8 +19,8 @@ public sealed class PromiseRoutes : IRoutes
         );
         api.MapLazyPost(
             "/gatherings/{id}/rounds/opinions/{opinion}/outcome",
-            async (string id, string opinion, SettlePromise request, Acting by, PromiseService promises) =>
-                Answers.Done(await promises.Settle(by, id, opinion, request))
+            async (string id, string opinion, SettlePromise request, Acting acting, PromiseService promises) =>
+                Answers.Done(await promises.Settle(acting, id, opinion, request))
         );
     }
 }

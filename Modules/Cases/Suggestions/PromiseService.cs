@@ -39,8 +39,8 @@ public sealed class PromiseService(
     internal const string OwnerSide = "owner";
 
     /// <summary>The caller is an officer of the meeting.</summary>
-    public Task<Refusal?> Reply(Actor by, GatheringSummary meeting, string id, ReplyToOpinion request) =>
-        opinions.Change(by, meeting.Charter.Id, id, request.RequestId, "reply", async (sheet, opinion, now) =>
+    public Task<Refusal?> Reply(Actor actor, GatheringSummary meeting, string id, ReplyToOpinion request) =>
+        opinions.Change(actor, meeting.Charter.Id, id, request.RequestId, "reply", async (sheet, opinion, now) =>
         {
             if (meeting.Terms.Voided)
             {
@@ -48,7 +48,7 @@ public sealed class PromiseService(
             }
 
             var earlier = sheet.ReplyTo(id);
-            var reply = await ReplyOf(by, meeting.Charter, request, earlier, now);
+            var reply = await ReplyOf(actor, meeting.Charter, request, earlier, now);
             if ((OpinionService.CheckStands(sheet, id) ?? Check(request, reply, earlier, now)) is { } refusal)
             {
                 return refusal;
@@ -87,13 +87,13 @@ public sealed class PromiseService(
         });
 
     /// <summary>By the promise's owner, who need not have been in the room but must not have left, or by an officer of the meeting.</summary>
-    public Task<Refusal?> Settle(Actor by, string gathering, string id, SettlePromise request) =>
-        commands.Run(by.Member, request.RequestId, $"settle {gathering} {id}", async now =>
+    public Task<Refusal?> Settle(Actor actor, string gathering, string id, SettlePromise request) =>
+        commands.Run(actor.Member, request.RequestId, $"settle {gathering} {id}", async now =>
         {
             if (
                 await replies.Of(gathering, id) is not { } promise
                 || await gatherings.One(gathering) is not { Charter: var charter }
-                || ((promise.Owner != by.Member || promise.HasOwnerLeft) && !RosterScope.IsOfficer(charter, by))
+                || ((promise.Owner != actor.Member || promise.HasOwnerLeft) && !RosterScope.IsOfficer(charter, actor))
             )
             {
                 return Rulebook.NotFound;
@@ -112,7 +112,7 @@ public sealed class PromiseService(
             var changes = (await replies.Settle(promise, result)).Audit(RoundActions.Finish, gathering, id);
             return promise.File is null ? changes : await cases.Change(CaseCaller.Hub, promise.File, now, file =>
                 {
-                    file.AnswerFor(by.Member, by.Name, SuggestionKind.WordOf(result.Outcome), text, due);
+                    file.AnswerFor(actor.Member, actor.Name, SuggestionKind.WordOf(result.Outcome), text, due);
                     Follow(file, result);
                     return Task.FromResult(changes);
                 });
@@ -207,7 +207,7 @@ public sealed class PromiseService(
         });
 
     private async Task<OpinionReply> ReplyOf(
-        Actor by,
+        Actor actor,
         GatheringCharter charter,
         ReplyToOpinion request,
         OpinionReply? earlier,
@@ -218,21 +218,21 @@ public sealed class PromiseService(
             (earlier?.Version ?? 0) + 1,
             request.Kind ?? ReplyKind.Withdrawn,
             PlainText.Clean(request.Text, lines: true),
-            NamedPerson.Of(by),
+            NamedPerson.Of(actor),
             now,
             Owner: null,
             Due: null,
             Case: null,
             Result: null
         );
-        var owner = request.Owner ?? (reply.Kind == ReplyKind.Later ? by.Member : "");
-        return reply.IsPromise ? reply with { Owner = await Owner(by, charter, owner), Due = request.Due } : reply;
+        var owner = request.Owner ?? (reply.Kind == ReplyKind.Later ? actor.Member : "");
+        return reply.IsPromise ? reply with { Owner = await Owner(actor, charter, owner), Due = request.Due } : reply;
     }
 
-    private async Task<NamedPerson?> Owner(Actor by, GatheringCharter charter, string member) =>
+    private async Task<NamedPerson?> Owner(Actor actor, GatheringCharter charter, string member) =>
         await database.First<string>(
             $"""
-            select m.name from member m where m.id = {member} and (m.id = {by.Member}
+            select m.name from member m where m.id = {member} and (m.id = {actor.Member}
                 or exists (select 1 from roster_line r where r.gathering = {charter.Id} and r.member = m.id)
                 or exists (select 1 from office o where o.node = {charter.Node} and o.member = m.id
                     and o.ended_at is null))

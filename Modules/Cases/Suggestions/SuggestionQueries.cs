@@ -43,17 +43,17 @@ public sealed class SuggestionQueries(
     private static Sql Stands => $"(c.ending is null or c.ending not in ({CaseEnding.Withdrawn}, {CaseEnding.Merged}))";
 
     /// <summary>Null where a chat message is not the member's own, is hidden, or they have left the chat.</summary>
-    public async Task<SuggestionDraft?> Draft(Actor by, MakeSuggestion request, CancellationToken cancellation = default)
+    public async Task<SuggestionDraft?> Draft(Actor actor, MakeSuggestion request, CancellationToken cancellation = default)
     {
-        if (await TextOf(by, request) is not { } text)
+        if (await TextOf(actor, request) is not { } text)
         {
             return null;
         }
 
         var owners = new List<SuggestionOwner>();
-        foreach (var (member, name, node) in await Owners(by, request.Chat, text))
+        foreach (var (member, name, node) in await Owners(actor, request.Chat, text))
         {
-            if (await cases.Preview(by, Filing(by, text, member, node), cancellation) is { } readership)
+            if (await cases.Preview(actor, Filing(actor, text, member, node), cancellation) is { } readership)
             {
                 owners.Add(new SuggestionOwner(member, name, readership));
             }
@@ -63,15 +63,15 @@ public sealed class SuggestionQueries(
         return new SuggestionDraft(
             text,
             [.. owners],
-            await Similar(by, request.Chat, text, existing, cancellation),
+            await Similar(actor, request.Chat, text, existing, cancellation),
             existing
         );
     }
 
-    public async Task<SuggestionView?> Open(Actor by, string id, CancellationToken cancellation = default)
+    public async Task<SuggestionView?> Open(Actor actor, string id, CancellationToken cancellation = default)
     {
         if (
-            await cases.Open(CaseCaller.Of(by), id, cancellation) is not { } file
+            await cases.Open(CaseCaller.Of(actor), id, cancellation) is not { } file
             || await Read($"s.file = {id}", cancellation) is not [var own]
         )
         {
@@ -95,7 +95,7 @@ public sealed class SuggestionQueries(
             !file.Row.IsRunning || file.AuthorizeHandle() is not null
                 ? []
                 : await Read(
-                    $"c.node = {file.Row.Node} and c.filer <> '' and c.deadline is not null and c.filed_at <= {file.Row.FiledAt} and c.id <> {id} and not {CaseDesk.Involves(by)}",
+                    $"c.node = {file.Row.Node} and c.filer <> '' and c.deadline is not null and c.filed_at <= {file.Row.FiledAt} and c.id <> {id} and not {CaseDesk.Involves(actor)}",
                     cancellation
                 );
         return new SuggestionView(
@@ -113,8 +113,8 @@ public sealed class SuggestionQueries(
         };
     }
 
-    internal static NewCase Filing(Actor by, string text, string owner, string node) =>
-        new(CaseKind.Suggestion, node, SuggestionKind.Within, SubjectOf(text), text, CaseParty.Of(by))
+    internal static NewCase Filing(Actor actor, string text, string owner, string node) =>
+        new(CaseKind.Suggestion, node, SuggestionKind.Within, SubjectOf(text), text, CaseParty.Of(actor))
         {
             Officer = owner,
         };
@@ -124,9 +124,9 @@ public sealed class SuggestionQueries(
             ? $"{string.Concat(line.EnumerateRunes().Take(MaxSubject))}…"
             : line;
 
-    internal async Task<string?> TextOf(Actor by, MakeSuggestion request) =>
+    internal async Task<string?> TextOf(Actor actor, MakeSuggestion request) =>
         request.Chat is null ? PlainText.Clean(request.Text, lines: true)
-        : await sources.Message(by.Member, request.Chat, request.Seq) is not { } message || message.Author != by.Member
+        : await sources.Message(actor.Member, request.Chat, request.Seq) is not { } message || message.Author != actor.Member
             ? null
         : message.Text is { Length: > 0 } said ? said
         : PlainText.Clean(request.Text, lines: true);
@@ -140,7 +140,7 @@ public sealed class SuggestionQueries(
     /// The leaders of the chat or the branch, then the nearest officers above. Never the member, nor anybody whom the
     /// text names.
     /// </summary>
-    internal async Task<(string Member, string Name, string Node)[]> Owners(Actor by, string? chat, string text)
+    internal async Task<(string Member, string Name, string Node)[]> Owners(Actor actor, string? chat, string text)
     {
         var place = chat is null ? null : RoomId.NodeOfChat(chat);
         var officers = (
@@ -148,9 +148,9 @@ public sealed class SuggestionQueries(
                 $"""
                 select f.member, m.name, f.node from office f join member m on m.id = f.member
                     join node n on n.id = f.node
-                where f.node in {by.Path.Split('/').Append(place ?? "").ToArray()}
+                where f.node in {actor.Path.Split('/').Append(place ?? "").ToArray()}
                     and (n.kind <> 'Group' or n.id = {place ?? ""})
-                    and f.role in {Roles} and f.ended_at is null and f.member <> {by.Member}
+                    and f.role in {Roles} and f.ended_at is null and f.member <> {actor.Member}
                     and not {LeaverRows.IsPaused($"f.member")}
                 order by length(n.path) desc, case when f.role = {Role.Secretary} then 0 else 1 end, m.name, m.id
                 """
@@ -167,14 +167,14 @@ public sealed class SuggestionQueries(
         ];
     }
 
-    internal async Task<bool> IsShownTo(Actor by, string id) =>
-        await Read($"s.file = {id} and {Stands}") is [var row] && await IsShownTo(by, row);
+    internal async Task<bool> IsShownTo(Actor actor, string id) =>
+        await Read($"s.file = {id} and {Stands}") is [var row] && await IsShownTo(actor, row);
 
     /// <summary>One from a chat is shown only as long as its message is.</summary>
-    private async Task<bool> IsShownTo(Actor by, SuggestionRow row) =>
+    private async Task<bool> IsShownTo(Actor actor, SuggestionRow row) =>
         row.Chat is null
-            ? by.Path.Split('/').Contains(row.Node)
-            : await sources.Message(by.Member, row.Chat, row.Seq) is not null;
+            ? actor.Path.Split('/').Contains(row.Node)
+            : await sources.Message(actor.Member, row.Chat, row.Seq) is not null;
 
     private static OpinionReply Shown(CaseFile file, OpinionReply reply) =>
         reply.Owner is { } owner && file.Shown(owner.Member, owner.Name).Length == 0
@@ -185,7 +185,7 @@ public sealed class SuggestionQueries(
             : reply;
 
     private async Task<SimilarSuggestion[]> Similar(
-        Actor by,
+        Actor actor,
         string? chat,
         string text,
         string? except,
@@ -197,7 +197,7 @@ public sealed class SuggestionQueries(
             pairs.Letters < 2
                 ? []
                 : await Read(
-                    $"(s.node in {by.Path.Split('/')} or s.chat = {chat ?? ""}) and s.file <> {except ?? ""} and {Stands}",
+                    $"(s.node in {actor.Path.Split('/')} or s.chat = {chat ?? ""}) and s.file <> {except ?? ""} and {Stands}",
                     cancellation
                 );
         foreach (
@@ -207,7 +207,7 @@ public sealed class SuggestionQueries(
                 .OrderByDescending(static it => it.Like)
         )
         {
-            if (similar.Count < MaxSimilar && await IsShownTo(by, row))
+            if (similar.Count < MaxSimilar && await IsShownTo(actor, row))
             {
                 similar.Add(row.Brief);
             }

@@ -16,35 +16,35 @@ public sealed class SuggestionRoutes : IRoutes
                 "/suggestions/draft",
                 async (
                     MakeSuggestion request,
-                    Acting by,
+                    Acting acting,
                     SuggestionQueries suggestions,
                     CancellationToken cancellation
-                ) => Answers.Found(await suggestions.Draft(by, request, cancellation))
+                ) => Answers.Found(await suggestions.Draft(acting, request, cancellation))
             )
             .Shows(Shown.Request);
-        api.MapLazyPost("/suggestions", async (MakeSuggestion request, Acting by, SuggestionService suggestions) =>
-            CaseRoutes.Filed(await suggestions.Make(by, request))
+        api.MapLazyPost("/suggestions", async (MakeSuggestion request, Acting acting, SuggestionService suggestions) =>
+            CaseRoutes.Filed(await suggestions.Make(acting, request))
         );
         api.MapLazyGet(
                 "/suggestions/{id}",
-                async (string id, Acting by, SuggestionQueries suggestions, CancellationToken cancellation) =>
-                    Answers.Found(await suggestions.Open(by, id, cancellation))
+                async (string id, Acting acting, SuggestionQueries suggestions, CancellationToken cancellation) =>
+                    Answers.Found(await suggestions.Open(acting, id, cancellation))
             )
             .Shows(Shown.Request);
         api.MapLazyPost(
             "/suggestions/{id}/follow",
-            async (string id, FollowSuggestion request, Acting by, SuggestionService suggestions) =>
-                Answers.Done(await suggestions.Follow(by, id, request))
+            async (string id, FollowSuggestion request, Acting acting, SuggestionService suggestions) =>
+                Answers.Done(await suggestions.Follow(acting, id, request))
         );
         api.MapLazyPost(
             "/suggestions/{id}/merge",
-            async (string id, MergeSuggestion request, Acting by, SuggestionService suggestions) =>
-                Answers.Done(await suggestions.Merge(by, id, request))
+            async (string id, MergeSuggestion request, Acting acting, SuggestionService suggestions) =>
+                Answers.Done(await suggestions.Merge(acting, id, request))
         );
         api.MapLazyPost(
             "/suggestions/{id}/unmerge",
-            async (string id, TakeStepBack request, Acting by, SuggestionService suggestions) =>
-                Answers.Done(await suggestions.Unmerge(by, id, request))
+            async (string id, TakeStepBack request, Acting acting, SuggestionService suggestions) =>
+                Answers.Done(await suggestions.Unmerge(acting, id, request))
         );
     }
 }

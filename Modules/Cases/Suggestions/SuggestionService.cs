@@ -11,25 +11,25 @@ public sealed class SuggestionService(
     SuggestionQueries suggestions
 ) : IFeature, INodeEnds
 {
-    public Task<CommandOutcome> Make(Actor by, MakeSuggestion request) =>
-        commands.RunFor(by.Member, request.RequestId, $"suggest {request.Chat} {request.Seq}", async now =>
+    public Task<CommandOutcome> Make(Actor actor, MakeSuggestion request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"suggest {request.Chat} {request.Seq}", async now =>
         {
-            if (await suggestions.TextOf(by, request) is not { } text)
+            if (await suggestions.TextOf(actor, request) is not { } text)
             {
                 return Rulebook.NotFound;
             }
 
-            var (owner, _, node) = Array.Find(await suggestions.Owners(by, request.Chat, text), it =>
+            var (owner, _, node) = Array.Find(await suggestions.Owners(actor, request.Chat, text), it =>
                 it.Member == request.Owner
             );
             return await suggestions.Existing(request) is not null ? SuggestionRefusals.Exists
                 : PlainText.CodePoints(text) is 0 or > CaseFile.MaxText ? CaseRefusals.Text
                 : owner is null ? SuggestionRefusals.Owner
-                : await cases.File(CaseCaller.Of(by), SuggestionQueries.Filing(by, text, owner, node), now, file =>
+                : await cases.File(CaseCaller.Of(actor), SuggestionQueries.Filing(actor, text, owner, node), now, file =>
                     new Changes().Must(
                         $"""
                         insert into case_suggestion (file, member, at, text, chat, seq, node)
-                        values ({file.Id}, {by.Member}, {now}, {text}, {request.Chat},
+                        values ({file.Id}, {actor.Member}, {now}, {text}, {request.Chat},
                             {(request.Chat is null ? null : request.Seq)}, {node}) on conflict do nothing
                         """
                     )
@@ -37,12 +37,12 @@ public sealed class SuggestionService(
         });
 
     /// <summary>The member gets the answer to a similar suggestion instead of making another one.</summary>
-    public Task<Refusal?> Follow(Actor by, string id, FollowSuggestion request) =>
-        commands.Run(by.Member, request.RequestId, $"follow {id} {request.Follows}", now =>
+    public Task<Refusal?> Follow(Actor actor, string id, FollowSuggestion request) =>
+        commands.Run(actor.Member, request.RequestId, $"follow {id} {request.Follows}", now =>
             cases.Change(CaseCaller.Hub, id, now, async file =>
             {
-                var follows = file.Row.Kind == CaseKind.Suggestion && file.Party(by.Member)?.Role == PartyRole.Follower;
-                if (!follows && !await suggestions.IsShownTo(by, id))
+                var follows = file.Row.Kind == CaseKind.Suggestion && file.Party(actor.Member)?.Role == PartyRole.Follower;
+                if (!follows && !await suggestions.IsShownTo(actor, id))
                 {
                     return Rulebook.NotFound;
                 }
@@ -50,14 +50,14 @@ public sealed class SuggestionService(
                 // Its authors and its desk read it anyway, and an officer must not get rid of a case by becoming a party to it.
                 if (
                     follows != request.Follows
-                    && !file.Parties.Any(it => it.Member == by.Member && it.Role == PartyRole.Owner)
-                    && file.Officers.All(it => it.Member != by.Member)
+                    && !file.Parties.Any(it => it.Member == actor.Member && it.Role == PartyRole.Owner)
+                    && file.Officers.All(it => it.Member != actor.Member)
                 )
                 {
                     file.Join(
                         request.Follows
-                            ? new CaseParty(by.Member, PartyRole.Follower, by.Name) { Member = by.Member }
-                            : CaseParty.Barred(by.Member)
+                            ? new CaseParty(actor.Member, PartyRole.Follower, actor.Name) { Member = actor.Member }
+                            : CaseParty.Barred(actor.Member)
                     );
                 }
 
@@ -66,20 +66,20 @@ public sealed class SuggestionService(
         );
 
     /// <summary>Only into an earlier one, so that nobody gains time by merging.</summary>
-    public Task<Refusal?> Merge(Actor by, string id, MergeSuggestion request) =>
-        cases.Act(CaseCaller.Of(by), id, request.RequestId, $"merge {request.Into}", async later => later.Row.Kind
+    public Task<Refusal?> Merge(Actor actor, string id, MergeSuggestion request) =>
+        cases.Act(CaseCaller.Of(actor), id, request.RequestId, $"merge {request.Into}", async later => later.Row.Kind
             != CaseKind.Suggestion
                 ? Rulebook.NotFound
             : later.Handle() is { } refusal ? refusal
-            : (await suggestions.Open(by, id))?.MayMergeInto.Any(it => it.Id == request.Into) != true
+            : (await suggestions.Open(actor, id))?.MayMergeInto.Any(it => it.Id == request.Into) != true
                 ? SuggestionRefusals.Merge
-            : await cases.Change(CaseCaller.Of(by), request.Into!, later.Now, earlier =>
+            : await cases.Change(CaseCaller.Of(actor), request.Into!, later.Now, earlier =>
                 Task.FromResult(earlier.Row.IsRunning ? Merge(later, earlier) : SuggestionRefusals.Merge)
             ));
 
     /// <summary>The later one runs on by itself, and those who came with it leave the earlier one.</summary>
-    public Task<Refusal?> Unmerge(Actor by, string id, TakeStepBack request) =>
-        cases.Act(CaseCaller.Of(by), id, request.RequestId, "unmerge", async later => later.Row.Kind
+    public Task<Refusal?> Unmerge(Actor actor, string id, TakeStepBack request) =>
+        cases.Act(CaseCaller.Of(actor), id, request.RequestId, "unmerge", async later => later.Row.Kind
             != CaseKind.Suggestion
                 ? Rulebook.NotFound
             : later.AuthorizeHandle() is { } refusal ? refusal
@@ -89,7 +89,7 @@ public sealed class SuggestionService(
             : PlainText.Clean(request.Reason, lines: true) is var reason
             && PlainText.CodePoints(reason) is 0 or > CaseFile.MaxText
                 ? CaseRefusals.Text
-            : await cases.Change(CaseCaller.Of(by), into, later.Now, async earlier =>
+            : await cases.Change(CaseCaller.Of(actor), into, later.Now, async earlier =>
                 earlier.Row.IsRunning && earlier.Answers.Count == 0
                     ? await Unmerge(later, earlier, reason)
                     : SuggestionRefusals.AnsweredSince

@@ -26,14 +26,14 @@ public sealed class BaseFileRoutes : IRoutes
 
     private static async Task<IResult> Template(
         string id,
-        Acting by,
+        Acting acting,
         BaseService bases,
         Showing showing,
         HubCalendar calendar,
         TimeProvider clock
     )
     {
-        var people = await bases.People(by, id);
+        var people = await bases.People(acting, id);
         if (people is null)
         {
             return Answers.Refused(Rulebook.NotFound);
@@ -69,12 +69,12 @@ public sealed class BaseFileRoutes : IRoutes
     private static async Task<Answer<BaseImport>> Import(
         string id,
         bool? write,
-        Acting by,
+        Acting acting,
         BaseService bases,
         HttpContext context
     )
     {
-        if (await bases.People(by, id) is not { } people)
+        if (await bases.People(acting, id) is not { } people)
         {
             return Rulebook.NotFound;
         }
@@ -85,7 +85,7 @@ public sealed class BaseFileRoutes : IRoutes
             DuesRefusals.File,
             async (file, choices) =>
             {
-                var (refusal, result) = await bases.Import(by, people, file, write == true, choices);
+                var (refusal, result) = await bases.Import(acting, people, file, write == true, choices);
                 return Answers.Either((refusal == Rulebook.Overtaken ? Rulebook.Busy : refusal, result));
             },
             Rulebook.TooLarge

@@ -33,10 +33,10 @@ public sealed class BaseService(
 {
     private const int Attempts = 5;
 
-    public Task<Refusal?> Enter(Actor by, string member, EnterBase request) =>
-        commands.Run(by.Member, request.RequestId, $"base {member}", async now =>
+    public Task<Refusal?> Enter(Actor actor, string member, EnterBase request) =>
+        commands.Run(actor.Member, request.RequestId, $"base {member}", async now =>
         {
-            var rights = await directory.RightsOf(by);
+            var rights = await directory.RightsOf(actor);
             if (
                 await accounts.Load(member, now) is not { HasEnded: false } account
                 || !rights.Serves(account.Payer.Node)
@@ -52,13 +52,13 @@ public sealed class BaseService(
                     kind,
                     Pricing.IsFlat(kind) ? 0 : request.Fen ?? -1,
                     request.Currency ?? Money.Currency,
-                    by.Name,
+                    actor.Name,
                     now
                 )
                 : null;
             return entered is null || !Pricing.IsValid(entered, account.Map.PolicyOf(account.ThisMonth), account.Today)
                     ? DuesRefusals.Base
-                : Approval.Bars(by, member) && IsNew(account, entered) ? DuesRefusals.OwnBase
+                : Approval.Bars(actor, member) && IsNew(account, entered) ? DuesRefusals.OwnBase
                 : Enter([account], [entered])
                     .Then(await directory.TellDesks(account.Map, account.Payer.Node))
                     .Audit(DuesActions.Base, "");
@@ -67,9 +67,9 @@ public sealed class BaseService(
     /// <summary>
     /// The Party members whom a finance officer serves at and below an organisation. Null for anybody else.
     /// </summary>
-    public async Task<IReadOnlyList<BasePerson>?> People(Actor by, string node)
+    public async Task<IReadOnlyList<BasePerson>?> People(Actor actor, string node)
     {
-        var rights = await directory.RightsOf(by);
+        var rights = await directory.RightsOf(actor);
         if (!rights.Serves(node))
         {
             return null;
@@ -97,7 +97,7 @@ public sealed class BaseService(
     /// <param name="people">As <see cref="People"/> returned them.</param>
     /// <param name="write">False only checks the file.</param>
     public async Task<(Refusal?, BaseImport?)> Import(
-        Actor by,
+        Actor actor,
         IReadOnlyList<BasePerson> people,
         TableFile file,
         bool write,
@@ -106,9 +106,9 @@ public sealed class BaseService(
     {
         var now = clock.Now();
         var today = calendar.DateOf(now);
-        var own = await database.Query<DuesBase>($"select * from dues_base where member = {by.Member}");
+        var own = await database.Query<DuesBase>($"select * from dues_base where member = {actor.Member}");
         var reading = new TableReading(file, BaseSheet.Kind, choices);
-        var sheet = new BaseSheet(reading, people, (await directory.Map()).PolicyOf(today), today, by, own, now).Read();
+        var sheet = new BaseSheet(reading, people, (await directory.Map()).PolicyOf(today), today, actor, own, now).Read();
         var members = sheet.Bases.ToLookup(static it => it.Member);
         string[] listed = [.. members.Select(static it => it.Key).Union(sheet.PaidMonths.Keys)];
         await CheckPaidMonths(sheet, reading, now);
@@ -131,8 +131,8 @@ public sealed class BaseService(
                 changed.Count == 0
                     ? null
                     : await commands.Run(
-                        (await Write(by, changed, sheet)).Tell(by.Member, BooksDirectory.Notice, by.Node),
-                        by.Member
+                        (await Write(actor, changed, sheet)).Tell(actor.Member, BooksDirectory.Notice, actor.Node),
+                        actor.Member
                     );
         }
 
@@ -159,13 +159,13 @@ public sealed class BaseService(
         }
     }
 
-    private async Task<Changes> Write(Actor by, List<DuesAccount> changed, BaseSheet sheet)
+    private async Task<Changes> Write(Actor actor, List<DuesAccount> changed, BaseSheet sheet)
     {
         var settled =
             sheet.PaidMonths.Count == 0
                 ? new Changes()
                 : await paidUntil.Apply(
-                    by,
+                    actor,
                     [
                         .. changed
                             .Where(it => sheet.PaidMonths.ContainsKey(it.Payer.Id))

@@ -91,9 +91,9 @@ public sealed class DuesDesk(
     private DateOnly Today => calendar.DateOf(clock.Now());
 
     /// <summary>A secretary reads it only at their own organisation; the sums include those below.</summary>
-    public async Task<DuesDeskView?> Read(Actor by, string id, DateOnly? month)
+    public async Task<DuesDeskView?> Read(Actor actor, string id, DateOnly? month)
     {
-        var rights = await directory.RightsOf(by);
+        var rights = await directory.RightsOf(actor);
         if (Opens(rights, id) is not { } node)
         {
             return null;
@@ -107,8 +107,8 @@ public sealed class DuesDesk(
     }
 
     /// <summary>The first of the sums that <see cref="Read"/> gives, for the same readers.</summary>
-    public async Task<DuesSum?> Sum(Actor by, string id, DateOnly month) =>
-        await directory.RightsOf(by) is { Map.FirstMonth: not null } rights && Opens(rights, id) is { } node
+    public async Task<DuesSum?> Sum(Actor actor, string id, DateOnly month) =>
+        await directory.RightsOf(actor) is { Map.FirstMonth: not null } rights && Opens(rights, id) is { } node
             ? (await sums.Of(rights, node, month, Today))[0]
             : null;
 
@@ -118,7 +118,7 @@ public sealed class DuesDesk(
             rights.Leads(id)
             || rights.Serves(id)
             || (
-                Rights.AuthorizeOperator(rights.By) is null && node.Parent is null && Rights.IsOfficerOf(rights.By, node.Path)
+                Rights.AuthorizeOperator(rights.Actor) is null && node.Parent is null && Rights.IsOfficerOf(rights.Actor, node.Path)
             )
         )
             ? node
@@ -126,7 +126,7 @@ public sealed class DuesDesk(
 
     /// <summary>A secretary sees only who is overdue in their own branch.</summary>
     public async Task<MoneyPage<PayerLine>?> Payers(
-        Actor by,
+        Actor actor,
         string id,
         PayerFilter filter,
         DateOnly? month,
@@ -134,7 +134,7 @@ public sealed class DuesDesk(
         int page
     )
     {
-        var rights = await directory.RightsOf(by);
+        var rights = await directory.RightsOf(actor);
         if (!rights.Serves(id) && !(rights.Leads(id) && filter == PayerFilter.Arrears))
         {
             return null;

@@ -26,10 +26,10 @@ public sealed class DuesGrants(
         nameof(DuesRequestKind.Abroad),
     ];
 
-    public Task<Refusal?> End(Actor by, string id, EndDuesGrant request) =>
-        commands.Run(by.Member, request.RequestId, $"end {id} {request.From:O}", async now =>
+    public Task<Refusal?> End(Actor actor, string id, EndDuesGrant request) =>
+        commands.Run(actor.Member, request.RequestId, $"end {id} {request.From:O}", async now =>
         {
-            var rights = await directory.RightsOf(by);
+            var rights = await directory.RightsOf(actor);
             var member = await database.First<string>(
                 $"select member from dues_request where id = {id} and kind in {Kinds}"
             );
@@ -73,13 +73,13 @@ public sealed class DuesGrants(
                 .Must(
                     $"update dues_request set state = {ended.State}, until = {ended.Until}, answer = {reason} where id = {id} and state = {grant.State}"
                 )
-                .Then(DuesAccounts.Notify([grant.Member], DuesNoticeKind.Decision, now, by.Name, Urgency.Never))
+                .Then(DuesAccounts.Notify([grant.Member], DuesNoticeKind.Decision, now, actor.Name, Urgency.Never))
                 .Then(
                     new DecisionRecord(RemedyKind.Dues, id)
                     {
                         Word = $"{grant.Kind} {grant.Since:yyyy-MM} {grant.Until:yyyy-MM}",
                         Members = [grant.Member],
-                    }.Store(by, reason, now)
+                    }.Store(actor, reason, now)
                 )
                 .Then(await directory.TellDesks(account.Map, grant.Desk))
                 .Audit(DuesActions.End, id);

@@ -22,15 +22,15 @@ public sealed record DuesPoliciesView(
 /// <summary>The root's secretary sets policies, always from a coming month, and enters exchange rates.</summary>
 public sealed class DuesPolicies(CommandRunner commands, BooksDirectory directory, HubCalendar calendar) : IFeature
 {
-    public async Task<DuesPoliciesView> Read(Actor by)
+    public async Task<DuesPoliciesView> Read(Actor actor)
     {
         var map = await directory.Map();
-        return new DuesPoliciesView(map.Policies, map.Rates, await AuthorizeSet(by) is null);
+        return new DuesPoliciesView(map.Policies, map.Rates, await AuthorizeSet(actor) is null);
     }
 
-    public async Task<Refusal?> Set(Actor by, SetDuesPolicy request) =>
-        await AuthorizeSet(by)
-        ?? await commands.Run(by.Member, request.RequestId, $"dues policy {request.Policy?.Version}", async now =>
+    public async Task<Refusal?> Set(Actor actor, SetDuesPolicy request) =>
+        await AuthorizeSet(actor)
+        ?? await commands.Run(actor.Member, request.RequestId, $"dues policy {request.Policy?.Version}", async now =>
         {
             var policy = request.Policy is { } it
                 ? it with
@@ -62,9 +62,9 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
                     .Audit(DuesActions.Policy, "", $"{policy.Version}");
         });
 
-    public async Task<Refusal?> SetRate(Actor by, SetExchangeRate request) =>
-        await AuthorizeSet(by)
-        ?? await commands.Run(by.Member, request.RequestId, $"rate {request.Month:O} {request.Millionths}", async now =>
+    public async Task<Refusal?> SetRate(Actor actor, SetExchangeRate request) =>
+        await AuthorizeSet(actor)
+        ?? await commands.Run(actor.Member, request.RequestId, $"rate {request.Month:O} {request.Millionths}", async now =>
         {
             var stored = (await directory.Map()).Rates.FirstOrDefault(it =>
                 it.Currency == request.Currency && it.Month == request.Month?.FirstOfMonth()
@@ -97,6 +97,6 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
                     .Audit(DuesActions.Policy, "", request.Currency!);
         });
 
-    private async Task<Refusal?> AuthorizeSet(Actor by) =>
-        await directory.RightsOf(by) is { Locked: true } rights ? rights.Denied : Rights.AuthorizePolicy(by);
+    private async Task<Refusal?> AuthorizeSet(Actor actor) =>
+        await directory.RightsOf(actor) is { Locked: true } rights ? rights.Denied : Rights.AuthorizePolicy(actor);
 }

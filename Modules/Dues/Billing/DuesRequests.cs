@@ -123,8 +123,8 @@ public sealed class DuesRequests(
     private const int MaxReliefMonths = 12;
     private const int MaxAbroadMonths = 60;
 
-    public Task<Refusal?> Request(Actor by, RequestDues input) =>
-        commands.Run(by.Member, input.RequestId, $"dues {input.Kind}", async now =>
+    public Task<Refusal?> Request(Actor actor, RequestDues input) =>
+        commands.Run(actor.Member, input.RequestId, $"dues {input.Kind}", async now =>
         {
             if (
                 input.Kind is not { } kind
@@ -134,20 +134,20 @@ public sealed class DuesRequests(
                 return Rulebook.Invalid;
             }
 
-            if (await IdentityLock.IsOn(database, by.Member))
+            if (await IdentityLock.IsOn(database, actor.Member))
             {
                 return DuesRefusals.Locked;
             }
 
             if (
-                await accounts.Load(by.Member, now) is not { Home: { } home } account
-                || (account.Months.Count == 0 && by.Relation != Relation.ActivityCard)
+                await accounts.Load(actor.Member, now) is not { Home: { } home } account
+                || (account.Months.Count == 0 && actor.Relation != Relation.ActivityCard)
             )
             {
                 return DuesRefusals.Nothing;
             }
 
-            if (kind == DuesRequestKind.OwnCash && !(await directory.RightsOf(by)).Serves(home.Id))
+            if (kind == DuesRequestKind.OwnCash && !(await directory.RightsOf(actor)).Serves(home.Id))
             {
                 return Rulebook.Invalid;
             }
@@ -157,7 +157,7 @@ public sealed class DuesRequests(
                 input,
                 new DuesRequest(
                     Ids.New("d-"),
-                    by.Member,
+                    actor.Member,
                     kind,
                     DuesRequestState.Pending,
                     home.Id,
@@ -169,7 +169,7 @@ public sealed class DuesRequests(
                     now
                 )
             );
-            if (kind == DuesRequestKind.Base && await IsOnlyFinanceOfficer(by, home.Id))
+            if (kind == DuesRequestKind.Base && await IsOnlyFinanceOfficer(actor, home.Id))
             {
                 kind = DuesRequestKind.OwnBase;
                 request = request with { Kind = kind, Note = "" };
@@ -200,21 +200,21 @@ public sealed class DuesRequests(
                 .Then(await directory.TellDesks(account.Map, request.Desk));
         });
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideDues request) =>
-        commands.Run(by.Member, request.RequestId, $"{id} {request.Grant}", async now =>
-            await Decide(await directory.RightsOf(by), id, request, now)
+    public Task<Refusal?> Decide(Actor actor, string id, DecideDues request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id} {request.Grant}", async now =>
+            await Decide(await directory.RightsOf(actor), id, request, now)
         );
 
     /// <summary>All of them in one commit, or none.</summary>
-    public Task<Refusal?> Confirm(Actor by, ConfirmIdentities request) =>
-        commands.Run(by.Member, request.RequestId, $"identities {DuesCollections.Digest(request.Ids)}", async now =>
+    public Task<Refusal?> Confirm(Actor actor, ConfirmIdentities request) =>
+        commands.Run(actor.Member, request.RequestId, $"identities {DuesCollections.Digest(request.Ids)}", async now =>
         {
             if (!DuesCollections.AreDifferentPeople(request.Ids))
             {
                 return CollectionRefusals.People;
             }
 
-            var (rights, changes) = (await directory.RightsOf(by), new Changes());
+            var (rights, changes) = (await directory.RightsOf(actor), new Changes());
             var people = await database.First<int>(
                 $"select count(distinct member) from dues_request where id in {request.Ids!} and kind = 'Identity'"
             );
@@ -239,7 +239,7 @@ public sealed class DuesRequests(
 
     private async Task<Changes> Decide(FundRights rights, string id, DecideDues input, DateTimeOffset now)
     {
-        var by = rights.By;
+        var actor = rights.Actor;
         if (
             await accounts.Load(await database.First<string>($"select member from dues_request where id = {id}"), now)
                 is not { } account
@@ -274,7 +274,7 @@ public sealed class DuesRequests(
                     {
                         State = DuesRequestState.AtCommittee,
                         Desk = committee,
-                        Barred = by.Member,
+                        Barred = actor.Member,
                     },
                     await directory.Officers(account.Map, committee)
                 )
@@ -296,19 +296,19 @@ public sealed class DuesRequests(
                 where id = {id} and state = {request.State}
                 """
             )
-            .Then(await Apply(account, next, by))
+            .Then(await Apply(account, next, actor))
             .Then(
                 DuesAccounts.Notify(
                     request.Kind == DuesRequestKind.Case ? [] : [request.Member],
                     DuesNoticeKind.Decision,
                     now,
-                    by.Name,
+                    actor.Name,
                     Urgency.Soon
                 )
             )
             .Then(await directory.TellDesks(account.Map, request.Desk))
             .Then(request.Kind == DuesRequestKind.Identity ? await owners.Notify(request.Member) : new Changes())
-            .Then(notice.Send(request.Kind == DuesRequestKind.Case ? [] : [request.Member], by.Member, now))
+            .Then(notice.Send(request.Kind == DuesRequestKind.Case ? [] : [request.Member], actor.Member, now))
             .Audit(DuesActions.Decide, id);
     }
 
@@ -322,7 +322,7 @@ public sealed class DuesRequests(
         : rights.Denied;
 
     private static bool Rule(FundRights rights, DuesRequest it) =>
-        !Approval.Bars(rights.By, it.Member, it.Barred)
+        !Approval.Bars(rights.Actor, it.Member, it.Barred)
         && it.Kind switch
         {
             DuesRequestKind.Base => rights.Serves(it.Desk),
@@ -360,20 +360,20 @@ public sealed class DuesRequests(
             ? committee.Id
             : null;
 
-    private async Task<Changes> Apply(DuesAccount account, DuesRequest decided, Actor by) =>
+    private async Task<Changes> Apply(DuesAccount account, DuesRequest decided, Actor actor) =>
         (decided.State, decided.Kind) switch
         {
             (DuesRequestState.Granted, DuesRequestKind.Base or DuesRequestKind.OwnBase) => BaseService.Enter(
                 [account],
-                [decided.ToBase(by.Name, account.Now)]
+                [decided.ToBase(actor.Name, account.Now)]
             ),
             (DuesRequestState.Granted, DuesRequestKind.OwnCash) when decided.Receipt == DuesMonth.BeforeHub =>
-                await SettleOwn(account, decided, by),
-            (DuesRequestState.Granted, DuesRequestKind.OwnCash) => await BookCash(account, decided, by),
+                await SettleOwn(account, decided, actor),
+            (DuesRequestState.Granted, DuesRequestKind.OwnCash) => await BookCash(account, decided, actor),
             _ => DuesAccounts.Save(account.Reprice()),
         };
 
-    private async Task<Changes> SettleOwn(DuesAccount account, DuesRequest request, Actor by)
+    private async Task<Changes> SettleOwn(DuesAccount account, DuesRequest request, Actor actor)
     {
         if (paidUntil.Obstacle(account, request.Until) is { } refusal)
         {
@@ -381,10 +381,10 @@ public sealed class DuesRequests(
         }
 
         account.EnterPaidUntil(request.Until);
-        return DuesAccounts.Save(account).Then(await PaidUntilService.Record(directory, by, [account]));
+        return DuesAccounts.Save(account).Then(await PaidUntilService.Record(directory, actor, [account]));
     }
 
-    private async Task<Changes> BookCash(DuesAccount account, DuesRequest request, Actor by)
+    private async Task<Changes> BookCash(DuesAccount account, DuesRequest request, Actor actor)
     {
         if (account.OwnPending(DuesMonth.BeforeHub)?.Until < request.Since)
         {
@@ -399,7 +399,7 @@ public sealed class DuesRequests(
 
         var channel = bill.Total() == 0 ? PayChannel.Credit : PayChannel.Cash;
         var taken = new TakenMoney(request.Way, request.ReceivedOn ?? account.Today, request.Line);
-        return await receipts.Issue(account, Orders.NewId(), books.Id, home.Id, channel, bill, account.Now, by, taken);
+        return await receipts.Issue(account, Orders.NewId(), books.Id, home.Id, channel, bill, account.Now, actor, taken);
     }
 
     private async Task<bool> IsOnlyFinanceOfficer(Actor member, string branch)

@@ -13,30 +13,30 @@ public sealed class DuesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/me/dues", async (Acting by, DuesService dues) => Answers.Ok(await dues.Own(by)))
+        api.MapLazyGet("/me/dues", async (Acting acting, DuesService dues) => Answers.Ok(await dues.Own(acting)))
             .Shows(Shown.Office);
-        api.MapLazyGet("/me/dues/price", async (DateOnly? month, Acting by, DuesService dues) =>
-                Answers.Ok(await dues.Price(by, month))
+        api.MapLazyGet("/me/dues/price", async (DateOnly? month, Acting acting, DuesService dues) =>
+                Answers.Ok(await dues.Price(acting, month))
             )
             .Shows(Shown.Office);
-        api.MapLazyPost("/me/dues/orders", async (PayDues request, Acting by, DuesService dues, HttpContext context) =>
-            Answers.Either(await dues.Pay(by, request, AddressOf(context), context.Request.Headers.Origin.ToString()))
+        api.MapLazyPost("/me/dues/orders", async (PayDues request, Acting acting, DuesService dues, HttpContext context) =>
+            Answers.Either(await dues.Pay(acting, request, AddressOf(context), context.Request.Headers.Origin.ToString()))
         );
-        api.MapLazyPost("/me/dues/check", async (Acting by, Orders orders, DuesService dues) =>
+        api.MapLazyPost("/me/dues/check", async (Acting acting, Orders orders, DuesService dues) =>
             {
-                await orders.Check(by.Actor.Member);
-                return Answers.Ok(await dues.Own(by));
+                await orders.Check(acting.Actor.Member);
+                return Answers.Ok(await dues.Own(acting));
             })
             .Shows(Shown.Dues);
-        api.MapLazyGet("/me/dues/receipts/{id}", async (string id, Acting by, DuesService dues) =>
-                Answers.Found(await dues.Receipt(by, id))
+        api.MapLazyGet("/me/dues/receipts/{id}", async (string id, Acting acting, DuesService dues) =>
+                Answers.Found(await dues.Receipt(acting, id))
             )
             .AlwaysOn();
-        api.MapLazyPost("/me/dues/requests", async (RequestDues request, Acting by, DuesRequests requests) =>
-            Answers.Done(await requests.Request(by, request))
+        api.MapLazyPost("/me/dues/requests", async (RequestDues request, Acting acting, DuesRequests requests) =>
+            Answers.Done(await requests.Request(acting, request))
         );
-        api.MapLazyPost("/me/dues/link", async (MakePayLink request, Acting by, DuesService dues) =>
-            Answers.Either(await dues.MakeLink(by, request))
+        api.MapLazyPost("/me/dues/link", async (MakePayLink request, Acting acting, DuesService dues) =>
+            Answers.Either(await dues.MakeLink(acting, request))
         );
 
         // The token travels in the body, so that no log of addresses holds it.
@@ -55,54 +55,54 @@ public sealed class DuesRoutes : IRoutes
             )
             .AllowAnonymous();
 
-        api.MapLazyGet("/nodes/{id}/dues", async (string id, DateOnly? month, Acting by, DuesDesk desk) =>
-                Answers.Found(await desk.Read(by, id, month))
+        api.MapLazyGet("/nodes/{id}/dues", async (string id, DateOnly? month, Acting acting, DuesDesk desk) =>
+                Answers.Found(await desk.Read(acting, id, month))
             )
             .Shows(Shown.Dues);
         api.MapLazyGet("/nodes/{id}/dues/payers", Payers).Shows(Shown.Dues, DuesActions.PayersLook);
-        api.MapLazyPost("/members/{id}/dues/look", async (string id, Acting by, DuesService dues) =>
-                Answers.Either(await dues.Look(by, id))
+        api.MapLazyPost("/members/{id}/dues/look", async (string id, Acting acting, DuesService dues) =>
+                Answers.Either(await dues.Look(acting, id))
             )
             .Shows(Shown.Dues);
-        api.MapLazyPost("/books/{id}/gifts", async (string id, Acting by, DuesService dues) =>
-            Answers.Either(await dues.LookAtGifts(by, id))
+        api.MapLazyPost("/books/{id}/gifts", async (string id, Acting acting, DuesService dues) =>
+            Answers.Either(await dues.LookAtGifts(acting, id))
         );
-        api.MapLazyPost("/members/{id}/dues/cash", async (string id, TakeCash request, Acting by, DuesService dues) =>
-            Answers.Done(await dues.TakeCash(by, id, request))
+        api.MapLazyPost("/members/{id}/dues/cash", async (string id, TakeCash request, Acting acting, DuesService dues) =>
+            Answers.Done(await dues.TakeCash(acting, id, request))
         );
-        api.MapLazyPost("/members/{id}/dues/base", async (string id, EnterBase request, Acting by, BaseService bases) =>
-            Answers.Done(await bases.Enter(by, id, request))
+        api.MapLazyPost("/members/{id}/dues/base", async (string id, EnterBase request, Acting acting, BaseService bases) =>
+            Answers.Done(await bases.Enter(acting, id, request))
         );
-        api.MapLazyPost("/dues/requests/{id}", async (string id, DecideDues request, Acting by, DuesRequests requests) =>
-                Answers.Done(await requests.Decide(by, id, request))
+        api.MapLazyPost("/dues/requests/{id}", async (string id, DecideDues request, Acting acting, DuesRequests requests) =>
+                Answers.Done(await requests.Decide(acting, id, request))
             )
             .AlwaysOn();
         api.MapLazyPost(
             "/dues/requests/{id}/end",
-            async (string id, EndDuesGrant request, Acting by, DuesGrants grants) =>
-                Answers.Done(await grants.End(by, id, request))
+            async (string id, EndDuesGrant request, Acting acting, DuesGrants grants) =>
+                Answers.Done(await grants.End(acting, id, request))
         );
-        api.MapLazyGet("/identity-checks", async (Acting by, IdentityChecks checks, CancellationToken cancellation) =>
-                Answers.Ok(await checks.For(by, cancellation))
+        api.MapLazyGet("/identity-checks", async (Acting acting, IdentityChecks checks, CancellationToken cancellation) =>
+                Answers.Ok(await checks.For(acting, cancellation))
             )
             .Shows(Shown.Request)
             .AlwaysOn();
-        api.MapLazyPost("/identity-checks", async (ConfirmIdentities request, Acting by, DuesRequests requests) =>
-                Answers.Done(await requests.Confirm(by, request))
+        api.MapLazyPost("/identity-checks", async (ConfirmIdentities request, Acting acting, DuesRequests requests) =>
+                Answers.Done(await requests.Confirm(acting, request))
             )
             .AlwaysOn();
-        api.MapLazyPost("/dues/refunds/{id}/retry", async (string id, Acting by, Refunds refunds) =>
-            Answers.Done(await refunds.Retry(by, id))
+        api.MapLazyPost("/dues/refunds/{id}/retry", async (string id, Acting acting, Refunds refunds) =>
+            Answers.Done(await refunds.Retry(acting, id))
         );
 
-        api.MapLazyGet("/dues/policies", async (Acting by, DuesPolicies policies) =>
-            Answers.Ok(await policies.Read(by))
+        api.MapLazyGet("/dues/policies", async (Acting acting, DuesPolicies policies) =>
+            Answers.Ok(await policies.Read(acting))
         );
-        api.MapLazyPost("/dues/policies", async (SetDuesPolicy request, Acting by, DuesPolicies policies) =>
-            Answers.Done(await policies.Set(by, request))
+        api.MapLazyPost("/dues/policies", async (SetDuesPolicy request, Acting acting, DuesPolicies policies) =>
+            Answers.Done(await policies.Set(acting, request))
         );
-        api.MapLazyPost("/dues/rates", async (SetExchangeRate request, Acting by, DuesPolicies policies) =>
-            Answers.Done(await policies.SetRate(by, request))
+        api.MapLazyPost("/dues/rates", async (SetExchangeRate request, Acting acting, DuesPolicies policies) =>
+            Answers.Done(await policies.SetRate(acting, request))
         );
     }
 
@@ -112,12 +112,12 @@ public sealed class DuesRoutes : IRoutes
         DateOnly? month,
         string? name,
         int? page,
-        Acting by,
+        Acting acting,
         DuesDesk desk
     ) =>
         Enum.TryParse<PayerFilter>(only ?? nameof(PayerFilter.Arrears), ignoreCase: true, out var filter)
         && Enum.IsDefined(filter)
-            ? Answers.Found(await desk.Payers(by, id, filter, month, name, page ?? 0))
+            ? Answers.Found(await desk.Payers(acting, id, filter, month, name, page ?? 0))
             : Rulebook.Invalid;
 
     private static string AddressOf(HttpContext context) => context.Connection.RemoteIpAddress?.ToString() ?? "";

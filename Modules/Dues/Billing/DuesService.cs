@@ -140,11 +140,11 @@ public sealed class DuesService(
         "令狐",
     ];
 
-    public async Task<DuesView> Own(Actor by)
+    public async Task<DuesView> Own(Actor actor)
     {
-        var history = DuesHistory.Read(database, by.Member);
-        var account = (await accounts.Load(by.Member, clock.Now()))!;
-        var view = View(account, by, await history);
+        var history = DuesHistory.Read(database, actor.Member);
+        var account = (await accounts.Load(actor.Member, clock.Now()))!;
+        var view = View(account, actor, await history);
         // Somebody who has no dues here is not asked to get confirmed.
         return !account.IsLocked
             ? view
@@ -159,22 +159,22 @@ public sealed class DuesService(
             };
     }
 
-    public async Task<DuesReceipt?> Receipt(Actor by, string id) =>
-        await receipts.Find(id) is { } receipt && receipt.Member == by.Member && !await IsLocked(by) ? receipt : null;
+    public async Task<DuesReceipt?> Receipt(Actor actor, string id) =>
+        await receipts.Find(id) is { } receipt && receipt.Member == actor.Member && !await IsLocked(actor) ? receipt : null;
 
-    public async Task<PriceView> Price(Actor by, DateOnly? month)
+    public async Task<PriceView> Price(Actor actor, DateOnly? month)
     {
-        var account = (await accounts.Load(by.Member, clock.Now()))!;
+        var account = (await accounts.Load(actor.Member, clock.Now()))!;
         var first = month?.FirstOfMonth() ?? account.ThisMonth;
         return new PriceView(account.IsLocked ? null : account.PriceOf(first), account.Map.PolicyOf(first));
     }
 
     /// <param name="origin">Where the member is signed in, which is where they have to come back to.</param>
-    public async Task<(Refusal?, Checkout?)> Pay(Actor by, PayDues request, string payerAddress, string origin = "") =>
-        request.Host is not null && !HostsOf(by).Contains(request.Host) ? (Rulebook.NotFound, null)
-        : await IsLocked(by) ? (DuesRefusals.Locked, null)
+    public async Task<(Refusal?, Checkout?)> Pay(Actor actor, PayDues request, string payerAddress, string origin = "") =>
+        request.Host is not null && !HostsOf(actor).Contains(request.Host) ? (Rulebook.NotFound, null)
+        : await IsLocked(actor) ? (DuesRefusals.Locked, null)
         : await checkouts.Place(
-            by.Member,
+            actor.Member,
             request.Channel,
             request.Host,
             it => Bill(it, request.UpTo, request.Fen, request.Extra, request.Note),
@@ -182,27 +182,27 @@ public sealed class DuesService(
         );
 
     /// <summary>A new link replaces the old one. Any payment of a month ends it.</summary>
-    public async Task<(Refusal?, PayLink?)> MakeLink(Actor by, MakePayLink request)
+    public async Task<(Refusal?, PayLink?)> MakeLink(Actor actor, MakePayLink request)
     {
-        if (await IsLocked(by))
+        if (await IsLocked(actor))
         {
             return (DuesRefusals.Locked, null);
         }
 
         var link = new PayLink(Ids.New(""), clock.Now().AddHours(24));
-        return (await accounts.Load(by.Member, clock.Now()))!.BillUpTo(request.UpTo).Total() == 0
+        return (await accounts.Load(actor.Member, clock.Now()))!.BillUpTo(request.UpTo).Total() == 0
             ? (DuesRefusals.Nothing, null)
             : (
                 await commands.Run(
                     new Changes().Must(
                         $"""
                         insert into dues_link (member, sha256, last_month, expires_at)
-                        values ({by.Member}, {Hash(link.Token)}, {request.UpTo}, {link.ExpiresAt})
+                        values ({actor.Member}, {Hash(link.Token)}, {request.UpTo}, {link.ExpiresAt})
                         on conflict (member) do update set sha256 = excluded.sha256, last_month = excluded.last_month,
                             expires_at = excluded.expires_at
                         """
                     ),
-                    by.Member
+                    actor.Member
                 ),
                 link
             );
@@ -240,15 +240,15 @@ public sealed class DuesService(
     /// With <see cref="LookAtGifts"/> and <see cref="DuesSheets"/>, the only way for an officer to see a base or a named amount. Nothing is shown
     /// unless the look is on record.
     /// </summary>
-    public async Task<(Refusal?, PayerView?)> Look(Actor by, string member)
+    public async Task<(Refusal?, PayerView?)> Look(Actor actor, string member)
     {
-        var (now, rights) = (clock.Now(), await directory.RightsOf(by));
+        var (now, rights) = (clock.Now(), await directory.RightsOf(actor));
         if (await Served(rights, member, now) is not var (account, payer, _))
         {
             return (rights.Denied, null);
         }
 
-        if (await RecordLook(by, [member], now) is { } refusal)
+        if (await RecordLook(actor, [member], now) is { } refusal)
         {
             return (refusal, null);
         }
@@ -284,9 +284,9 @@ public sealed class DuesService(
     }
 
     /// <summary>The payments that have not been sent to the centre yet. It is a look at each giver.</summary>
-    public async Task<(Refusal?, GiftsView?)> LookAtGifts(Actor by, string books)
+    public async Task<(Refusal?, GiftsView?)> LookAtGifts(Actor actor, string books)
     {
-        var rights = await directory.RightsOf(by);
+        var rights = await directory.RightsOf(actor);
         if (!rights.Serves(books) || rights.Map.Find(books)?.FirstMonth is null)
         {
             return (rights.Denied, null);
@@ -304,7 +304,7 @@ public sealed class DuesService(
                 """
             )
         ).Where(static it => it.Covers.Extra >= DuesBill.MinCentre).ToList();
-        return await RecordLook(by, large.Select(static it => it.Member), clock.Now()) is { } refusal
+        return await RecordLook(actor, large.Select(static it => it.Member), clock.Now()) is { } refusal
             ? (refusal, null)
             : (
                 null,
@@ -312,16 +312,16 @@ public sealed class DuesService(
             );
     }
 
-    public Task<Refusal?> TakeCash(Actor by, string member, TakeCash request) =>
-        commands.Run(by.Member, request.RequestId, $"cash {member} {request.UpTo:O}", async now =>
+    public Task<Refusal?> TakeCash(Actor actor, string member, TakeCash request) =>
+        commands.Run(actor.Member, request.RequestId, $"cash {member} {request.UpTo:O}", async now =>
         {
-            var rights = await directory.RightsOf(by);
+            var rights = await directory.RightsOf(actor);
             if (await Served(rights, member, now) is not var (account, _, node))
             {
                 return rights.Denied;
             }
 
-            if (Approval.Bars(by, member))
+            if (Approval.Bars(actor, member))
             {
                 return CardRefusals.DuesOwnCash;
             }
@@ -337,7 +337,7 @@ public sealed class DuesService(
                         bill.Total() == 0 ? PayChannel.Credit : PayChannel.Cash,
                         bill,
                         now,
-                        by
+                        actor
                     )
                 ).Audit(DuesActions.Cash, "");
         });
@@ -368,16 +368,16 @@ public sealed class DuesService(
         return (refusal, bill);
     }
 
-    private async Task<Refusal?> RecordLook(Actor by, IEnumerable<string> members, DateTimeOffset now)
+    private async Task<Refusal?> RecordLook(Actor actor, IEnumerable<string> members, DateTimeOffset now)
     {
-        string[] others = [.. members.Except([by.Member])];
+        string[] others = [.. members.Except([actor.Member])];
         return others.Length == 0
             ? null
             : await commands.Run(
-                others.Aggregate(DuesAccounts.Notify(others, DuesNoticeKind.Look, now, by.Name), static (changes, it) =>
+                others.Aggregate(DuesAccounts.Notify(others, DuesNoticeKind.Look, now, actor.Name), static (changes, it) =>
                     changes.Audit(DuesActions.Look, "").Tell(it, DuesAccounts.Place, it)
                 ),
-                by.Member
+                actor.Member
             );
     }
 

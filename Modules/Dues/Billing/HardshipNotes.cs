@@ -9,8 +9,8 @@ public sealed class HardshipNotes : IFeature, ISensitiveData
 
     public Sql Count(string member) => $"select count(*) from dues_request where {Reliefs(member)}";
 
-    public Task<Changes> Forget(Actor by) =>
-        Task.FromResult(new Changes().May($"update dues_request set note = '' where {Reliefs(by.Member)}"));
+    public Task<Changes> Forget(Actor actor) =>
+        Task.FromResult(new Changes().May($"update dues_request set note = '' where {Reliefs(actor.Member)}"));
 
     private static Sql Reliefs(string member) => $"member = {member} and kind = 'Relief' and note <> ''";
 }

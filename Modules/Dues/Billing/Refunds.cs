@@ -72,9 +72,9 @@ public sealed class Refunds(
     private static readonly TimeSpan RefusedTime = TimeSpan.FromDays(7);
 
     /// <summary>For a failed refund whose cause has been removed.</summary>
-    public async Task<Refusal?> Retry(Actor by, string id)
+    public async Task<Refusal?> Retry(Actor actor, string id)
     {
-        var rights = await directory.RightsOf(by);
+        var rights = await directory.RightsOf(actor);
         return await Find(id) is not { } refund || !rights.Serves(rights.Map.Branch(refund.Books)?.Id) ? rights.Denied
             : refund.State != RefundState.Failed ? FundsRefusals.State
             : await commands.Run(
@@ -84,7 +84,7 @@ public sealed class Refunds(
                     where id = {id} and state = 'Failed'
                     """
                 ),
-                by.Member
+                actor.Member
             );
     }
 

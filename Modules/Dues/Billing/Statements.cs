@@ -44,8 +44,8 @@ public sealed class Statements(
     private const int Some = 2_000;
 
     /// <summary>Fetches what is outstanding now, and today's lines so far from providers that offer them.</summary>
-    public async Task<Refusal?> Fetch(Actor by, string books) =>
-        !(await directory.RightsOf(by)).Serves(books) ? Rulebook.NotFound
+    public async Task<Refusal?> Fetch(Actor actor, string books) =>
+        !(await directory.RightsOf(actor)).Serves(books) ? Rulebook.NotFound
         : await CatchUp($"books = {books}", includingToday: true) ? null
         : DuesRefusals.StatementLate;
 

@@ -17,19 +17,19 @@ public sealed class CollectionRoutes : IRoutes
     {
         api.MapLazyPost(
                 "/nodes/{id}/dues/sheet",
-                async (string id, OpenDuesSheet request, Acting by, DuesSheets sheets) =>
-                    Answers.Either(await sheets.Open(by, id, request))
+                async (string id, OpenDuesSheet request, Acting acting, DuesSheets sheets) =>
+                    Answers.Either(await sheets.Open(acting, id, request))
             )
             .Shows(Shown.Dues);
         api.MapLazyPost(
             "/nodes/{id}/dues/collections",
-            async (string id, CollectDues request, Acting by, DuesCollections dues) =>
-                Answers.Done(await dues.Collect(by, id, request))
+            async (string id, CollectDues request, Acting acting, DuesCollections dues) =>
+                Answers.Done(await dues.Collect(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/dues/paid-until",
-            async (string id, EnterPaidUntil request, Acting by, PaidUntilService dues) =>
-                Answers.Done(await dues.Enter(by, id, request))
+            async (string id, EnterPaidUntil request, Acting acting, PaidUntilService dues) =>
+                Answers.Done(await dues.Enter(acting, id, request))
         );
         api.MapLazyPost("/nodes/{id}/dues/transfers", Import).Shows(Shown.Dues).TakesTable();
         api.MapLazyGet("/nodes/{id}/dues/register.xlsx", Register)
@@ -42,11 +42,11 @@ public sealed class CollectionRoutes : IRoutes
         bool? write,
         string? requestId,
         long? fen,
-        Acting by,
+        Acting acting,
         TransferImports imports,
         HttpContext context
     ) =>
-        await imports.Obstacle(by, id)
+        await imports.Obstacle(acting, id)
         ?? await TableUpload.Take<TransferImport>(
             context,
             MaxFile,
@@ -54,7 +54,7 @@ public sealed class CollectionRoutes : IRoutes
             async (file, choices) =>
                 Answers.Either(
                     await imports.Import(
-                        by,
+                        acting,
                         id,
                         file,
                         choices,
@@ -67,12 +67,12 @@ public sealed class CollectionRoutes : IRoutes
     private static async Task<IResult> Register(
         string id,
         int? year,
-        Acting by,
+        Acting acting,
         DuesSheets sheets,
         HttpResponse response
     )
     {
-        var (refusal, sheet) = await sheets.Register(by, id, year);
+        var (refusal, sheet) = await sheets.Register(acting, id, year);
         if (sheet is null)
         {
             return Answers.Refused(refusal!);

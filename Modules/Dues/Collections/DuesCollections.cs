@@ -47,10 +47,10 @@ public sealed class DuesCollections(
     HubCalendar calendar
 ) : IFeature
 {
-    public Task<Refusal?> Collect(Actor by, string node, CollectDues request) =>
-        commands.Run(by.Member, request.RequestId, $"collect {node} {request.Way} {Digest(request.Lines)}", async now =>
+    public Task<Refusal?> Collect(Actor actor, string node, CollectDues request) =>
+        commands.Run(actor.Member, request.RequestId, $"collect {node} {request.Way} {Digest(request.Lines)}", async now =>
         {
-            var (refusal, scope) = SheetScope.Of(await directory.RightsOf(by), node);
+            var (refusal, scope) = SheetScope.Of(await directory.RightsOf(actor), node);
             var day = request.Day ?? calendar.DateOf(now);
             refusal ??=
                 request.Way is not (DuesWay.Cash or DuesWay.Transfer) ? CollectionRefusals.Way
@@ -81,7 +81,7 @@ public sealed class DuesCollections(
 
     internal async Task<Changes> Book(SheetScope scope, DuesWay way, IReadOnlyList<Taking> takings, DateTimeOffset now)
     {
-        var (by, id) = (scope.Officer, Ids.New("dc-"));
+        var (actor, id) = (scope.Officer, Ids.New("dc-"));
         var loaded = await accounts.Load([.. takings.Select(static it => it.Member).Distinct()], now, default);
         var byMember = loaded.ToDictionary(static it => it.Payer.Id);
         var (booked, paid, nodes) = (new Changes(), new HashSet<string>(), new HashSet<string>());
@@ -120,7 +120,7 @@ public sealed class DuesCollections(
 
             var channel = it.Fen == 0 ? PayChannel.Credit : PayChannel.Cash;
             var bill = new DuesBill(owed.Lines, it.Extra);
-            booked.Then(Receipts.Book(account, Orders.NewId(), scope.Books.Id, branch, channel, bill, now, taken, by));
+            booked.Then(Receipts.Book(account, Orders.NewId(), scope.Books.Id, branch, channel, bill, now, taken, actor));
             paid.Add(it.Member);
             nodes.UnionWith(owed.Lines.Select(line => account.Months[line.Month].Node).Append(branch));
         }
@@ -129,9 +129,9 @@ public sealed class DuesCollections(
         {
             booked
                 .Must(
-                    $"insert into dues_collection (id, node, way, made_name, at) values ({id}, {scope.Node.Id}, {way}, {by.Name}, {now})"
+                    $"insert into dues_collection (id, node, way, made_name, at) values ({id}, {scope.Node.Id}, {way}, {actor.Name}, {now})"
                 )
-                .Then(DuesAccounts.Notify([.. paid], DuesNoticeKind.Receipt, now, by.Name, Urgency.Soon))
+                .Then(DuesAccounts.Notify([.. paid], DuesNoticeKind.Receipt, now, actor.Name, Urgency.Soon))
                 .Then(await directory.TellPaid(scope.Rights.Map, nodes));
         }
 

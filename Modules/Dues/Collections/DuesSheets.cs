@@ -86,17 +86,17 @@ public sealed class DuesSheets(
     private const int YearMonths = 12;
     private const int FirstYear = 2000;
 
-    public Task<(Refusal?, DuesSheet?)> Open(Actor by, string node, OpenDuesSheet request) =>
-        Read(by, node, request.Month, DuesActions.Sheet);
+    public Task<(Refusal?, DuesSheet?)> Open(Actor actor, string node, OpenDuesSheet request) =>
+        Read(actor, node, request.Month, DuesActions.Sheet);
 
     /// <summary>January to December, for the 党费收缴登记表. A month stands with the branch that it was owed to, also one that has ended.</summary>
-    public async Task<(Refusal?, DuesSheet?)> Register(Actor by, string node, int? year)
+    public async Task<(Refusal?, DuesSheet?)> Register(Actor actor, string node, int? year)
     {
         var december = new DateOnly(Math.Clamp(year ?? calendar.DateOf(clock.Now()).Year, 1, 9999), YearMonths, 1);
         var map = await directory.Map();
         var own = map.Find(node) is { Kind: NodeKind.Branch or NodeKind.JointBranch } branch ? branch : null;
         var (refusal, sheet) = await Read(
-            by,
+            actor,
             own is null ? node : map.Branch(node)?.Id ?? node,
             december,
             DuesActions.Register
@@ -106,24 +106,24 @@ public sealed class DuesSheets(
     }
 
     /// <summary>Every look is audited. Each person hears of it once a day, however often the sheet is read again.</summary>
-    internal async Task<Refusal?> RecordLook(Actor by, IEnumerable<string> members, string action, DateTimeOffset now)
+    internal async Task<Refusal?> RecordLook(Actor actor, IEnumerable<string> members, string action, DateTimeOffset now)
     {
-        string[] others = [.. members.Except([by.Member])];
+        string[] others = [.. members.Except([actor.Member])];
         var told = await database.Query<string>(
             $"""
-            select member from dues_notice where member in {others} and kind = 'Look' and officer = {by.Name}
+            select member from dues_notice where member in {others} and kind = 'Look' and officer = {actor.Name}
                 and at >= {calendar.At(calendar.DateOf(now), TimeOnly.MinValue)}
             """
         );
         return await commands.Run(
-            DuesAccounts.Notify([.. others.Except(told)], DuesNoticeKind.Look, now, by.Name).Audit(action, ""),
-            by.Member
+            DuesAccounts.Notify([.. others.Except(told)], DuesNoticeKind.Look, now, actor.Name).Audit(action, ""),
+            actor.Member
         );
     }
 
-    private async Task<(Refusal?, DuesSheet?)> Read(Actor by, string node, DateOnly? requested, string action)
+    private async Task<(Refusal?, DuesSheet?)> Read(Actor actor, string node, DateOnly? requested, string action)
     {
-        var (refusal, scope) = SheetScope.Of(await directory.RightsOf(by), node);
+        var (refusal, scope) = SheetScope.Of(await directory.RightsOf(actor), node);
         if (scope is null)
         {
             return (refusal, null);
@@ -139,12 +139,12 @@ public sealed class DuesSheets(
         var members = await scope.Members(database, month);
         var tooMany = members.Count > SheetScope.MaxPeople;
         var people = tooMany ? [] : await accounts.Load([.. members], now, default);
-        if (await RecordLook(by, people.Select(static it => it.Payer.Id), action, now) is { } unrecorded)
+        if (await RecordLook(actor, people.Select(static it => it.Payer.Id), action, now) is { } unrecorded)
         {
             return (unrecorded, null);
         }
 
-        var hints = await namesakes.Among(new ListReader(by, scope.Node.Path), people.Select(static it => it.Payer.Id));
+        var hints = await namesakes.Among(new ListReader(actor, scope.Node.Path), people.Select(static it => it.Payer.Id));
         DateOnly[] months = [.. Enumerable.Range(1 - YearMonths, YearMonths).Select(month.AddMonths)];
         return (
             null,

@@ -19,14 +19,14 @@ public sealed class PaidUntilService(
     private const string Topic = "paidUntil";
     private const int FirstYear = 2000;
 
-    public Task<Refusal?> Enter(Actor by, string node, EnterPaidUntil request) =>
+    public Task<Refusal?> Enter(Actor actor, string node, EnterPaidUntil request) =>
         commands.Run(
-            by.Member,
+            actor.Member,
             request.RequestId,
             $"paid-until {request.Month:O} {DuesCollections.Digest(request.Members)}",
             async now =>
             {
-                var (refusal, scope) = SheetScope.Of(await directory.RightsOf(by), node);
+                var (refusal, scope) = SheetScope.Of(await directory.RightsOf(actor), node);
                 if (scope is null || !DuesCollections.AreDifferentPeople(request.Members))
                 {
                     return refusal ?? CollectionRefusals.People;
@@ -44,7 +44,7 @@ public sealed class PaidUntilService(
                     return Obstacle(wrong, month)!.About(wrong.Payer.Name);
                 }
 
-                var entered = await Apply(by, [.. loaded.Select(it => (it, month))]);
+                var entered = await Apply(actor, [.. loaded.Select(it => (it, month))]);
                 return DuesAccounts.Save(loaded).Then(entered);
             }
         );
@@ -74,12 +74,12 @@ public sealed class PaidUntilService(
     /// Changes the accounts, which the caller saves before these changes. More of the officer's own months are only
     /// proposed.
     /// </summary>
-    internal async Task<Changes> Apply(Actor by, IReadOnlyList<(DuesAccount Account, DateOnly? Month)> entries)
+    internal async Task<Changes> Apply(Actor actor, IReadOnlyList<(DuesAccount Account, DateOnly? Month)> entries)
     {
         var (changes, changed) = (new Changes(), new List<DuesAccount>());
         foreach (var (account, month) in entries)
         {
-            var isOwn = account.Payer.Id == by.Member;
+            var isOwn = account.Payer.Id == actor.Member;
             if (isOwn && account.OwnPending(DuesMonth.BeforeHub) is { } earlier)
             {
                 if (earlier.Until == month)
@@ -103,18 +103,18 @@ public sealed class PaidUntilService(
             }
         }
 
-        return changes.Then(await Record(directory, by, changed)).Audit(DuesActions.PaidUntil, "");
+        return changes.Then(await Record(directory, actor, changed)).Audit(DuesActions.PaidUntil, "");
     }
 
     /// <summary>Notes who entered it, ends the objections that were upheld, and tells the members.</summary>
-    internal static async Task<Changes> Record(BooksDirectory directory, Actor by, IReadOnlyList<DuesAccount> changed)
+    internal static async Task<Changes> Record(BooksDirectory directory, Actor actor, IReadOnlyList<DuesAccount> changed)
     {
         var changes = new Changes();
         foreach (var account in changed)
         {
             var member = account.Payer.Id;
             changes.May(
-                $"update dues_account set paid_until_by = {by.Member}, paid_before = {account.PaidBefore} where member = {member}"
+                $"update dues_account set paid_until_by = {actor.Member}, paid_before = {account.PaidBefore} where member = {member}"
             );
             foreach (var it in account.Requests.Where(it => Ends(it, account)))
             {
@@ -132,7 +132,7 @@ public sealed class PaidUntilService(
                         [.. changed.Select(static it => it.Payer.Id)],
                         DuesNoticeKind.Amount,
                         any.Now,
-                        by.Name,
+                        actor.Name,
                         topic: Topic
                     )
                 )

@@ -20,7 +20,7 @@ internal sealed class SheetScope
     public BooksNode Books { get; }
     public string[] Nodes { get; }
 
-    public Actor Officer => Rights.By;
+    public Actor Officer => Rights.Actor;
 
     public static (Refusal?, SheetScope?) Of(FundRights rights, string id) =>
         rights.Map.Find(id) is not { DissolvedAt: null } || !rights.Serves(id) ? (rights.Denied, null)

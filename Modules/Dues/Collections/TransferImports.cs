@@ -24,20 +24,20 @@ public sealed class TransferImports(
 ) : IFeature
 {
     /// <summary>Why this person cannot import a statement here; asked before the file is received.</summary>
-    public async Task<Refusal?> Obstacle(Actor by, string node) =>
-        SheetScope.Of(await directory.RightsOf(by), node).Item1;
+    public async Task<Refusal?> Obstacle(Actor actor, string node) =>
+        SheetScope.Of(await directory.RightsOf(actor), node).Item1;
 
     /// <param name="choices">Its <see cref="TableChoices.SamePeople"/> say whose a line is, and confirm its amount.</param>
     /// <param name="book">Null only checks the file.</param>
     public async Task<(Refusal?, TransferImport?)> Import(
-        Actor by,
+        Actor actor,
         string node,
         TableFile file,
         TableChoices choices,
         BookTransfers? book
     )
     {
-        var (refusal, scope) = SheetScope.Of(await directory.RightsOf(by), node);
+        var (refusal, scope) = SheetScope.Of(await directory.RightsOf(actor), node);
         if (scope is null)
         {
             return (refusal, null);
@@ -57,7 +57,7 @@ public sealed class TransferImports(
         var preview = WithoutSettled(reading.Preview(), matches);
         var writes = book is not null && reading.Problems.Count == 0;
         refusal = await sheets.RecordLook(
-            by,
+            actor,
             matches
                 .Select(static it => it.Member)
                 .OfType<string>()
@@ -68,7 +68,7 @@ public sealed class TransferImports(
         );
         if (refusal is null && writes)
         {
-            refusal = await commands.Run(by.Member, book!.RequestId, $"transfers {node} {book.Fen}", async at =>
+            refusal = await commands.Run(actor.Member, book!.RequestId, $"transfers {node} {book.Fen}", async at =>
             {
                 var (_, current) = await Match(at);
                 return current.Count == 0 ? NothingSure(preview)

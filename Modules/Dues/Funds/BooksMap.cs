@@ -110,10 +110,10 @@ public sealed class BooksMap(
 /// <summary>What one person may do with money.</summary>
 /// <param name="staffed">The finance officers of each organisation.</param>
 /// <param name="locked">See <see cref="IdentityLock"/>.</param>
-public sealed class FundRights(Actor by, BooksMap map, ILookup<string, string> staffed, bool locked)
+public sealed class FundRights(Actor actor, BooksMap map, ILookup<string, string> staffed, bool locked)
 {
     /// <summary>The person, without their posts while the account is locked.</summary>
-    public Actor By => by;
+    public Actor Actor => actor;
 
     public bool Locked => locked;
 
@@ -124,11 +124,11 @@ public sealed class FundRights(Actor by, BooksMap map, ILookup<string, string> s
 
     /// <summary>Applies a rule on these rights through <see cref="Flows.Check"/>.</summary>
     public Refusal? Check(Flow flow, Func<FundRights, bool> rule) =>
-        flow.Check(by, it => rule(new FundRights(it, map, staffed, locked)) ? null : Denied);
+        flow.Check(actor, it => rule(new FundRights(it, map, staffed, locked)) ? null : Denied);
 
     /// <summary>The organisations at which the person is finance officer, secretary or deputy.</summary>
     public IEnumerable<BooksNode> Desks =>
-        by
+        actor
             .Offices.Select(it => map.Find(it.Node))
             .OfType<BooksNode>()
             .Where(it => HoldsPost(it.Id) || Leads(it.Id))
@@ -146,7 +146,7 @@ public sealed class FundRights(Actor by, BooksMap map, ILookup<string, string> s
         );
 
     /// <summary>Secretary or deputy of this very organisation.</summary>
-    public bool Leads(string? node) => map.Branch(node) is { } branch && Rights.LeadsDesk(by, branch.Id);
+    public bool Leads(string? node) => map.Branch(node) is { } branch && Rights.LeadsDesk(actor, branch.Id);
 
     /// <summary>Finance officer, secretary or deputy here or above.</summary>
     public bool Oversees(string? node) => map.Upwards(node).Any(it => HoldsPost(it.Id) || Leads(it.Id));
@@ -163,7 +163,7 @@ public sealed class FundRights(Actor by, BooksMap map, ILookup<string, string> s
         staffed[map.Upwards(node).FirstOrDefault(it => staffed.Contains(it.Id))?.Id ?? ""];
 
     private bool HoldsPost(string node) =>
-        Rights.IsPartyMember(by.Category) && by.Offices.Any(it => it.Role == Role.Finance && it.Node == node);
+        Rights.IsPartyMember(actor.Category) && actor.Offices.Any(it => it.Role == Role.Finance && it.Node == node);
 }
 
 [method: ExplicitConstructor]
@@ -218,20 +218,20 @@ public sealed class BooksDirectory(HubDatabase database, TimeProvider clock) : I
     /// <summary>
     /// Every officer's right to dues and funds comes from here, so this is where a locked account loses them all.
     /// </summary>
-    public async Task<FundRights> RightsOf(Actor by)
+    public async Task<FundRights> RightsOf(Actor actor)
     {
-        var locked = by.Offices.Length > 0 && await IdentityLock.IsOn(database, by.Member);
+        var locked = actor.Offices.Length > 0 && await IdentityLock.IsOn(database, actor.Member);
         var map = await Map();
         // A large hub has thousands of finance officers, and a branch's secretary never needs to know them.
-        var staffed = !by.Offices.Any(it => it.Role == Role.Finance || map.Find(it.Node)?.FirstMonth is not null)
+        var staffed = !actor.Offices.Any(it => it.Role == Role.Finance || map.Find(it.Node)?.FirstMonth is not null)
             ? []
             : await database.Query<FundOfficer>(
                 $"select o.member, o.node, o.role from office o join member m on m.id = o.member where o.role = 'Finance' and {Running}"
             );
         return new(
-            by with
+            actor with
             {
-                Offices = locked ? [] : by.TrustedOffices,
+                Offices = locked ? [] : actor.TrustedOffices,
             },
             map,
             staffed.ToLookup(static it => it.Node, static it => it.Member),

@@ -58,10 +58,10 @@ public sealed class Closing(
 {
     private const int MaxMonthsBack = 24;
 
-    public Task<Refusal?> Open(Actor by, string node, OpenBooks request) =>
-        commands.Run(by.Member, request.RequestId, $"books {node}", async now =>
+    public Task<Refusal?> Open(Actor actor, string node, OpenBooks request) =>
+        commands.Run(actor.Member, request.RequestId, $"books {node}", async now =>
         {
-            var rights = await directory.RightsOf(by);
+            var rights = await directory.RightsOf(actor);
             var (map, month, balances) = (rights.Map, calendar.DateOf(now).FirstOfMonth(), request.Balances ?? []);
             return !rights.Serves(node) ? rights.Denied
                 : map.Find(node) is not { MayKeepBooks: true, DissolvedAt: null } committee ? FundsRefusals.Level
@@ -80,10 +80,10 @@ public sealed class Closing(
                     .Audit(FundActions.Open, "");
         });
 
-    public Task<Refusal?> Close(Actor by, string node, CloseBooksMonth request) =>
-        commands.Run(by.Member, request.RequestId, $"close {node} {request.Month:O}", async now =>
+    public Task<Refusal?> Close(Actor actor, string node, CloseBooksMonth request) =>
+        commands.Run(actor.Member, request.RequestId, $"close {node} {request.Month:O}", async now =>
         {
-            var rights = await directory.RightsOf(by);
+            var rights = await directory.RightsOf(actor);
             if (!rights.Serves(node) || rights.Map.Find(node)?.FirstMonth is null)
             {
                 return rights.Denied;
@@ -97,21 +97,21 @@ public sealed class Closing(
                 : cash != books.Balances.On(FundAccount.Cash) ? FundsRefusals.Cash
                 : books
                     .Claim()
-                    .Then(await Freeze(database, node, books.OpenMonth, by.Name, now))
+                    .Then(await Freeze(database, node, books.OpenMonth, actor.Name, now))
                     .Then(await directory.TellDesks(rights.Map, node))
                     .Audit(FundActions.Close, "", $"{day:yyyy-MM}");
         });
 
     /// <summary>The bytes whose hash a closed month has. For the finance officer only.</summary>
-    public async Task<byte[]?> File(Actor by, string node, DateOnly month) =>
-        (await directory.RightsOf(by)).Serves(node) && await HashOf(database, node, month) is not null
+    public async Task<byte[]?> File(Actor actor, string node, DateOnly month) =>
+        (await directory.RightsOf(actor)).Serves(node) && await HashOf(database, node, month) is not null
             ? (await Write(database, node, month)).Bytes
             : null;
 
     /// <summary>The same month for people to read.</summary>
-    public async Task<ClosedBooks?> Read(Actor by, string node, DateOnly month)
+    public async Task<ClosedBooks?> Read(Actor actor, string node, DateOnly month)
     {
-        var rights = await directory.RightsOf(by);
+        var rights = await directory.RightsOf(actor);
         return
             rights.Serves(node)
             && await database.First<ClosedMonth>(

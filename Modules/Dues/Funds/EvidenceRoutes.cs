@@ -16,8 +16,8 @@ public sealed class EvidenceRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/nodes/{id}/funds/minutes", async (string id, Acting by, SpendingEvidence evidence) =>
-            Answers.Found(await evidence.Minutes(by, id) is { } minutes ? new CitableMinutesView(minutes) : null)
+        api.MapLazyGet("/nodes/{id}/funds/minutes", async (string id, Acting acting, SpendingEvidence evidence) =>
+            Answers.Found(await evidence.Minutes(acting, id) is { } minutes ? new CitableMinutesView(minutes) : null)
         );
         api.MapLazyPost("/nodes/{id}/funds/documents", Upload).Takes<Stream>(Bytes).Creates();
         api.MapLazyGet("/funds/entries/{id}/document", Download).Produces<Stream>(contentType: Bytes);
@@ -25,18 +25,18 @@ public sealed class EvidenceRoutes : IRoutes
 
     private static async Task<IResult> Download(
         string id,
-        Acting by,
+        Acting acting,
         SpendingEvidence evidence,
         MediaStore media,
         HttpContext context
     ) =>
-        await evidence.Document(by, id) is { } upload
+        await evidence.Document(acting, id) is { } upload
             ? await MediaRoutes.Serve(upload, context, media, context.RequestAborted)
             : Answers.Refused(Rulebook.NotFound);
 
     private static async Task<Answer<FundDocumentView>> Upload(
         string id,
-        Acting by,
+        Acting acting,
         SpendingEvidence evidence,
         UploadAllowance allowance,
         Spool spool,
@@ -46,7 +46,7 @@ public sealed class EvidenceRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (!await evidence.MaySpend(by, id))
+        if (!await evidence.MaySpend(acting, id))
         {
             return Rulebook.NotFound;
         }
@@ -57,7 +57,7 @@ public sealed class EvidenceRoutes : IRoutes
         }
 
         using var turn = await allowance.ReserveAsync(
-            by.Actor.Member,
+            acting.Actor.Member,
             context.Request.ContentLength ?? MediaStore.MaxBytes,
             ownLimit: false,
             cancellation
@@ -78,7 +78,7 @@ public sealed class EvidenceRoutes : IRoutes
             return unconverted;
         }
 
-        if (await Recognise(file, by.Actor.Member) is not { } document)
+        if (await Recognise(file, acting.Actor.Member) is not { } document)
         {
             return FundsRefusals.Document;
         }

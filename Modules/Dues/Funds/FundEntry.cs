@@ -121,12 +121,12 @@ public sealed record FundEntry(
         {
             FundState.Pending when Kind == FundKind.Ask => rights.Serves(Target) || rights.Leads(Target),
             // The other side confirms. A secretary is asked about an amount they may not see only if nobody else is on that side.
-            FundState.InTransit => !Approval.Bars(rights.By, MadeBy)
+            FundState.InTransit => !Approval.Bars(rights.Actor, MadeBy)
                 && (
                     (rights.Serves(Target) && !rights.Serves(Node))
                     || (rights.Leads(Target) && !(Guarded && rights.HasOtherFinance(Target, Node)))
                 ),
-            FundState.Pending => !Approval.Bars(rights.By, MadeBy)
+            FundState.Pending => !Approval.Bars(rights.Actor, MadeBy)
                 && Needs switch
                 {
                     FundSigner.Finance => rights.Serves(Node),

@@ -134,13 +134,13 @@ public sealed class FundQueries(
 
     private DateOnly Today => calendar.DateOf(clock.Now());
 
-    public async Task<MoneyDesksView> Desks(Actor by)
+    public async Task<MoneyDesksView> Desks(Actor actor)
     {
-        var rights = await directory.RightsOf(by);
+        var rights = await directory.RightsOf(actor);
         var operated = rights
-            .By.Offices.Select(it => rights.Map.Find(it.Node))
+            .Actor.Offices.Select(it => rights.Map.Find(it.Node))
             .OfType<BooksNode>()
-            .Where(it => it.Parent is null && Rights.AuthorizeOperator(rights.By) is null);
+            .Where(it => it.Parent is null && Rights.AuthorizeOperator(rights.Actor) is null);
         // Books without a finance officer of their own are kept from above.
         var kept = rights
             .Map.BooksKeptBy([.. rights.Desks.SelectMany(rights.ServedBelow)])
@@ -157,9 +157,9 @@ public sealed class FundQueries(
         );
     }
 
-    public async Task<FundsView?> Read(Actor by, string id)
+    public async Task<FundsView?> Read(Actor actor, string id)
     {
-        var rights = await directory.RightsOf(by);
+        var rights = await directory.RightsOf(actor);
         if (!rights.Oversees(id))
         {
             return null;
@@ -218,9 +218,9 @@ public sealed class FundQueries(
     }
 
     /// <summary>What waits comes first, then the newest.</summary>
-    public async Task<MoneyPage<FundEntryView>?> Entries(Actor by, string id, int page)
+    public async Task<MoneyPage<FundEntryView>?> Entries(Actor actor, string id, int page)
     {
-        var rights = await directory.RightsOf(by);
+        var rights = await directory.RightsOf(actor);
         if (!rights.Oversees(id))
         {
             return null;
@@ -244,8 +244,8 @@ public sealed class FundQueries(
             .ToPage(page);
     }
 
-    public async Task<MoneyPage<VoucherLine>?> Vouchers(Actor by, string id, DateOnly? month, int page) =>
-        !await Keeps(by, id)
+    public async Task<MoneyPage<VoucherLine>?> Vouchers(Actor actor, string id, DateOnly? month, int page) =>
+        !await Keeps(actor, id)
             ? null
             : (
                 await database.Query<VoucherLine>(
@@ -256,15 +256,15 @@ public sealed class FundQueries(
             ).ToPage(page);
 
     /// <summary>Null for anybody but the finance officer of the books.</summary>
-    public async Task<IAsyncEnumerable<VoucherLine>?> VouchersOfYear(Actor by, string id, int year) =>
-        !await Keeps(by, id)
+    public async Task<IAsyncEnumerable<VoucherLine>?> VouchersOfYear(Actor actor, string id, int year) =>
+        !await Keeps(actor, id)
             ? null
             : database.Stream<VoucherLine>(
                 VoucherLine.Select($"v.books = {id} and v.month in {MonthsOf(year)} order by v.month, v.number, l.nth")
             );
 
-    public async Task<MoneyPage<StatementLine>?> StatementLines(Actor by, string id, int page) =>
-        !await Keeps(by, id)
+    public async Task<MoneyPage<StatementLine>?> StatementLines(Actor actor, string id, int page) =>
+        !await Keeps(actor, id)
             ? null
             : (
                 await database.Query<StatementLine>(
@@ -272,13 +272,13 @@ public sealed class FundQueries(
                 )
             ).ToPage(page);
 
-    public async Task<FundReportView?> Report(Actor by, string id, int? requested)
+    public async Task<FundReportView?> Report(Actor actor, string id, int? requested)
     {
-        var rights = await directory.RightsOf(by);
+        var rights = await directory.RightsOf(actor);
         if (
             rights.Map.Branch(id) is not { } node
             || !(
-                rights.Oversees(id) || (Rights.IsPartyMember(by.Category) && rights.Map.Upwards(by.Node).Contains(node))
+                rights.Oversees(id) || (Rights.IsPartyMember(actor.Category) && rights.Map.Upwards(actor.Node).Contains(node))
             )
         )
         {
@@ -481,7 +481,7 @@ public sealed class FundQueries(
             rights.Map.NameOf(it.Node),
             rights.Map.NameOf(it.Target),
             it.WaitsFor(rights),
-            it.MadeBy == rights.By.Member,
+            it.MadeBy == rights.Actor.Member,
             it.State == FundState.InTransit && it.SentAt < clock.Now().AddDays(-TransitDays)
         )
         {
@@ -489,8 +489,8 @@ public sealed class FundQueries(
         };
     }
 
-    private async Task<bool> Keeps(Actor by, string id) =>
-        await directory.RightsOf(by) is var rights && rights.Serves(id) && rights.Map.Find(id)?.FirstMonth is not null;
+    private async Task<bool> Keeps(Actor actor, string id) =>
+        await directory.RightsOf(actor) is var rights && rights.Serves(id) && rights.Map.Find(id)?.FirstMonth is not null;
 
     private async Task<BooksState?> MergedBooks(FundRights rights, string id) =>
         rights.Map.MergedBooks(id) is not null && rights.Serves(id)

@@ -34,7 +34,7 @@ public sealed class FundReversals(HubDatabase database, FundQueries queries, Ord
         : FundsRefusals.State;
 
     /// <summary>The receiver says that the money did not come, or is not theirs.</summary>
-    internal async Task<Changes> Refuse(BooksState books, FundEntry sent, Actor by, string reason, DateTimeOffset now)
+    internal async Task<Changes> Refuse(BooksState books, FundEntry sent, Actor actor, string reason, DateTimeOffset now)
     {
         var reversal = sent with { Id = Ids.New("e-"), Memo = reason };
         return new Changes()
@@ -47,7 +47,7 @@ public sealed class FundReversals(HubDatabase database, FundQueries queries, Ord
                 insert into fund_entry (id, kind, state, node, source, account, fen, guarded, memo, document, subject, needs,
                     made_by, made_name, at, sent_at)
                 values ({reversal.Id}, {FundKind.Reverse}, {FundState.Done}, {sent.Target}, {sent.Source}, {sent.Account},
-                    {sent.Fen}, {sent.Guarded}, {reason}, '', {sent.Id}, {FundSigner.Nobody}, {by.Member}, {by.Name}, {now}, {now})
+                    {sent.Fen}, {sent.Guarded}, {reason}, '', {sent.Id}, {FundSigner.Nobody}, {actor.Member}, {actor.Name}, {now}, {now})
                 """
             )
             .Then(await Post(books, reversal, sent, now));

@@ -17,45 +17,45 @@ public sealed class FundRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/funds", async (Acting by, FundQueries funds) => Answers.Ok(await funds.Desks(by)));
-        api.MapLazyGet("/nodes/{id}/funds", async (string id, Acting by, FundQueries funds) =>
-                Answers.Found(await funds.Read(by, id))
+        api.MapLazyGet("/funds", async (Acting acting, FundQueries funds) => Answers.Ok(await funds.Desks(acting)));
+        api.MapLazyGet("/nodes/{id}/funds", async (string id, Acting acting, FundQueries funds) =>
+                Answers.Found(await funds.Read(acting, id))
             )
             .Shows(Shown.Office);
-        api.MapLazyGet("/nodes/{id}/funds/entries", async (string id, int? page, Acting by, FundQueries funds) =>
-                Answers.Found(await funds.Entries(by, id, page ?? 0))
+        api.MapLazyGet("/nodes/{id}/funds/entries", async (string id, int? page, Acting acting, FundQueries funds) =>
+                Answers.Found(await funds.Entries(acting, id, page ?? 0))
             )
             .Shows(Shown.Office);
         api.MapLazyPost("/nodes/{id}/funds/entries", Make).Creates();
-        api.MapLazyPost("/funds/entries/{id}", async (string id, SignFundEntry request, Acting by, FundService funds) =>
-            Answers.Done(await funds.Sign(by, id, request))
+        api.MapLazyPost("/funds/entries/{id}", async (string id, SignFundEntry request, Acting acting, FundService funds) =>
+            Answers.Done(await funds.Sign(acting, id, request))
         );
-        api.MapLazyGet("/nodes/{id}/funds/report", async (string id, int? year, Acting by, FundQueries funds) =>
-            Answers.Found(await funds.Report(by, id, year))
+        api.MapLazyGet("/nodes/{id}/funds/report", async (string id, int? year, Acting acting, FundQueries funds) =>
+            Answers.Found(await funds.Report(acting, id, year))
         );
         api.MapLazyGet("/nodes/{id}/funds/report.xlsx", Export)
             .Shows(Shown.Office, FundActions.Export)
             .Produces<Stream>(contentType: Workbook.ContentType);
 
-        api.MapLazyPost("/books/{id}", async (string id, OpenBooks request, Acting by, Closing closing) =>
-            Answers.Done(await closing.Open(by, id, request))
+        api.MapLazyPost("/books/{id}", async (string id, OpenBooks request, Acting acting, Closing closing) =>
+            Answers.Done(await closing.Open(acting, id, request))
         );
         api.MapLazyGet(
             "/books/{id}/vouchers",
-            async (string id, DateOnly? month, int? page, Acting by, FundQueries funds) =>
-                Answers.Found(await funds.Vouchers(by, id, month, page ?? 0))
+            async (string id, DateOnly? month, int? page, Acting acting, FundQueries funds) =>
+                Answers.Found(await funds.Vouchers(acting, id, month, page ?? 0))
         );
-        api.MapLazyGet("/books/{id}/statements", async (string id, int? page, Acting by, FundQueries funds) =>
-            Answers.Found(await funds.StatementLines(by, id, page ?? 0))
+        api.MapLazyGet("/books/{id}/statements", async (string id, int? page, Acting acting, FundQueries funds) =>
+            Answers.Found(await funds.StatementLines(acting, id, page ?? 0))
         );
-        api.MapLazyPost("/books/{id}/statements", async (string id, Acting by, Statements statements) =>
-            Answers.Done(await statements.Fetch(by, id))
+        api.MapLazyPost("/books/{id}/statements", async (string id, Acting acting, Statements statements) =>
+            Answers.Done(await statements.Fetch(acting, id))
         );
-        api.MapLazyPost("/books/{id}/close", async (string id, CloseBooksMonth request, Acting by, Closing closing) =>
-            Answers.Done(await closing.Close(by, id, request))
+        api.MapLazyPost("/books/{id}/close", async (string id, CloseBooksMonth request, Acting acting, Closing closing) =>
+            Answers.Done(await closing.Close(acting, id, request))
         );
-        api.MapLazyGet("/books/{id}/closed", async (string id, DateOnly? month, Acting by, Closing closing) =>
-                await closing.File(by, id, month ?? default) is { } bytes
+        api.MapLazyGet("/books/{id}/closed", async (string id, DateOnly? month, Acting acting, Closing closing) =>
+                await closing.File(acting, id, month ?? default) is { } bytes
                     ? (IResult)
                         new Download(
                             Results.File(bytes, JsonLines),
@@ -74,7 +74,7 @@ public sealed class FundRoutes : IRoutes
     private static async Task<IResult> ExportMonth(
         string id,
         DateOnly? month,
-        Acting by,
+        Acting acting,
         Closing closing,
         Showing showing,
         Spool spool,
@@ -82,7 +82,7 @@ public sealed class FundRoutes : IRoutes
         HttpResponse response
     )
     {
-        if (await closing.Read(by, id, month ?? default) is not { } books)
+        if (await closing.Read(acting, id, month ?? default) is not { } books)
         {
             return Answers.Refused(Rulebook.NotFound);
         }
@@ -102,23 +102,23 @@ public sealed class FundRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<MadeEntryView>> Make(string id, MakeFundEntry request, Acting by, FundService funds)
+    private static async Task<Answer<MadeEntryView>> Make(string id, MakeFundEntry request, Acting acting, FundService funds)
     {
-        var (refusal, entry) = await funds.Make(by, id, request);
+        var (refusal, entry) = await funds.Make(acting, id, request);
         return refusal ?? Answers.Created(new MadeEntryView(entry));
     }
 
     private static async Task<IResult> Export(
         string id,
         int? year,
-        Acting by,
+        Acting acting,
         FundQueries funds,
         Showing showing,
         Spool spool,
         HttpResponse response
     )
     {
-        var report = await funds.Report(by, id, year);
+        var report = await funds.Report(acting, id, year);
         if (report is not { Reports.Length: > 0 })
         {
             return Answers.Refused(Rulebook.NotFound);
@@ -128,7 +128,7 @@ public sealed class FundRoutes : IRoutes
 
         var file = spool.Create();
         response.RegisterForDisposeAsync(file);
-        await FundWorkbook.Write(file, report, await funds.VouchersOfYear(by, id, report.Year));
+        await FundWorkbook.Write(file, report, await funds.VouchersOfYear(acting, id, report.Year));
         file.Position = 0;
         return new Download(
             Results.File(file, Workbook.ContentType),

@@ -21,10 +21,10 @@ public sealed class FundService(
 ) : IFeature
 {
     /// <summary>Answers the entry's id.</summary>
-    public Task<CommandOutcome> Make(Actor by, string node, MakeFundEntry request) =>
-        commands.RunFor(by.Member, request.RequestId, $"funds {node} {request.Kind} {request.Fen}", async now =>
+    public Task<CommandOutcome> Make(Actor actor, string node, MakeFundEntry request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"funds {node} {request.Kind} {request.Fen}", async now =>
         {
-            var rights = await directory.RightsOf(by);
+            var rights = await directory.RightsOf(actor);
             var (finance, leads) = (rights.Serves(node), rights.Leads(node));
             var wrong = request.Kind == FundKind.Reverse ? await queries.Entry(request.Subject) : null;
             var isPresentation = (wrong?.Kind ?? request.Kind) == FundKind.Present;
@@ -62,8 +62,8 @@ public sealed class FundService(
                     0,
                     PlainText.Clean(request.Memo),
                     PlainText.Clean(request.Document),
-                    by.Member,
-                    by.Name,
+                    actor.Member,
+                    actor.Name,
                     now,
                     needs
                 )
@@ -98,8 +98,8 @@ public sealed class FundService(
                             attachment, minutes, subject, year, once, needs, made_by, made_name, at)
                         values ({it.Id}, {kind}, {it.State}, {it.Node}, {it.Target}, {it.Source}, {it.Account},
                             {it.Fen}, {it.Guarded}, {it.Memo}, {it.Document}, {it.DecidedOn},
-                            {it.Attachment}, {it.Minutes}, {it.Subject}, {it.Year}, {it.Once}, {needs}, {by.Member},
-                                {by.Name}, {now})
+                            {it.Attachment}, {it.Minutes}, {it.Subject}, {it.Year}, {it.Once}, {needs}, {actor.Member},
+                                {actor.Name}, {now})
                         """
                     )
                     .Then(needs == FundSigner.Nobody ? posted : new Changes())
@@ -108,10 +108,10 @@ public sealed class FundService(
                     .Answer(it.Id);
         });
 
-    public Task<Refusal?> Sign(Actor by, string id, SignFundEntry request) =>
-        commands.Run(by.Member, request.RequestId, $"{id} {request.From} {request.Agree}", async now =>
+    public Task<Refusal?> Sign(Actor actor, string id, SignFundEntry request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id} {request.From} {request.Agree}", async now =>
         {
-            var rights = await directory.RightsOf(by);
+            var rights = await directory.RightsOf(actor);
             if (
                 await queries.Entry(id) is not { } it
                 || !(rights.Oversees(it.Node) || rights.Oversees(it.Target))
@@ -128,20 +128,20 @@ public sealed class FundService(
             {
                 (_, null) => Rulebook.Invalid,
                 _ when request.From != it.State => FundsRefusals.State,
-                (FundState.Pending, false) when mine || it.MadeBy == by.Member => new Changes().Must(
-                    $"update fund_entry set state = 'Refused', once = null, signed_name = {by.Name} where id = {id} and state = 'Pending'"
+                (FundState.Pending, false) when mine || it.MadeBy == actor.Member => new Changes().Must(
+                    $"update fund_entry set state = 'Refused', once = null, signed_name = {actor.Name} where id = {id} and state = 'Pending'"
                 ),
                 (FundState.Pending or FundState.InTransit, _) when !mine => FundsRefusals.Signer with
                 {
                     GoesOutside = barred!.GoesOutside,
                 },
                 (FundState.Pending, true) when it.Kind != FundKind.Ask => new Changes()
-                    .Must($"update fund_entry set signed_name = {by.Name} where id = {id}")
+                    .Must($"update fund_entry set signed_name = {actor.Name} where id = {id}")
                     .Then(await postings.Post(books, it, now)),
                 (FundState.InTransit, true) => await postings.Arrive(it, now),
                 (FundState.InTransit, false) when request.Reason is not null => Texts.Required(() => request.Reason)
                     is { } reason
-                    ? await reversals.Refuse(books, it, by, reason, now)
+                    ? await reversals.Refuse(books, it, actor, reason, now)
                     : DuesRefusals.Note,
                 _ => FundsRefusals.State,
             };
@@ -155,7 +155,7 @@ public sealed class FundService(
                 ?? books
                     .Claim()
                     .Then(signed)
-                    .Then(notice.Send([it.MadeBy], by.Member, now))
+                    .Then(notice.Send([it.MadeBy], actor.Member, now))
                     .Then(await directory.TellDesks(rights.Map, it.Node, it.Target))
                     .Audit(FundActions.Sign, id);
         });

@@ -18,31 +18,31 @@ public sealed class SpendingEvidence(
     HubCalendar calendar
 ) : IFeature
 {
-    public async Task<bool> MaySpend(Actor by, string node) =>
-        await directory.RightsOf(by) is var rights && (rights.Serves(node) || rights.Leads(node));
+    public async Task<bool> MaySpend(Actor actor, string node) =>
+        await directory.RightsOf(actor) is var rights && (rights.Serves(node) || rights.Leads(node));
 
     /// <summary>
     /// The latest minutes of the organisation and of those above it. Null for anybody who can't enter its spending.
     /// </summary>
-    public async Task<IReadOnlyList<CitableMinutes>?> Minutes(Actor by, string node)
+    public async Task<IReadOnlyList<CitableMinutes>?> Minutes(Actor actor, string node)
     {
-        var rights = await directory.RightsOf(by);
+        var rights = await directory.RightsOf(actor);
         string[] led = [.. rights.Desks.Select(static it => it.Id).Where(rights.Leads)];
-        return !await MaySpend(by, node)
+        return !await MaySpend(actor, node)
             ? null
             : await database.Query<CitableMinutes>(
                 $"""
                 select g.id, g.node_name, g.opened_at as at,
                     case when g.node in {led} or exists (select 1 from roster_line r where r.gathering = g.id
-                        and r.member = {by.Member}) then g.topic else '' end as topic
+                        and r.member = {actor.Member}) then g.topic else '' end as topic
                 from gathering g where {SignedFor(rights.Map, node)} order by g.opened_at desc limit {Paging.Default}
                 """
             );
     }
 
     /// <summary>An entry's upload, for the officers who can read the entry.</summary>
-    public async Task<MediaRow?> Document(Actor by, string entry) =>
-        await queries.Entry(entry) is { Attachment: { } upload } it && (await directory.RightsOf(by)).Oversees(it.Node)
+    public async Task<MediaRow?> Document(Actor actor, string entry) =>
+        await queries.Entry(entry) is { Attachment: { } upload } it && (await directory.RightsOf(actor)).Oversees(it.Node)
             ? await media.FindAsync(upload)
             : null;
 

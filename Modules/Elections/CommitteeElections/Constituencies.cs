@@ -18,26 +18,26 @@ public sealed record Nominee(string Member, string Name)
 public sealed record Proceed(string? RequestId);
 
 /// <summary>An organisation that elects or evaluates, and what one person is to it.</summary>
-public sealed record Constituency(NodeRow Node, Actor By)
+public sealed record Constituency(NodeRow Node, Actor Actor)
 {
     public bool IsBranch => Node.Kind is NodeKind.Branch or NodeKind.JointBranch;
 
     public bool HasEnded => Node.EndedAt is not null;
 
-    public bool IsOnRoster => By.Path.StartsWith(Node.Path, StringComparison.Ordinal);
+    public bool IsOnRoster => Actor.Path.StartsWith(Node.Path, StringComparison.Ordinal);
 
-    public bool IsMember => IsOnRoster && Rights.IsPartyMember(By.Category);
+    public bool IsMember => IsOnRoster && Rights.IsPartyMember(Actor.Category);
 
     public bool IsOnCommittee =>
-        By.TrustedOffices.Any(office => office.Node == Node.Id && !Rights.IsPostOfWork(office.Role));
+        Actor.TrustedOffices.Any(office => office.Node == Node.Id && !Rights.IsPostOfWork(office.Role));
 
     /// <summary>The root's level above is outside the hub, so the root's own officers record what it decides.</summary>
-    public bool IsAbove => Rights.AuthorizeAppoint(By, Role.Secretary, Node.Kind, Node.Path) is null;
+    public bool IsAbove => Rights.AuthorizeAppoint(Actor, Role.Secretary, Node.Kind, Node.Path) is null;
 
     /// <summary>The level above can step in, because a new branch has no committee yet.</summary>
     public bool Organises => IsOnCommittee || IsAbove;
 
-    public bool Sees => Rights.Belongs(By, Node.Path) || Organises;
+    public bool Sees => Rights.Belongs(Actor, Node.Path) || Organises;
 }
 
 /// <summary>Finds constituencies and their people.</summary>
@@ -49,19 +49,19 @@ public sealed class Constituencies(
 ) : IFeature
 {
     /// <summary>A group elects and evaluates as part of its branch, so its id finds the branch.</summary>
-    public async Task<Constituency?> Find(Actor by, string id) =>
+    public async Task<Constituency?> Find(Actor actor, string id) =>
         await organisation.Node(id, default) switch
         {
-            { Kind: NodeKind.Group, Parent: { } branch } => await Find(by, branch),
-            { } node when !OutsideTree.IsOutside(node.Path) => new Constituency(node, by),
+            { Kind: NodeKind.Group, Parent: { } branch } => await Find(actor, branch),
+            { } node when !OutsideTree.IsOutside(node.Path) => new Constituency(node, actor),
             _ => null,
         };
 
     /// <summary>The same for reading: also one that has ended, for those who have its files now.</summary>
-    public async Task<Constituency?> FindOnRecord(Actor by, string id) =>
-        await Find(by, id)
+    public async Task<Constituency?> FindOnRecord(Actor actor, string id) =>
+        await Find(actor, id)
         ?? (
-            await archive.Open(by, id) is { Node: { EndedAt: not null, Kind: not NodeKind.Group } } ended
+            await archive.Open(actor, id) is { Node: { EndedAt: not null, Kind: not NodeKind.Group } } ended
                 ? new Constituency(ended.Node, ended.Reader)
                 : null
         );
@@ -77,7 +77,7 @@ public sealed class Constituencies(
         names.Withheld(
             ReaderOf(unit) with
             {
-                By = unit.By with { Member = "", Name = "", Offices = [] },
+                Actor = unit.Actor with { Member = "", Name = "", Offices = [] },
                 KeepsList = false,
             },
             members
@@ -85,7 +85,7 @@ public sealed class Constituencies(
 
     // Groups do not divide a constituency.
     internal static ListReader ReaderOf(Constituency unit) =>
-        new(unit.By, unit.Node.Path)
+        new(unit.Actor, unit.Node.Path)
         {
             IsOneRoster = true,
             KeepsList = unit is { IsBranch: true, IsOnCommittee: true },

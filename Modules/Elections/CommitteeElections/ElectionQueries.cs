@@ -67,9 +67,9 @@ public sealed class ElectionQueries(
 {
     private const int MaxNames = 100;
 
-    public async Task<ElectionsView?> List(Actor by, string node)
+    public async Task<ElectionsView?> List(Actor actor, string node)
     {
-        if (await constituencies.FindOnRecord(by, node) is not { Sees: true } unit)
+        if (await constituencies.FindOnRecord(actor, node) is not { Sees: true } unit)
         {
             return null;
         }
@@ -92,9 +92,9 @@ public sealed class ElectionQueries(
         );
     }
 
-    public async Task<ElectionDeskView?> Read(Actor by, string id)
+    public async Task<ElectionDeskView?> Read(Actor actor, string id)
     {
-        if (await store.Open(by, id, onRecord: true) is not var (election, unit))
+        if (await store.Open(actor, id, onRecord: true) is not var (election, unit))
         {
             return null;
         }
@@ -113,7 +113,7 @@ public sealed class ElectionQueries(
             MayCancel: ElectionRules.ValidateCancel(unit, election) is null,
             IsRoot: unit.Node.Parent is null,
             PhonesAllowed: await phones.Allows(election.Node, calendar.DateOf(clock.Now())),
-            Own: await Suggested($"s.election = {id} and s.member = {by.Member}"),
+            Own: await Suggested($"s.election = {id} and s.member = {actor.Member}"),
             Suggested: unit.IsOnCommittee
                 ? StrokeOrder.Sort(await Suggested($"s.election = {id}"), static it => it.Name)
                 : [],
@@ -127,14 +127,14 @@ public sealed class ElectionQueries(
 
     /// <summary>People to choose from. It shows no name that the reader could not see in another list.</summary>
     /// <param name="anyMember">Includes Party members who can't stand, but can be scrutineers.</param>
-    public async Task<Nominee[]?> People(Actor by, string id, string? word, bool anyMember)
+    public async Task<Nominee[]?> People(Actor actor, string id, string? word, bool anyMember)
     {
-        if (await store.Open(by, id) is not ({ Stage: < ElectionStage.Elected }, var unit))
+        if (await store.Open(actor, id) is not ({ Stage: < ElectionStage.Elected }, var unit))
         {
             return null;
         }
 
-        var scope = unit.Organises ? unit : await constituencies.Find(by, by.Branch.Id) ?? unit;
+        var scope = unit.Organises ? unit : await constituencies.Find(actor, actor.Branch.Id) ?? unit;
         var found = await database.Query<PersonRow>(
             $"""
             select m.id, m.name, n.path
@@ -146,9 +146,9 @@ public sealed class ElectionQueries(
         );
         var hidden = scope.IsBranch
             ? await constituencies.Hidden(scope, found.Select(static it => it.Id))
-            : await names.Withheld(new ListReader(by), found.Select(static it => it.Id));
+            : await names.Withheld(new ListReader(actor), found.Select(static it => it.Id));
         var shown = found.Where(it => !hidden.Contains(it.Id)).Select(static it => (it.Id, it.Name)).ToList();
-        var hints = await namesakes.Among(new ListReader(by, scope.Node.Path), shown.Select(static it => it.Id));
+        var hints = await namesakes.Among(new ListReader(actor, scope.Node.Path), shown.Select(static it => it.Id));
         return StrokeOrder.Sort(
             [.. shown.Select(it => new Nominee(it.Id, it.Name) { Namesake = hints.GetValueOrDefault(it.Id) })],
             static it => it.Name

@@ -22,59 +22,59 @@ public sealed class ElectionRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/nodes/{id}/elections", async (string id, Acting by, ElectionQueries queries) =>
-            Answers.Found(await queries.List(by, id))
+        api.MapLazyGet("/nodes/{id}/elections", async (string id, Acting acting, ElectionQueries queries) =>
+            Answers.Found(await queries.List(acting, id))
         );
         api.MapLazyPost(
                 "/nodes/{id}/elections",
-                async (string id, CallElection request, Acting by, ElectionService elections) =>
-                    StartedView.Of(await elections.Call(by, id, request))
+                async (string id, CallElection request, Acting acting, ElectionService elections) =>
+                    StartedView.Of(await elections.Call(acting, id, request))
             )
             .Creates();
-        api.MapLazyGet("/elections/{id}", async (string id, Acting by, ElectionQueries queries) =>
-                Answers.Found(await queries.Read(by, id))
+        api.MapLazyGet("/elections/{id}", async (string id, Acting acting, ElectionQueries queries) =>
+                Answers.Found(await queries.Read(acting, id))
             )
             .Shows(Shown.Published);
         api.MapLazyGet(
                 "/elections/{id}/people",
-                async (string id, string? word, bool? anyMember, Acting by, ElectionQueries queries) =>
-                    Answers.Found(await queries.People(by, id, word, anyMember ?? false))
+                async (string id, string? word, bool? anyMember, Acting acting, ElectionQueries queries) =>
+                    Answers.Found(await queries.People(acting, id, word, anyMember ?? false))
             )
             .Shows(Shown.Roster);
         api.MapLazyPost(
             "/elections/{id}/suggest",
-            async (string id, SuggestNames request, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Suggest(by, id, request))
+            async (string id, SuggestNames request, Acting acting, ElectionService elections) =>
+                Answers.Done(await elections.Suggest(acting, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/candidates",
-            async (string id, ProposeCandidates request, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Propose(by, id, request))
+            async (string id, ProposeCandidates request, Acting acting, ElectionService elections) =>
+                Answers.Done(await elections.Propose(acting, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/consent",
-            async (string id, ConsentToCandidates request, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Consent(by, id, request))
+            async (string id, ConsentToCandidates request, Acting acting, ElectionService elections) =>
+                Answers.Done(await elections.Consent(acting, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/method",
-            async (string id, ProposeMethod request, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.SetMethod(by, id, request))
+            async (string id, ProposeMethod request, Acting acting, ElectionService elections) =>
+                Answers.Done(await elections.SetMethod(acting, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/portfolios",
-            async (string id, SharePortfolios request, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Share(by, id, request))
+            async (string id, SharePortfolios request, Acting acting, ElectionService elections) =>
+                Answers.Done(await elections.Share(acting, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/confirm",
-            async (string id, ConfirmElection request, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Confirm(by, id, request))
+            async (string id, ConfirmElection request, Acting acting, ElectionService elections) =>
+                Answers.Done(await elections.Confirm(acting, id, request))
         );
         api.MapLazyPost(
             "/elections/{id}/cancel",
-            async (string id, GiveReason request, Acting by, ElectionService elections) =>
-                Answers.Done(await elections.Cancel(by, id, request))
+            async (string id, GiveReason request, Acting acting, ElectionService elections) =>
+                Answers.Done(await elections.Cancel(acting, id, request))
         );
         api.MapLazyPost("/stroke-order", Sort).AlwaysOn();
         api.MapLazyGet("/approvals", Waiting).AlwaysOn();
@@ -93,7 +93,7 @@ public sealed class ElectionRoutes : IRoutes
     /// The consents, admissions and results that wait for the caller as the level above, oldest first.
     /// </summary>
     private static async Task<Answer<Matter[]>> Waiting(
-        Acting by,
+        Acting acting,
         IEnumerable<IDesk> desks,
         PartSwitches parts,
         TimeProvider clock,
@@ -101,7 +101,7 @@ public sealed class ElectionRoutes : IRoutes
     )
     {
         var waiting = await Task.WhenAll(
-            desks.Where((await parts.Read(cancellation)).Runs).Select(desk => desk.Waits(by, clock.Now(), cancellation))
+            desks.Where((await parts.Read(cancellation)).Runs).Select(desk => desk.Waits(acting, clock.Now(), cancellation))
         );
         return waiting
             .SelectMany(static it => it)

@@ -93,7 +93,7 @@ public static class ElectionRules
     }
 
     public static bool MayStand(Constituency unit, Actor person) =>
-        (unit with { By = person }).IsOnRoster && Rights.Authorize(person.Category, person.Relation, Right.Stand) is null;
+        (unit with { Actor = person }).IsOnRoster && Rights.Authorize(person.Category, person.Relation, Right.Stand) is null;
 
     /// <summary>
     /// Nobody approves their own election. The root's officers only record a decision that was made outside the hub.
@@ -102,7 +102,7 @@ public static class ElectionRules
         unit switch
         {
             { IsAbove: false } => RightRefusals.SuperiorOnly,
-            { Node.Parent: not null } when Approval.Bars(unit.By, election.Named) => ElectionRefusals.Own,
+            { Node.Parent: not null } when Approval.Bars(unit.Actor, election.Named) => ElectionRefusals.Own,
             _ => null,
         };
 

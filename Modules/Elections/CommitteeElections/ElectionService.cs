@@ -25,10 +25,10 @@ public sealed class ElectionService(
 
     private delegate Task<Changes> Decision(Election election, Constituency unit, DateTimeOffset now);
 
-    public Task<CommandOutcome> Call(Actor by, string node, CallElection request) =>
-        commands.RunFor(by.Member, request.RequestId, $"elect {node}", async now =>
+    public Task<CommandOutcome> Call(Actor actor, string node, CallElection request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"elect {node}", async now =>
         {
-            if (await constituencies.Find(by, node) is not { Sees: true } unit)
+            if (await constituencies.Find(actor, node) is not { Sees: true } unit)
             {
                 return Rulebook.NotFound;
             }
@@ -57,9 +57,9 @@ public sealed class ElectionService(
                     .Answer(election.Id);
         });
 
-    public Task<Refusal?> Suggest(Actor by, string id, SuggestNames request) =>
+    public Task<Refusal?> Suggest(Actor actor, string id, SuggestNames request) =>
         Step(
-            by,
+            actor,
             id,
             request.RequestId,
             "suggest",
@@ -70,15 +70,15 @@ public sealed class ElectionService(
                     is not { } names
                     ? ElectionRefusals.Eligible
                     : new Changes()
-                        .May($"delete from election_suggestion where election = {id} and member = {by.Member}")
+                        .May($"delete from election_suggestion where election = {id} and member = {actor.Member}")
                         .Insert($"election_suggestion (election, member, nominee)", names, it =>
-                            $"{id}, {by.Member}, {it.Member}"
+                            $"{id}, {actor.Member}, {it.Member}"
                         )
                         .TellPage(election.Node, ElectionNotices.Changed, id)
         );
 
-    public Task<Refusal?> Propose(Actor by, string id, ProposeCandidates request) =>
-        Step(by, id, request.RequestId, "propose", ElectionStage.Nominating, ValidateOrganiser, async (election, unit, now) =>
+    public Task<Refusal?> Propose(Actor actor, string id, ProposeCandidates request) =>
+        Step(actor, id, request.RequestId, "propose", ElectionStage.Nominating, ValidateOrganiser, async (election, unit, now) =>
         {
             var races = new List<Race>();
             foreach (var race in election.Races)
@@ -114,9 +114,9 @@ public sealed class ElectionService(
                     .Then(await store.TellAbove(next, unit.Node.Path, now));
         });
 
-    public Task<Refusal?> Consent(Actor by, string id, ConsentToCandidates request) =>
+    public Task<Refusal?> Consent(Actor actor, string id, ConsentToCandidates request) =>
         Step(
-            by,
+            actor,
             id,
             request.RequestId,
             $"consent {request.Consents}",
@@ -150,8 +150,8 @@ public sealed class ElectionService(
             }
         );
 
-    public Task<Refusal?> SetMethod(Actor by, string id, ProposeMethod request) =>
-        Step(by, id, request.RequestId, "method", ElectionStage.Voting, ValidateOrganiser, async (election, unit, now) =>
+    public Task<Refusal?> SetMethod(Actor actor, string id, ProposeMethod request) =>
+        Step(actor, id, request.RequestId, "method", ElectionStage.Voting, ValidateOrganiser, async (election, unit, now) =>
             Edits.Merge(
                 request,
                 request with
@@ -162,7 +162,7 @@ public sealed class ElectionService(
                 out var edit
             )
             ?? await People(edit.Scrutineers, MaxScrutineers, person =>
-                (unit with { By = person }).IsMember && !Approval.Bars(person, election.Named)
+                (unit with { Actor = person }).IsMember && !Approval.Bars(person, election.Named)
             ) switch
             {
                 null or { Length: < Voting.FewestScrutineers } => ElectionRefusals.Scrutineers,
@@ -180,8 +180,8 @@ public sealed class ElectionService(
             }
         );
 
-    public Task<Refusal?> Share(Actor by, string id, SharePortfolios request) =>
-        Step(by, id, request.RequestId, "share", ElectionStage.Elected, ValidateOrganiser, (election, _, _) => Task.FromResult(
+    public Task<Refusal?> Share(Actor actor, string id, SharePortfolios request) =>
+        Step(actor, id, request.RequestId, "share", ElectionStage.Elected, ValidateOrganiser, (election, _, _) => Task.FromResult(
                 Edits.Merge(request, request with { Portfolios = election.Portfolios }, out var edit) is { } clash ? clash
                 : edit.Portfolios is { } shares
                 && shares.All(it => IsPortfolio(election, it))
@@ -190,9 +190,9 @@ public sealed class ElectionService(
                 : ElectionRefusals.Portfolios
             ));
 
-    public Task<Refusal?> Confirm(Actor by, string id, ConfirmElection request) =>
+    public Task<Refusal?> Confirm(Actor actor, string id, ConfirmElection request) =>
         Step(
-            by,
+            actor,
             id,
             request.RequestId,
             "confirm",
@@ -218,8 +218,8 @@ public sealed class ElectionService(
         );
 
     /// <summary>Also how the level above refuses to confirm a result.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, GiveReason request) =>
-        Step(by, id, request.RequestId, "cancel", null, ElectionRules.ValidateCancel, async (election, unit, now) =>
+    public Task<Refusal?> Cancel(Actor actor, string id, GiveReason request) =>
+        Step(actor, id, request.RequestId, "cancel", null, ElectionRules.ValidateCancel, async (election, unit, now) =>
             Texts.Required(() => request.Reason) is not { } reason
                 ? ElectionRefusals.Reason
                 : await ValidateNoOpenVote(id)
@@ -228,14 +228,14 @@ public sealed class ElectionService(
         );
 
     private Task<Refusal?> Step(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string step,
         ElectionStage? stage,
         Func<Constituency, Election, Refusal?> ask,
         Decision decide
-    ) => commands.Run(by.Member, request, $"{step} {id}", async now => await store.Open(by, id) switch
+    ) => commands.Run(actor.Member, request, $"{step} {id}", async now => await store.Open(actor, id) switch
             {
                 null => Rulebook.NotFound,
                 var (election, unit) when ask(unit, election) is { } refusal => refusal,

@@ -25,12 +25,12 @@ public sealed class EvaluationFileRoutes : IRoutes
     private static async Task<IResult> Forms(
         string id,
         string? member,
-        Acting by,
+        Acting acting,
         EvaluationQueries queries,
         Showing showing
     )
     {
-        var view = await queries.Read(by, id);
+        var view = await queries.Read(acting, id);
         var people = Array.FindAll(view?.People ?? [], it => member is null || it.Member == member);
         if (view is null || people.Length == 0)
         {
@@ -40,8 +40,8 @@ public sealed class EvaluationFileRoutes : IRoutes
         return await Send(view, showing, ("forms", "登记表"), file => EvaluationForms.Write(file, view, people));
     }
 
-    private static async Task<IResult> Summary(string id, Acting by, EvaluationQueries queries, Showing showing) =>
-        await queries.Read(by, id) switch
+    private static async Task<IResult> Summary(string id, Acting acting, EvaluationQueries queries, Showing showing) =>
+        await queries.Read(acting, id) switch
         {
             null => Answers.Refused(Rulebook.NotFound),
             { Lines: [] } => Answers.Refused(ElectionRefusals.Committee),

@@ -60,7 +60,7 @@ public sealed class EvaluationPeople(HubDatabase database, HubCalendar calendar)
     /// <summary>Those who have a line, in its order, and then the probationary members.</summary>
     internal async Task<EvaluatedPerson[]> Of(EvaluationFile file)
     {
-        var (branch, by) = file.Branch;
+        var (branch, actor) = file.Branch;
         var at = MomentOf(file.Evaluation.HeldOn, file.Evaluation.At);
         var parts = TreeAsItWas.IdsOfPartsAt([branch.Id], at);
         var probationary = (await At(branch, at)).Where(static it => it.Category == Category.Probationary);
@@ -93,7 +93,7 @@ public sealed class EvaluationPeople(HubDatabase database, HubCalendar calendar)
                 !file.Branch.HasEnded && !staying.Contains(row.Id)
             )
             {
-                JoinedOn = row.Id == by.Member || DataRights.AuthorizeRolls(by, row.Path) is null ? row.JoinedOn : null,
+                JoinedOn = row.Id == actor.Member || DataRights.AuthorizeRolls(actor, row.Path) is null ? row.JoinedOn : null,
                 Posts = [.. posts.Where(it => it.Member == row.Id).Select(static it => it.Role).Order()],
             };
     }

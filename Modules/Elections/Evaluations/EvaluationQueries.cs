@@ -77,9 +77,9 @@ internal sealed record EvaluationFile(Evaluation Evaluation, Constituency Branch
 
     /// <summary>An officer of the root who has recorded her own grade cannot also change it once it is released.</summary>
     private Refusal? CheckReleased(GradeLine line) =>
-        Evaluation.Stage < EvaluationStage.Review || Branch.By.Colleagues is null
+        Evaluation.Stage < EvaluationStage.Review || Branch.Actor.Colleagues is null
             ? null
-            : Flow.Grade.Check(Branch.By, officer => !(Branch with { By = officer }).Organises
+            : Flow.Grade.Check(Branch.Actor, officer => !(Branch with { Actor = officer }).Organises
                     ? ElectionRefusals.Committee
                 : Approval.Bars(officer, line.Member) ? EvaluationRefusals.Own
                 : null);
@@ -88,7 +88,7 @@ internal sealed record EvaluationFile(Evaluation Evaluation, Constituency Branch
         Branch switch
         {
             { Organises: false } => ElectionRefusals.Committee,
-            _ when !StandsIn && Approval.Bars(Branch.By, line.Member) => EvaluationRefusals.Own,
+            _ when !StandsIn && Approval.Bars(Branch.Actor, line.Member) => EvaluationRefusals.Own,
             _ => null,
         };
 }
@@ -105,14 +105,14 @@ public sealed class EvaluationQueries(
     TimeProvider clock
 ) : IFeature, IDesk
 {
-    public async Task<EvaluationsView?> List(Actor by, string node)
+    public async Task<EvaluationsView?> List(Actor actor, string node)
     {
-        if (await constituencies.FindOnRecord(by, node) is not { Sees: true } branch)
+        if (await constituencies.FindOnRecord(actor, node) is not { Sees: true } branch)
         {
             return null;
         }
 
-        var mayRead = branch.Organises || Rights.IsPartyMember(by.Category);
+        var mayRead = branch.Organises || Rights.IsPartyMember(actor.Category);
         var all = mayRead
             ? await database.Query<Evaluation>(
                 $"select * from evaluation where node = {branch.Node.Id} order by year desc limit {Paging.Default}"
@@ -137,22 +137,22 @@ public sealed class EvaluationQueries(
         );
     }
 
-    public async Task<EvaluationView?> Read(Actor by, string id)
+    public async Task<EvaluationView?> Read(Actor actor, string id)
     {
-        if (await Open(by, id, onRecord: true) is not { } file || await boxes.Find(id) is not { } box)
+        if (await Open(actor, id, onRecord: true) is not { } file || await boxes.Find(id) is not { } box)
         {
             return null;
         }
 
         var (evaluation, branch, lines) = file;
-        var (ballot, counts) = (await boxes.Own(id, by.Member), branch.IsOnCommittee ? box.Counts : null);
+        var (ballot, counts) = (await boxes.Own(id, actor.Member), branch.IsOnCommittee ? box.Counts : null);
         // While forms come in, every member's page reads this again after each of them.
         var everybody = branch.Organises || evaluation.Stage > EvaluationStage.Rating ? await people.Of(file) : [];
         var hidden = await constituencies.Hidden(
             branch,
             lines.Select(static it => it.Member).Union(everybody.Select(static it => it.Member))
         );
-        var named = Array.FindAll(everybody, it => it.Member == by.Member || !hidden.Contains(it.Member));
+        var named = Array.FindAll(everybody, it => it.Member == actor.Member || !hidden.Contains(it.Member));
         var offForms =
             branch.Organises && !evaluation.OnPaper
                 ? await constituencies.HiddenFromMembers(branch, lines.Select(static it => it.Member))
@@ -164,7 +164,7 @@ public sealed class EvaluationQueries(
                     line with
                     {
                         Counts = counts?[place],
-                        IsOwn = line.Member == by.Member,
+                        IsOwn = line.Member == actor.Member,
                         IsOffForms = offForms.Contains(line.Member) ? true : null,
                         MayGrade = file.ValidateGrader(line).LeavesOpen(),
                         MayRevise = file.ValidateReviser(line).LeavesOpen(),
@@ -183,13 +183,13 @@ public sealed class EvaluationQueries(
             box.Ballots,
             EvaluationRules.MaxExcellent(lines.Count(it => !(it.Exempt && branch.Organises))),
             ballot,
-            Form: Names(shown.Where(it => rates && it.Member != by.Member)),
+            Form: Names(shown.Where(it => rates && it.Member != actor.Member)),
             Lines: branch.Organises ? shown : [],
-            Own: evaluation.Stage >= EvaluationStage.Review && file.LineOf(by.Member) is { } own
+            Own: evaluation.Stage >= EvaluationStage.Review && file.LineOf(actor.Member) is { } own
                 ? own with
                 {
                     IsOwn = true,
-                    Earlier = versions.GradesOf(by.Member),
+                    Earlier = versions.GradesOf(actor.Member),
                 }
                 : null,
             Excellent: Names(
@@ -199,7 +199,7 @@ public sealed class EvaluationQueries(
         {
             EarlierCounts = versions.Counts,
             Day = evaluation.OnPaper ? evaluation.HeldOn : calendar.DateOf(evaluation.At),
-            People = Array.FindAll(named, it => branch.Organises || it.Member == by.Member),
+            People = Array.FindAll(named, it => branch.Organises || it.Member == actor.Member),
             Withheld = branch.Organises ? lines.Count - shown.Length : 0,
             OffForm = rates && lines.Count > shown.Length ? lines.Count - shown.Length : null,
             Namesakes = await namesakes.Among(Constituencies.ReaderOf(branch), named.Select(static it => it.Member)),
@@ -234,12 +234,12 @@ public sealed class EvaluationQueries(
     }
 
     /// <summary>Null for a stranger. A member who has left the branch can still read and dispute their grade.</summary>
-    internal async Task<EvaluationFile?> Open(Actor by, string id, bool onRecord = false)
+    internal async Task<EvaluationFile?> Open(Actor actor, string id, bool onRecord = false)
     {
         if (
             await database.First<Evaluation>($"select * from evaluation where id = {id}") is not { } evaluation
             || await (
-                onRecord ? constituencies.FindOnRecord(by, evaluation.Node) : constituencies.Find(by, evaluation.Node)
+                onRecord ? constituencies.FindOnRecord(actor, evaluation.Node) : constituencies.Find(actor, evaluation.Node)
             )
                 is not { } branch
         )
@@ -261,7 +261,7 @@ public sealed class EvaluationQueries(
             StandsIn = branch.Organises && await StandsIn(branch),
         };
         return
-            branch.Organises || (branch.Sees && Rights.IsPartyMember(by.Category)) || file.LineOf(by.Member) is not null
+            branch.Organises || (branch.Sees && Rights.IsPartyMember(actor.Category)) || file.LineOf(actor.Member) is not null
             ? file
             : null;
     }
@@ -281,7 +281,7 @@ public sealed class EvaluationQueries(
     private async Task<bool> StandsIn(Constituency branch) =>
         branch.Node.Parent is null
         || !(await roster.OfficersOver(branch.Node.Path)).Any(it =>
-            it.Member != branch.By.Member && (branch with { By = it }).Organises
+            it.Member != branch.Actor.Member && (branch with { Actor = it }).Organises
         );
 
     private static Nominee[] Names(IEnumerable<GradeLine> lines) =>

@@ -24,10 +24,10 @@ public sealed record RecountForms(
 [PartOf(OptionalPart.Elections)]
 public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQueries queries, SecretBoxes boxes) : IFeature
 {
-    public Task<Refusal?> Revise(Actor by, string id, ReviseGrade request) =>
-        commands.Run(by.Member, request.RequestId, $"revise {id} {request.Member}", async now =>
+    public Task<Refusal?> Revise(Actor actor, string id, ReviseGrade request) =>
+        commands.Run(actor.Member, request.RequestId, $"revise {id} {request.Member}", async now =>
         {
-            if (await queries.Open(by, id) is not { } file || file.LineOf(request.Member) is not { } line)
+            if (await queries.Open(actor, id) is not { } file || file.LineOf(request.Member) is not { } line)
             {
                 return Rulebook.NotFound;
             }
@@ -63,14 +63,14 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                     .Must(
                         $"update evaluation_grade set grade = {grade}, reason = {reason} where evaluation = {id} and member = {line.Member}"
                     )
-                    .Then(record.Store(by, reason, now))
+                    .Then(record.Store(actor, reason, now))
                     .Audit(EvaluationActions.Revise, line.Member, id);
         });
 
-    public Task<Refusal?> Recount(Actor by, string id, RecountForms request) =>
-        commands.Run(by.Member, request.RequestId, $"recount {id}", async now =>
+    public Task<Refusal?> Recount(Actor actor, string id, RecountForms request) =>
+        commands.Run(actor.Member, request.RequestId, $"recount {id}", async now =>
         {
-            if (await queries.Open(by, id) is not { } file || await boxes.Find(id) is not { } box)
+            if (await queries.Open(actor, id) is not { } file || await boxes.Find(id) is not { } box)
             {
                 return Rulebook.NotFound;
             }
@@ -79,7 +79,7 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                 !file.Branch.IsOnCommittee ? ElectionRefusals.Committee
                 : !file.Evaluation.OnPaper ? EvaluationRefusals.NotOnPaper
                 : file.Evaluation.Stage == EvaluationStage.Rating ? ElectionRefusals.Stage
-                : by.CheckOwner()
+                : actor.CheckOwner()
                     ?? EvaluationRules.ValidateCount(
                         new CloseForms(null, request.Forms, request.Counts),
                         box.Voters,
@@ -100,7 +100,7 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
             return EvaluationService
                 .Save(file.Evaluation with { Uncounted = false })
                 .Must(SecretBoxes.CountedOnPaper(id, request.Forms, result, now))
-                .Then(new DecisionRecord(RemedyKind.Count, id) { Word = was }.Store(by, reason, now))
+                .Then(new DecisionRecord(RemedyKind.Count, id) { Word = was }.Store(actor, reason, now))
                 .Audit(EvaluationActions.Recount, file.Evaluation.Node, id);
         });
 }

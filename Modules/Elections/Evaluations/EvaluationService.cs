@@ -55,9 +55,9 @@ public sealed class EvaluationService(
 {
     public Job Job { get; } = new("evaluations", "公布民主评议结果", "Announce evaluation results");
 
-    public Task<CommandOutcome> Start(Actor by, string node, StartEvaluation request) =>
-        commands.RunFor(by.Member, request.RequestId, $"evaluate {node} {request.Year}", async now =>
-            await constituencies.Find(by, node) switch
+    public Task<CommandOutcome> Start(Actor actor, string node, StartEvaluation request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"evaluate {node} {request.Year}", async now =>
+            await constituencies.Find(actor, node) switch
             {
                 null or { Sees: false } => Rulebook.NotFound,
                 { IsOnCommittee: false } => ElectionRefusals.Committee,
@@ -67,9 +67,9 @@ public sealed class EvaluationService(
             }
         );
 
-    public async Task<Refusal?> Rate(Actor by, string id, RateMembers request)
+    public async Task<Refusal?> Rate(Actor actor, string id, RateMembers request)
     {
-        if (await queries.Open(by, id) is not var (evaluation, branch, lines))
+        if (await queries.Open(actor, id) is not var (evaluation, branch, lines))
         {
             return Rulebook.NotFound;
         }
@@ -79,7 +79,7 @@ public sealed class EvaluationService(
             return EvaluationRefusals.OnPaper;
         }
 
-        var others = lines.Select(static it => it.Member).Where(member => member != by.Member).ToHashSet();
+        var others = lines.Select(static it => it.Member).Where(member => member != actor.Member).ToHashSet();
         others.ExceptWith(await constituencies.Hidden(branch, others));
         if (request.Grades is not { } grades || !others.SetEquals(grades.Keys) || !grades.Values.All(Enum.IsDefined))
         {
@@ -90,7 +90,7 @@ public sealed class EvaluationService(
         [
             .. lines.Select(line => grades.TryGetValue(line.Member, out var grade) ? (int)grade : SecretBox.Skipped),
         ];
-        var refusal = await factory.GetGrain<ISecretBoxGrain>(id).Cast(by, request.RequestId, choices);
+        var refusal = await factory.GetGrain<ISecretBoxGrain>(id).Cast(actor, request.RequestId, choices);
         if (refusal is null)
         {
             factory.GetGrain<IBranchGrain>(evaluation.Node).Notice(new Notice(ElectionNotices.Changed, id)).Ignore();
@@ -99,9 +99,9 @@ public sealed class EvaluationService(
         return refusal;
     }
 
-    public Task<Refusal?> Close(Actor by, string id, CloseForms request) =>
+    public Task<Refusal?> Close(Actor actor, string id, CloseForms request) =>
         Lead(
-            by,
+            actor,
             id,
             request.RequestId,
             EvaluationActions.Close,
@@ -133,7 +133,7 @@ public sealed class EvaluationService(
                 }
 
                 var result = request.Forms >= EvaluationRules.MinForms ? JsonSerializer.Serialize(request.Counts) : null;
-                return by.CheckOwner()
+                return actor.CheckOwner()
                     ?? EvaluationRules.ValidateCount(request, (await boxes.Find(id))!.Voters, file.Lines.Count)
                     ?? changes.Must(SecretBoxes.CountedOnPaper(id, request.Forms, result, now));
             }
@@ -142,9 +142,9 @@ public sealed class EvaluationService(
     /// <summary>
     /// On phones only before any counts are known, so that two results can never be compared. On paper until the release.
     /// </summary>
-    public Task<Refusal?> Cancel(Actor by, string id, Proceed request) =>
+    public Task<Refusal?> Cancel(Actor actor, string id, Proceed request) =>
         Lead(
-            by,
+            actor,
             id,
             request.RequestId,
             EvaluationActions.Cancel,
@@ -152,10 +152,10 @@ public sealed class EvaluationService(
             (file, now) => Task.FromResult(Discard(file.Evaluation, now))
         );
 
-    public Task<Refusal?> Set(Actor by, string id, SetGrade request) =>
-        commands.Run(by.Member, request.RequestId, $"grade {id} {request.Member}", async now =>
+    public Task<Refusal?> Set(Actor actor, string id, SetGrade request) =>
+        commands.Run(actor.Member, request.RequestId, $"grade {id} {request.Member}", async now =>
         {
-            if (await queries.Open(by, id) is not { } file || file.LineOf(request.Member) is not { } line)
+            if (await queries.Open(actor, id) is not { } file || file.LineOf(request.Member) is not { } line)
             {
                 return Rulebook.NotFound;
             }
@@ -181,9 +181,9 @@ public sealed class EvaluationService(
             return refusal ?? EvaluationRules.ValidateGrade(file.Lines, line.Member, grade) ?? changes;
         });
 
-    public Task<Refusal?> Release(Actor by, string id, Proceed request) =>
+    public Task<Refusal?> Release(Actor actor, string id, Proceed request) =>
         Lead(
-            by,
+            actor,
             id,
             request.RequestId,
             EvaluationActions.Release,
@@ -211,10 +211,10 @@ public sealed class EvaluationService(
                 )
         );
 
-    public Task<Refusal?> Dispute(Actor by, string id, GiveReason request) =>
-        commands.Run(by.Member, request.RequestId, $"dispute {id}", async now =>
+    public Task<Refusal?> Dispute(Actor actor, string id, GiveReason request) =>
+        commands.Run(actor.Member, request.RequestId, $"dispute {id}", async now =>
         {
-            if (await queries.Open(by, id) is not { } file || file.LineOf(by.Member) is not { } line)
+            if (await queries.Open(actor, id) is not { } file || file.LineOf(actor.Member) is not { } line)
             {
                 return Rulebook.NotFound;
             }
@@ -231,9 +231,9 @@ public sealed class EvaluationService(
                 ? ElectionRefusals.Reason
                 : desks
                     .Must(
-                        $"update evaluation_grade set dispute = {reason}, disputed_at = {now} where evaluation = {id} and member = {by.Member} and dispute is null"
+                        $"update evaluation_grade set dispute = {reason}, disputed_at = {now} where evaluation = {id} and member = {actor.Member} and dispute is null"
                     )
-                    .Audit(EvaluationActions.Dispute, by.Member, id)
+                    .Audit(EvaluationActions.Dispute, actor.Member, id)
                     .TellPage(file.Evaluation.Node, ElectionNotices.Changed, id);
         });
 
@@ -336,13 +336,13 @@ public sealed class EvaluationService(
 
     /// <summary>Runs a step that the committee takes at one stage.</summary>
     private Task<Refusal?> Lead(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string action,
         Func<Evaluation, bool> isAtStage,
         Func<EvaluationFile, DateTimeOffset, Task<Changes>> decide
-    ) => commands.Run(by.Member, request, $"{action} {id}", async now => await queries.Open(by, id) switch
+    ) => commands.Run(actor.Member, request, $"{action} {id}", async now => await queries.Open(actor, id) switch
             {
                 null => Rulebook.NotFound,
                 { Branch.IsOnCommittee: false } => ElectionRefusals.Committee,

@@ -23,10 +23,10 @@ public sealed record GradeSheet(
 public sealed class GradeSheets(CommandRunner commands, EvaluationQueries queries, Constituencies constituencies)
     : IFeature
 {
-    public Task<Refusal?> Save(Actor by, string id, GradeSheet request) =>
-        commands.Run(by.Member, request.RequestId, $"grade sheet {id}", async now =>
+    public Task<Refusal?> Save(Actor actor, string id, GradeSheet request) =>
+        commands.Run(actor.Member, request.RequestId, $"grade sheet {id}", async now =>
         {
-            if (await queries.Open(by, id) is not { } file)
+            if (await queries.Open(actor, id) is not { } file)
             {
                 return Rulebook.NotFound;
             }

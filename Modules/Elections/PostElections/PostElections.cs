@@ -36,10 +36,10 @@ public sealed class PostElections(
     TimeProvider clock
 ) : IFeature
 {
-    public Task<CommandOutcome> Call(Actor by, string node, CallPostElection request) =>
-        commands.RunFor(by.Member, request.RequestId, $"post {node} {request.Role}", async now =>
+    public Task<CommandOutcome> Call(Actor actor, string node, CallPostElection request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"post {node} {request.Role}", async now =>
         {
-            if (await constituencies.Find(by, node) is not { Sees: true } branch)
+            if (await constituencies.Find(actor, node) is not { Sees: true } branch)
             {
                 return Rulebook.NotFound;
             }
@@ -80,10 +80,10 @@ public sealed class PostElections(
                 .Answer(id);
         });
 
-    public Task<Refusal?> Stand(Actor by, string id, NominateSelf request) =>
-        commands.Run(by.Member, request.RequestId, $"stand {id} {request.Stands}", async now =>
+    public Task<Refusal?> Stand(Actor actor, string id, NominateSelf request) =>
+        commands.Run(actor.Member, request.RequestId, $"stand {id} {request.Stands}", async now =>
         {
-            if (await queries.Open(by, id) is not var (election, branch))
+            if (await queries.Open(actor, id) is not var (election, branch))
             {
                 return Rulebook.NotFound;
             }
@@ -103,25 +103,25 @@ public sealed class PostElections(
                 .Must(
                     $"update post_election set version = version + 1 where id = {id} and stage = {PostStage.Nominating}"
                 )
-                .May($"delete from post_candidate where election = {id} and member = {by.Member}")
+                .May($"delete from post_candidate where election = {id} and member = {actor.Member}")
                 .TellPage(election.Node, ElectionNotices.Changed, id);
             return request.Stands
                 ? changes.Must(
-                    $"insert into post_candidate (election, member, statement) values ({id}, {by.Member}, {statement})"
+                    $"insert into post_candidate (election, member, statement) values ({id}, {actor.Member}, {statement})"
                 )
                 : changes;
         });
 
-    public async Task<Refusal?> Vote(Actor by, string id, VoteForPost request)
+    public async Task<Refusal?> Vote(Actor actor, string id, VoteForPost request)
     {
-        if (await queries.Open(by, id) is not var (election, _))
+        if (await queries.Open(actor, id) is not var (election, _))
         {
             return Rulebook.NotFound;
         }
 
         if (request.Round != election.Round || ValidateStage(election, PostStage.Voting, clock.Now()) is not null)
         {
-            return await boxes.HasTaken(election.BoxOf(request.Round), by.Member, request.RequestId)
+            return await boxes.HasTaken(election.BoxOf(request.Round), actor.Member, request.RequestId)
                 ? null
                 : BoxRefusals.Closed;
         }
@@ -129,7 +129,7 @@ public sealed class PostElections(
         var refusal =
             request.Choice < 0
                 ? Rulebook.Invalid
-                : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(by, request.RequestId, [request.Choice]);
+                : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(actor, request.RequestId, [request.Choice]);
         if (refusal is null)
         {
             grains.GetGrain<IBranchGrain>(election.Node).Notice(new Notice(ElectionNotices.Changed, id)).Ignore();
@@ -138,10 +138,10 @@ public sealed class PostElections(
         return refusal;
     }
 
-    public Task<Refusal?> Accept(Actor by, string id, WinnersAnswer request) =>
-        commands.Run(by.Member, request.RequestId, $"accept {id} {request.Accepts}", async now =>
+    public Task<Refusal?> Accept(Actor actor, string id, WinnersAnswer request) =>
+        commands.Run(actor.Member, request.RequestId, $"accept {id} {request.Accepts}", async now =>
         {
-            if (await queries.Open(by, id) is not var (election, branch))
+            if (await queries.Open(actor, id) is not var (election, branch))
             {
                 return Rulebook.NotFound;
             }
@@ -149,7 +149,7 @@ public sealed class PostElections(
             if (
                 (
                     ValidateStage(election, PostStage.Won, now)
-                    ?? (election.Winner == by.Member ? null : ElectionRefusals.Winner)
+                    ?? (election.Winner == actor.Member ? null : ElectionRefusals.Winner)
                 ) is
                 { } refusal
             )
@@ -164,14 +164,14 @@ public sealed class PostElections(
                         EndsAt = null,
                     }
                 )
-                .May($"{ElectionNotices.Withdraw(id)} and member = {by.Member}");
+                .May($"{ElectionNotices.Withdraw(id)} and member = {actor.Member}");
             if (!request.Accepts)
             {
                 return changes.Audit(PostActions.Decline, election.Node, id);
             }
 
             var outgoing = (await offices.Running(election.Node, now)).Where(it =>
-                it.Role == election.Role && (it.Reason is null || it.Member == by.Member)
+                it.Role == election.Role && (it.Reason is null || it.Member == actor.Member)
             );
             return PostRules.ValidateStand(branch, election)
                 ?? changes.Then(
@@ -179,15 +179,15 @@ public sealed class PostElections(
                         election.Node,
                         id,
                         outgoing,
-                        [(by.Member, election.Role)],
+                        [(actor.Member, election.Role)],
                         election.Years,
                         now
                     )
                 );
         });
 
-    public Task<Refusal?> Cancel(Actor by, string id, GiveReason request) =>
-        commands.Run(by.Member, request.RequestId, $"cancel {id}", async now => await queries.Open(by, id) switch
+    public Task<Refusal?> Cancel(Actor actor, string id, GiveReason request) =>
+        commands.Run(actor.Member, request.RequestId, $"cancel {id}", async now => await queries.Open(actor, id) switch
             {
                 null => Rulebook.NotFound,
                 (_, { Organises: false }) => ElectionRefusals.Committee,

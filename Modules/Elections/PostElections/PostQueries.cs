@@ -30,8 +30,8 @@ public sealed record PostElectionsView(bool MayCall, IReadOnlyList<PostElection>
 
 public sealed class PostQueries(HubDatabase database, Constituencies constituencies, SecretBoxes boxes) : IFeature
 {
-    public async Task<PostElectionsView?> List(Actor by, string node) =>
-        await constituencies.FindOnRecord(by, node) is { Sees: true } branch
+    public async Task<PostElectionsView?> List(Actor actor, string node) =>
+        await constituencies.FindOnRecord(actor, node) is { Sees: true } branch
             ? new PostElectionsView(
                 branch is { IsBranch: true, Organises: true, HasEnded: false },
                 await database.Query<PostElection>(
@@ -40,9 +40,9 @@ public sealed class PostQueries(HubDatabase database, Constituencies constituenc
             )
             : null;
 
-    public async Task<PostElectionView?> Read(Actor by, string id)
+    public async Task<PostElectionView?> Read(Actor actor, string id)
     {
-        if (await Open(by, id, onRecord: true) is not var (election, branch))
+        if (await Open(actor, id, onRecord: true) is not var (election, branch))
         {
             return null;
         }
@@ -66,7 +66,7 @@ public sealed class PostQueries(HubDatabase database, Constituencies constituenc
             branch.Node.Name,
             await Candidates(id),
             rounds,
-            await boxes.Own(election.Box, by.Member),
+            await boxes.Own(election.Box, actor.Member),
             branch.Organises,
             PostRules.ValidateStand(branch, election)
         );
@@ -76,14 +76,14 @@ public sealed class PostQueries(HubDatabase database, Constituencies constituenc
     /// Null for a stranger. A voter who has left the branch is still a voter, because the electorate can't change.
     /// </summary>
     internal async Task<(PostElection Election, Constituency Branch)?> Open(
-        Actor by,
+        Actor actor,
         string id,
         bool onRecord = false
     ) =>
         await database.First<PostElection>($"select * from post_election where id = {id}") is { } election
-        && await (onRecord ? constituencies.FindOnRecord(by, election.Node) : constituencies.Find(by, election.Node))
+        && await (onRecord ? constituencies.FindOnRecord(actor, election.Node) : constituencies.Find(actor, election.Node))
             is { } branch
-        && (branch.Sees || await boxes.Own(election.Box, by.Member) != OwnBallot.None)
+        && (branch.Sees || await boxes.Own(election.Box, actor.Member) != OwnBallot.None)
             ? (election, branch)
             : null;
 

@@ -18,18 +18,18 @@ public sealed class BackfillBatches(
 ) : IFeature
 {
     /// <param name="doubtful">False leaves the drafts with doubts unsigned, and true signs them as seen. With null, the first of them refuses.</param>
-    public async Task<Refusal?> Sign(Actor by, string id, bool? doubtful = null) =>
-        await batches.Find(by, id) switch
+    public async Task<Refusal?> Sign(Actor actor, string id, bool? doubtful = null) =>
+        await batches.Find(actor, id) switch
         {
             null => Rulebook.NotFound,
             { State: not BackfillState.Entered } => BackfillRefusals.NotEntered,
-            _ => await Each(id, static it => it.State == GatheringState.Closed, it => SignDraft(by, it, doubtful)),
+            _ => await Each(id, static it => it.State == GatheringState.Closed, it => SignDraft(actor, it, doubtful)),
         };
 
     /// <summary>A batch that still waits is withdrawn.</summary>
-    public async Task<Refusal?> Void(Actor by, string id, VoidMeeting request)
+    public async Task<Refusal?> Void(Actor actor, string id, VoidMeeting request)
     {
-        if (await batches.Find(by, id) is not { } batch)
+        if (await batches.Find(actor, id) is not { } batch)
         {
             return Rulebook.NotFound;
         }
@@ -40,17 +40,17 @@ public sealed class BackfillBatches(
         }
 
         return batch.State == BackfillState.Waiting
-            ? await entries.Withdraw(by, batch, request.RequestId, reason)
-            : await commands.Around(by.Member, request.RequestId, $"withdraw {id}", () =>
+            ? await entries.Withdraw(actor, batch, request.RequestId, reason)
+            : await commands.Around(actor.Member, request.RequestId, $"withdraw {id}", () =>
                 Each(
                     id,
                     static it => !it.Voided,
-                    it => voids.Void(by, it.Charter.Id, new VoidMeeting(Ids.New("r-"), reason))
+                    it => voids.Void(actor, it.Charter.Id, new VoidMeeting(Ids.New("r-"), reason))
                 )
             );
     }
 
-    private async Task<Refusal?> SignDraft(Actor by, GatheringSummary meeting, bool? doubtful)
+    private async Task<Refusal?> SignDraft(Actor actor, GatheringSummary meeting, bool? doubtful)
     {
         var seen = doubtful is null ? [] : Array.ConvertAll(await check.Working(meeting, null), static it => it.Key);
         if (doubtful == false && seen is not [])
@@ -59,7 +59,7 @@ public sealed class BackfillBatches(
         }
 
         var remarks = (await records.Working(meeting, null)).Remarks;
-        return (await minutes.Sign(by, meeting, new SignMinutes(1, remarks, null, null, Seen: seen))).Refusal;
+        return (await minutes.Sign(actor, meeting, new SignMinutes(1, remarks, null, null, Seen: seen))).Refusal;
     }
 
     /// <summary>Answers the first refusal, with the meeting that it is about.</summary>

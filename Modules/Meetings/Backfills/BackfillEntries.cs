@@ -32,22 +32,22 @@ public sealed class BackfillEntries(
 {
     private static readonly TimeSpan FirstDays = TimeSpan.FromDays(90);
 
-    public async Task<(Refusal? Refusal, PastMeetingEntered? Entered)> Enter(Actor by, string node, EnterLate request)
+    public async Task<(Refusal? Refusal, PastMeetingEntered? Entered)> Enter(Actor actor, string node, EnterLate request)
     {
         if (request.Ledger is null && LateEntries.IsRecent(request.HeldAt, clock.Now()))
         {
-            var late = await entries.Enter(by, node, request);
+            var late = await entries.Enter(actor, node, request);
             return (late.Refusal, late.Refusal is null ? new PastMeetingEntered(late.Result, null) : null);
         }
 
-        var (refusal, batch) = await commands.RunFor(by.Member, request.RequestId, $"{node}/backfill", async now =>
+        var (refusal, batch) = await commands.RunFor(actor.Member, request.RequestId, $"{node}/backfill", async now =>
         {
-            if (await entries.Find(by, node) is not { } host)
+            if (await entries.Find(actor, node) is not { } host)
             {
                 return Rulebook.NotFound;
             }
 
-            return await Batch(by, host, [new PastMeeting(host, request)], now);
+            return await Batch(actor, host, [new PastMeeting(host, request)], now);
         });
         return refusal is not null
             ? (refusal, null)
@@ -62,24 +62,24 @@ public sealed class BackfillEntries(
             );
     }
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideBackfill request) =>
-        commands.Run(by.Member, request.RequestId, $"decide {id}", async now =>
+    public Task<Refusal?> Decide(Actor actor, string id, DecideBackfill request) =>
+        commands.Run(actor.Member, request.RequestId, $"decide {id}", async now =>
         {
-            if (await batches.Find(by, id) is not { } batch)
+            if (await batches.Find(actor, id) is not { } batch)
             {
                 return Rulebook.NotFound;
             }
 
             var reason = Texts.Required(() => request.Reason);
             if (
-                (batch.Approval.Check(by) ?? (request.Agree || reason is not null ? null : BackfillRefusals.Reason)) is
+                (batch.Approval.Check(actor) ?? (request.Agree || reason is not null ? null : BackfillRefusals.Reason)) is
                 { } refusal
             )
             {
                 return refusal;
             }
 
-            var changes = End(batch, request.Agree ? BackfillState.Entered : BackfillState.Declined, by, reason)
+            var changes = End(batch, request.Agree ? BackfillState.Entered : BackfillState.Declined, actor, reason)
                 .Audit(request.Agree ? BackfillActions.Agree : BackfillActions.Decline, batch.Node, id);
             if (request.Agree)
             {
@@ -89,8 +89,8 @@ public sealed class BackfillEntries(
                 };
                 var notice = new FlowNotice(Flow.Backfill, FlowEvent.Granted, batch.NodeName, $"/org/backfills/{id}");
                 return changes
-                    .Then(agreed.Store(by, reason ?? "", now))
-                    .Then(notice.Send([batch.EnteredBy], by.Member, now))
+                    .Then(agreed.Store(actor, reason ?? "", now))
+                    .Then(notice.Send([batch.EnteredBy], actor.Member, now))
                     .Then(await EnterWaiting(batch, now));
             }
 
@@ -98,18 +98,18 @@ public sealed class BackfillEntries(
             {
                 Members = [batch.EnteredBy],
             };
-            return changes.Then(note.By(by, reason, now));
+            return changes.Then(note.By(actor, reason, now));
         });
 
     /// <summary>Takes back a batch that still waits.</summary>
-    internal Task<Refusal?> Withdraw(Actor by, BatchRow batch, string? request, string reason) =>
-        commands.Run(by.Member, request, $"withdraw {batch.Id}", async now =>
-            await batches.Find(by, batch.Id) is { State: BackfillState.Waiting }
-                ? End(batch, BackfillState.Withdrawn, by, reason)
+    internal Task<Refusal?> Withdraw(Actor actor, BatchRow batch, string? request, string reason) =>
+        commands.Run(actor.Member, request, $"withdraw {batch.Id}", async now =>
+            await batches.Find(actor, batch.Id) is { State: BackfillState.Waiting }
+                ? End(batch, BackfillState.Withdrawn, actor, reason)
                     .Audit(BackfillActions.Withdraw, batch.Node, batch.Id)
                     .Then(
                         new DecisionRecord(AmendmentKind.BackfillWithdrawn, batch.Id, batch.NodeName).Store(
-                            by,
+                            actor,
                             reason,
                             now
                         )
@@ -118,7 +118,7 @@ public sealed class BackfillEntries(
         );
 
     /// <summary>Whether the level above has to agree to these meetings of a branch, or of its groups.</summary>
-    internal async Task<bool> NeedsAbove(Actor by, NodeRow place, IEnumerable<PastMeeting> meetings, DateTimeOffset now)
+    internal async Task<bool> NeedsAbove(Actor actor, NodeRow place, IEnumerable<PastMeeting> meetings, DateTimeOffset now)
     {
         if (meetings.All(it => LateEntries.IsRecent(it.Entry.HeldAt, now)))
         {
@@ -131,7 +131,7 @@ public sealed class BackfillEntries(
         string[] above = path.Split('/', StringSplitOptions.RemoveEmptyEntries)[..^1];
         return now - since > FirstDays
             && above.Length > 0
-            && Rights.AuthorizeSuperior(by, path) is not null
+            && Rights.AuthorizeSuperior(actor, path) is not null
             && await database.First<long>(
                 $"""
                 select count(*) from office o where o.node in {above}
@@ -141,22 +141,22 @@ public sealed class BackfillEntries(
     }
 
     /// <summary>Answers the batch's id.</summary>
-    internal async Task<Changes> Batch(Actor by, NodeRow place, IReadOnlyList<PastMeeting> meetings, DateTimeOffset now)
+    internal async Task<Changes> Batch(Actor actor, NodeRow place, IReadOnlyList<PastMeeting> meetings, DateTimeOffset now)
     {
         var (id, branch) = (Ids.New("bf-"), BranchOf(place));
-        var waits = await NeedsAbove(by, place, meetings, now);
+        var waits = await NeedsAbove(actor, place, meetings, now);
         var changes = new Changes().Must(
             $"""
             insert into backfill_batch (id, node, state, entered_by, entered_name, at)
             values ({id}, {branch}, {(
                 waits ? BackfillState.Waiting : BackfillState.Entered
-            )}, {by.Member}, {by.Name}, {now})
+            )}, {actor.Member}, {actor.Name}, {now})
             """
         );
         foreach (var (host, entry) in meetings)
         {
             var meeting = RoomId.New(RoomKind.Meeting);
-            var stored = await entries.Decide(by, host, entry, meeting, isBackfill: true, now);
+            var stored = await entries.Decide(actor, host, entry, meeting, isBackfill: true, now);
             if (stored.Refusal is not null)
             {
                 return stored;
@@ -192,11 +192,11 @@ public sealed class BackfillEntries(
 
     internal static string BranchOf(NodeRow place) => place.Kind == NodeKind.Group ? place.Parent! : place.Id;
 
-    private static Changes End(BatchRow batch, BackfillState state, Actor by, string? reason) =>
+    private static Changes End(BatchRow batch, BackfillState state, Actor actor, string? reason) =>
         new Changes()
             .Must(
                 $"""
-                update backfill_batch set state = {state}, decided_by = {by.Member}, reason = {reason}
+                update backfill_batch set state = {state}, decided_by = {actor.Member}, reason = {reason}
                 where id = {batch.Id} and state = 'Waiting'
                 """
             )

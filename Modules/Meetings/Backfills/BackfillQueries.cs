@@ -75,7 +75,7 @@ internal sealed record BatchRow(
         new(Flow.Backfill, BackfillRefusals.Own)
         {
             Authors = [EnteredBy],
-            Officer = by => Rights.AuthorizeSuperior(by, Path),
+            Officer = actor => Rights.AuthorizeSuperior(actor, Path),
             Settled = State == BackfillState.Waiting ? null : BackfillRefusals.Decided,
         };
 }
@@ -91,9 +91,9 @@ public sealed class BackfillQueries(
 ) : IFeature, IApprovals
 {
     /// <summary>The latest first; null if the reader enters no meetings there.</summary>
-    public async Task<IReadOnlyList<BackfillLine>?> Of(Actor by, string node)
+    public async Task<IReadOnlyList<BackfillLine>?> Of(Actor actor, string node)
     {
-        if (await entries.Find(by, node) is not { } place || !LateEntries.Enters(by, place))
+        if (await entries.Find(actor, node) is not { } place || !LateEntries.Enters(actor, place))
         {
             return null;
         }
@@ -102,16 +102,16 @@ public sealed class BackfillQueries(
             $"""
             select b.id, b.state, b.entered_name as "by", b.at, (select count(*) from backfill f where f.batch = b.id) as meetings
             from backfill_batch b where b.node = {BackfillEntries.BranchOf(place)}
-                and (b.entered_by = {by.Member} or {Rights.AuthorizeOfficer(by, place.Path) is null
+                and (b.entered_by = {actor.Member} or {Rights.AuthorizeOfficer(actor, place.Path) is null
                 && place.Kind != NodeKind.Group} = 1)
             order by b.at desc, b.id limit {Paging.Max}
             """
         );
     }
 
-    public async Task<BackfillBatch?> Read(Actor by, string id)
+    public async Task<BackfillBatch?> Read(Actor actor, string id)
     {
-        if (await Find(by, id) is not { } batch)
+        if (await Find(actor, id) is not { } batch)
         {
             return null;
         }
@@ -147,11 +147,11 @@ public sealed class BackfillQueries(
                     }
                 ),
             ],
-            batch.Approval.Admits(by),
-            held.Values.Any(it => it.Terms.State == GatheringState.Closed && PlanRules.MaySign(it.Charter, by)),
+            batch.Approval.Admits(actor),
+            held.Values.Any(it => it.Terms.State == GatheringState.Closed && PlanRules.MaySign(it.Charter, actor)),
             batch.State == BackfillState.Waiting
-                ? !batch.Approval.Admits(by)
-                : held.Values.Any(it => VoidRules.AuthorizeVoid(by, it, hasResult: false) is null)
+                ? !batch.Approval.Admits(actor)
+                : held.Values.Any(it => VoidRules.AuthorizeVoid(actor, it, hasResult: false) is null)
         )
         {
             Amendments = await amendments.Of(id),
@@ -180,9 +180,9 @@ public sealed class BackfillQueries(
         ));
     }
 
-    internal async Task<BatchRow?> Find(Actor by, string id) =>
+    internal async Task<BatchRow?> Find(Actor actor, string id) =>
         await database.First<BatchRow>($"{Select} where b.id = {id}") is { } batch
-        && (Rights.AuthorizeOfficer(by, batch.Path) is null || (batch.EnteredBy == by.Member && by.Offices.Length > 0))
+        && (Rights.AuthorizeOfficer(actor, batch.Path) is null || (batch.EnteredBy == actor.Member && actor.Offices.Length > 0))
             ? batch
             : null;
 

@@ -18,33 +18,33 @@ public sealed class BackfillRoutes : IRoutes
     {
         api.MapLazyPost(
             "/nodes/{id}/backfills",
-            async (string id, EnterLate request, Acting by, BackfillEntries entries) =>
-                Answers.Either(await entries.Enter(by, id, request))
+            async (string id, EnterLate request, Acting acting, BackfillEntries entries) =>
+                Answers.Either(await entries.Enter(acting, id, request))
         );
-        api.MapLazyGet("/nodes/{id}/backfills", async (string id, Acting by, BackfillQueries batches) =>
-                Answers.Found(await batches.Of(by, id) is { } lines ? new BackfillLinesView(lines) : null)
+        api.MapLazyGet("/nodes/{id}/backfills", async (string id, Acting acting, BackfillQueries batches) =>
+                Answers.Found(await batches.Of(acting, id) is { } lines ? new BackfillLinesView(lines) : null)
             )
             .Shows(Shown.Office);
         api.MapLazyPost("/nodes/{id}/backfills/import", Import)
             .Shows(Shown.Attendance, RosterActions.Look, "all")
             .TakesTable();
         api.MapLazyGet("/backfills/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
-        api.MapLazyGet("/backfills/{id}", async (string id, Acting by, BackfillQueries batches) =>
-                Answers.Found(await batches.Read(by, id))
+        api.MapLazyGet("/backfills/{id}", async (string id, Acting acting, BackfillQueries batches) =>
+                Answers.Found(await batches.Read(acting, id))
             )
             .Shows(Shown.Office);
         api.MapLazyPost(
             "/backfills/{id}/decide",
-            async (string id, DecideBackfill request, Acting by, BackfillEntries entries) =>
-                Answers.Done(await entries.Decide(by, id, request))
+            async (string id, DecideBackfill request, Acting acting, BackfillEntries entries) =>
+                Answers.Done(await entries.Decide(acting, id, request))
         );
-        api.MapLazyPost("/backfills/{id}/sign", async (string id, bool? doubtful, Acting by, BackfillBatches batches) =>
-            Answers.Done(await batches.Sign(by, id, doubtful))
+        api.MapLazyPost("/backfills/{id}/sign", async (string id, bool? doubtful, Acting acting, BackfillBatches batches) =>
+            Answers.Done(await batches.Sign(acting, id, doubtful))
         );
         api.MapLazyPost(
             "/backfills/{id}/void",
-            async (string id, VoidMeeting request, Acting by, BackfillBatches batches) =>
-                Answers.Done(await batches.Void(by, id, request))
+            async (string id, VoidMeeting request, Acting acting, BackfillBatches batches) =>
+                Answers.Done(await batches.Void(acting, id, request))
         );
     }
 
@@ -73,14 +73,14 @@ public sealed class BackfillRoutes : IRoutes
         string id,
         string? requestId,
         bool? check,
-        Acting by,
+        Acting acting,
         MeetingSheet sheet,
         Showing showing,
         HttpContext context
     )
     {
-        var (refusal, place) = await sheet.Open(by, id);
-        showing.ReadAs(MeetingSheet.ReaderOf(by, place));
+        var (refusal, place) = await sheet.Open(acting, id);
+        showing.ReadAs(MeetingSheet.ReaderOf(acting, place));
         return refusal
             ?? await TableUpload.Take<MeetingsImported>(
                 context,
@@ -89,7 +89,7 @@ public sealed class BackfillRoutes : IRoutes
                 async (file, choices) =>
                 {
                     var (refused, done) = await sheet.Import(
-                        by,
+                        acting,
                         requestId,
                         place!,
                         file,

@@ -54,16 +54,16 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         heldAt is { } at && IsInReach(at, now) ? at.Moment() : now;
 
     /// <summary>Returns the meeting's id.</summary>
-    public Task<CommandOutcome> Enter(Actor by, string node, EnterLate request) =>
-        commands.RunFor(by.Member, request.RequestId, $"{node}/late/{request.HeldAt}", async now =>
+    public Task<CommandOutcome> Enter(Actor actor, string node, EnterLate request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"{node}/late/{request.HeldAt}", async now =>
         {
-            if (await Find(by, node) is not { } place)
+            if (await Find(actor, node) is not { } place)
             {
                 return Rulebook.NotFound;
             }
 
             var id = RoomId.New(RoomKind.Meeting);
-            return (await Decide(by, place, request, id, isBackfill: false, now)).Answer(id);
+            return (await Decide(actor, place, request, id, isBackfill: false, now)).Answer(id);
         });
 
     /// <summary>The beginning of last year.</summary>
@@ -71,14 +71,14 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         HubCalendar.Usual.At(new DateOnly(HubCalendar.Usual.DateOf(now).Year - 1, 1, 1), TimeOnly.MinValue);
 
     /// <summary>Whether somebody holds a post that enters meetings of some kind there.</summary>
-    internal static bool Enters(Actor by, NodeRow place) =>
-        IsClerkAbove(by, place)
-        || AsOfficer(by, place).Offices.Any(o => place.Path.StartsWith(o.Path, StringComparison.Ordinal));
+    internal static bool Enters(Actor actor, NodeRow place) =>
+        IsClerkAbove(actor, place)
+        || AsOfficer(actor, place).Offices.Any(o => place.Path.StartsWith(o.Path, StringComparison.Ordinal));
 
     /// <summary>The 党务干事 of an organisation above, who has no other post there.</summary>
-    internal static bool IsClerkAbove(Actor by, NodeRow place) =>
-        by.TrustedOffices.Any(o => o.Role == Role.Clerk && TreeRules.IsWithin(place.Path, o.Path))
-        && !AsOfficer(by, place).Offices.Any(o => TreeRules.IsWithin(place.Path, o.Path));
+    internal static bool IsClerkAbove(Actor actor, NodeRow place) =>
+        actor.TrustedOffices.Any(o => o.Role == Role.Clerk && TreeRules.IsWithin(place.Path, o.Path))
+        && !AsOfficer(actor, place).Offices.Any(o => TreeRules.IsWithin(place.Path, o.Path));
 
     internal static Refusal? ValidatePeople(EnterLate request, IReadOnlyList<RosterLine> roster)
     {
@@ -95,13 +95,13 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             : null;
     }
 
-    internal async Task<NodeRow?> Find(Actor by, string node) =>
-        await summoning.Find(by, node) is { } place && !OutsideTree.IsOutside(place.Path) ? place : null;
+    internal async Task<NodeRow?> Find(Actor actor, string node) =>
+        await summoning.Find(actor, node) is { } place && !OutsideTree.IsOutside(place.Path) ? place : null;
 
     /// <summary>Everything but the people.</summary>
-    internal async Task<Refusal?> Validate(Actor by, NodeRow place, EnterLate request, bool isBackfill, DateTimeOffset now) =>
+    internal async Task<Refusal?> Validate(Actor actor, NodeRow place, EnterLate request, bool isBackfill, DateTimeOffset now) =>
         (
-            await Caller(by, place) is { } caller
+            await Caller(actor, place) is { } caller
                 ? await summoning.AuthorizePast(AsOfficer(caller, place), place, request.Type, MomentInReach(request.HeldAt, now))
                 : AgendaRefusals.NoChair
         )
@@ -113,17 +113,17 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
                 : null
         )
         ?? ValidateTime(request, isBackfill, now)
-        ?? YearlyMeetings.CheckYear(Charter(by, place, request), AgendaItem.Checked(request.Agenda ?? [])!)
+        ?? YearlyMeetings.CheckYear(Charter(actor, place, request), AgendaItem.Checked(request.Agenda ?? [])!)
         ?? ValidateFields(request);
 
-    internal async Task<IReadOnlyList<RosterLine>> Roster(Actor by, NodeRow place, EnterLate request) =>
-        await database.Query<RosterLine>(await summoning.PastRoster(Charter(by, place, request)));
+    internal async Task<IReadOnlyList<RosterLine>> Roster(Actor actor, NodeRow place, EnterLate request) =>
+        await database.Query<RosterLine>(await summoning.PastRoster(Charter(actor, place, request)));
 
     /// <summary>What stores the meeting under this id.</summary>
     /// <param name="isBackfill">It may be older than 7 days, and nobody is told.</param>
     /// <param name="typedAt">Where it has waited for the level above.</param>
     internal async Task<Changes> Decide(
-        Actor by,
+        Actor actor,
         NodeRow place,
         EnterLate request,
         string id,
@@ -132,26 +132,26 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         DateTimeOffset? typedAt = null
     )
     {
-        if (await Validate(by, place, request, isBackfill, typedAt ?? now) is { } refusal)
+        if (await Validate(actor, place, request, isBackfill, typedAt ?? now) is { } refusal)
         {
             return refusal;
         }
 
-        var caller = (await Caller(by, place))!;
+        var caller = (await Caller(actor, place))!;
         var (charter, roster) = (
             Charter(caller, place, request) with
             {
                 Id = id,
                 SummonedAt = now,
             },
-            await Roster(by, place, request)
+            await Roster(actor, place, request)
         );
         if (ValidatePeople(request, roster) is { } wrong)
         {
             return wrong;
         }
 
-        roster = await WithoutUnseen(by, place, request, roster);
+        roster = await WithoutUnseen(actor, place, request, roster);
         Sql twin = $"""
             select t.summoner_name from gathering t
             where t.node_path = {place.Path} and t.node = {place.Id} and t.type = {request.Type} and t.state in ('Closed', 'Signed')
@@ -171,7 +171,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
                 return AgendaRefusals.NoChair;
             }
 
-            roles = roles with { Chair = chair, Recorder = NamedPerson.Of(by) };
+            roles = roles with { Chair = chair, Recorder = NamedPerson.Of(actor) };
         }
 
         string[] present = [.. (request.Present ?? []).Distinct()];
@@ -180,7 +180,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         [
             .. (request.Excused ?? [])
                 .Distinct()
-                .Select(member => new Excuse(member, ReasonOf(member, request), by.Member, now)),
+                .Select(member => new Excuse(member, ReasonOf(member, request), actor.Member, now)),
         ];
         Array.ForEach(excuses, room.Attendance.Apply);
         // Whether somebody has signed in since says nothing about a meeting of months ago.
@@ -189,7 +189,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             .Must($"update node set name = name where id = {place.Id} and not exists ({twin})")
             .Then(Store(room, roster, present, facts, request.Ledger?.Counted))
             .Then(StoreLedger(id, request, roster))
-            .Then(Tell(isBackfill ? [] : present.Where(it => it != by.Member), charter))
+            .Then(Tell(isBackfill ? [] : present.Where(it => it != actor.Member), charter))
             .Audit(VoteActions.EnterLate, id);
         // Whoever types a record need not have chaired the meeting.
         return FieldsOf(request)
@@ -202,7 +202,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
     /// the signer.
     /// </summary>
     private async Task<IReadOnlyList<RosterLine>> WithoutUnseen(
-        Actor by,
+        Actor actor,
         NodeRow place,
         EnterLate request,
         IReadOnlyList<RosterLine> roster
@@ -217,27 +217,27 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             .Where(static it => it.Expected)
             .Select(static it => it.Member)
             .Except([.. request.Present ?? [], .. request.Excused ?? []]);
-        var unseen = await names.Withheld(new NodeOnRecord(place, by).AsReader(), unmarked);
+        var unseen = await names.Withheld(new NodeOnRecord(place, actor).AsReader(), unmarked);
         return [.. roster.Where(it => !unseen.Contains(it.Member))];
     }
 
     // An entry proves a duty on one person's word, so the post of 运营官 is not enough.
     // A clerk's entry waits for the chair's signature.
-    private static Actor AsOfficer(Actor by, NodeRow place) =>
-        by with
+    private static Actor AsOfficer(Actor actor, NodeRow place) =>
+        actor with
         {
             Offices =
             [
-                .. by.Offices.Where(o => Rights.IsOfficer(o.Role) || (o.Role == Role.Clerk && o.Path == place.Path)),
+                .. actor.Offices.Where(o => Rights.IsOfficer(o.Role) || (o.Role == Role.Clerk && o.Path == place.Path)),
             ],
         };
 
     /// <summary>A clerk above enters a meeting for the branch's secretary, who checks and signs it. Null if there is none.</summary>
-    public async Task<Actor?> Caller(Actor by, NodeRow place)
+    public async Task<Actor?> Caller(Actor actor, NodeRow place)
     {
-        if (!IsClerkAbove(by, place))
+        if (!IsClerkAbove(actor, place))
         {
-            return by;
+            return actor;
         }
 
         var (branch, path) =
@@ -253,9 +253,9 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             ? reason
             : Excuse.NoReason;
 
-    private GatheringCharter Charter(Actor by, NodeRow place, EnterLate request) =>
+    private GatheringCharter Charter(Actor actor, NodeRow place, EnterLate request) =>
         (
-            summoning.Charter(by, place, request.Type) with
+            summoning.Charter(actor, place, request.Type) with
             {
                 Subtree = true,
                 Topic = PlainText.Clean(request.Topic),

@@ -30,14 +30,14 @@ public sealed class MeetingSheet(
     private const int MaxMeetings = 200;
 
     /// <summary>What can be refused before the file is read.</summary>
-    public async Task<(Refusal? Refusal, NodeRow? Place)> Open(Actor by, string node) =>
-        await entries.Find(by, node) is not { } place ? (Rulebook.NotFound, null)
-        : LateEntries.Enters(by, place) ? (null, place)
+    public async Task<(Refusal? Refusal, NodeRow? Place)> Open(Actor actor, string node) =>
+        await entries.Find(actor, node) is not { } place ? (Rulebook.NotFound, null)
+        : LateEntries.Enters(actor, place) ? (null, place)
         : (RightRefusals.OfficerOnly, null);
 
     /// <param name="write">False only checks the file, and answers whatever is wrong with it in the preview.</param>
     public async Task<(Refusal? Refusal, MeetingsImported? Done)> Import(
-        Actor by,
+        Actor actor,
         string? request,
         NodeRow place,
         TableFile file,
@@ -45,25 +45,25 @@ public sealed class MeetingSheet(
         bool write
     )
     {
-        var known = await KnownPeople(by, place);
+        var known = await KnownPeople(actor, place);
         var names = new TableNames(known.Values.Select(static it => it.Name));
         var parts = new MeetingParts(Reading());
-        var (_, read) = await Read(by, place, Reading(), parts, known, clock.Now());
+        var (_, read) = await Read(actor, place, Reading(), parts, known, clock.Now());
         if (!write)
         {
             return (null, read);
         }
 
-        var (refusal, batch) = await commands.RunFor(by.Member, request, $"import meetings {place.Id}", async now =>
+        var (refusal, batch) = await commands.RunFor(actor.Member, request, $"import meetings {place.Id}", async now =>
         {
-            var (meetings, found) = await Read(by, place, Reading(), parts, known, now);
+            var (meetings, found) = await Read(actor, place, Reading(), parts, known, now);
             if (found.Preview.Problems is [var first, ..])
             {
                 var line = first.Places.FirstOrDefault()?.Line ?? 1;
                 return new TableProblem(line, first.Kind, first.Zh, first.En).Refusing(BackfillRefusals.File);
             }
 
-            return meetings.Count == 0 ? new Changes() : await backfills.Batch(by, place, meetings, now);
+            return meetings.Count == 0 ? new Changes() : await backfills.Batch(actor, place, meetings, now);
         });
         return (refusal, refusal is null ? read with { Batch = batch is { Length: > 0 } ? batch : null } : null);
 
@@ -71,7 +71,7 @@ public sealed class MeetingSheet(
     }
 
     private async Task<(List<PastMeeting> Meetings, MeetingsImported Read)> Read(
-        Actor by,
+        Actor actor,
         NodeRow place,
         TableReading reading,
         MeetingParts parts,
@@ -138,7 +138,7 @@ public sealed class MeetingSheet(
                     ).In(MeetingColumns.Day)
                 );
             }
-            else if (await WithPeople(by, meeting, line, lines, people, everybody, reading, now) is { } whole)
+            else if (await WithPeople(actor, meeting, line, lines, people, everybody, reading, now) is { } whole)
             {
                 meetings.Add(whole);
             }
@@ -150,7 +150,7 @@ public sealed class MeetingSheet(
         }
 
         meetings.Sort(static (a, b) => a.Entry.HeldAt.CompareTo(b.Entry.HeldAt));
-        var waits = await backfills.NeedsAbove(by, place, meetings, now);
+        var waits = await backfills.NeedsAbove(actor, place, meetings, now);
         return (
             meetings,
             new MeetingsImported(meetings.Count, skipped, waits, [.. people.Questions], reading.Preview())
@@ -159,7 +159,7 @@ public sealed class MeetingSheet(
 
     /// <summary>Null if the line has a problem, or waits for a tick.</summary>
     private async Task<PastMeeting?> WithPeople(
-        Actor by,
+        Actor actor,
         PastMeeting meeting,
         TableRecord line,
         IReadOnlyList<TableRecord> lines,
@@ -170,16 +170,16 @@ public sealed class MeetingSheet(
     )
     {
         var (host, entry) = meeting;
-        var refusal = await entries.Validate(by, host, entry, isBackfill: true, now);
+        var refusal = await entries.Validate(actor, host, entry, isBackfill: true, now);
         if (refusal is null)
         {
-            var (before, roster) = (reading.Problems.Count, await entries.Roster(by, host, entry));
+            var (before, roster) = (reading.Problems.Count, await entries.Roster(actor, host, entry));
             var committee =
                 !entry.Type.IsCommittee()
                 && AttendanceCell.Committee.IsMatch(
                     line.Plain(MeetingColumns.Present) + line.Plain(MeetingColumns.Came)
                 )
-                    ? await entries.Roster(by, host, entry with { Type = GatheringType.BranchCommittee })
+                    ? await entries.Roster(actor, host, entry with { Type = GatheringType.BranchCommittee })
                     : null;
             var day = new MeetingDay(
                 [.. roster.Where(static it => it.Expected)],
@@ -215,12 +215,12 @@ public sealed class MeetingSheet(
     }
 
     /// <summary>Whoever enters a meeting answers for its attendance, unless they only type it for the officers of a branch below.</summary>
-    public static ListReader ReaderOf(Actor by, NodeRow? place) =>
-        place is not null && LateEntries.IsClerkAbove(by, place)
-            ? new ListReader(by, place.Path) { IsOneRoster = true }
-            : new ListReader(by, place?.Path) { KeepsList = true };
+    public static ListReader ReaderOf(Actor actor, NodeRow? place) =>
+        place is not null && LateEntries.IsClerkAbove(actor, place)
+            ? new ListReader(actor, place.Path) { IsOneRoster = true }
+            : new ListReader(actor, place?.Path) { KeepsList = true };
 
-    private async Task<Dictionary<string, KnownPerson>> KnownPeople(Actor by, NodeRow place)
+    private async Task<Dictionary<string, KnownPerson>> KnownPeople(Actor actor, NodeRow place)
     {
         Sql nodes = $"select id from node where id = {place.Id} or parent = {place.Id}";
         var people = await database.Query<(string Id, string Name, bool IsPartyMember)>(
@@ -233,7 +233,7 @@ public sealed class MeetingSheet(
             order by m.name, m.id
             """
         );
-        var withheld = await nameRule.Withheld(ReaderOf(by, place), people.Select(static it => it.Id));
+        var withheld = await nameRule.Withheld(ReaderOf(actor, place), people.Select(static it => it.Id));
         return people.ToDictionary(
             static it => it.Id,
             it => new KnownPerson(it.Name, withheld.Contains(it.Id) ? Privacy.Withheld : it.Name, it.IsPartyMember)

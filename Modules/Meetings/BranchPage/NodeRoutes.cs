@@ -21,8 +21,8 @@ public sealed class NodeRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/now", async (Acting by, OwnGatherings own, CancellationToken cancellation) =>
-                Answers.Found(await own.Read(by, cancellation))
+        api.MapLazyGet("/now", async (Acting acting, OwnGatherings own, CancellationToken cancellation) =>
+                Answers.Found(await own.Read(acting, cancellation))
             )
             .Shows(Shown.Office);
         api.MapLazyGet("/nodes", Summonable);

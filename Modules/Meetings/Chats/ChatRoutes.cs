@@ -20,15 +20,15 @@ public sealed class ChatRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/chats", async (Acting by, OwnChats own, CancellationToken cancellation) =>
-                Answers.Ok(await own.Read(by.Actor.Member, cancellation))
+        api.MapLazyGet("/chats", async (Acting acting, OwnChats own, CancellationToken cancellation) =>
+                Answers.Ok(await own.Read(acting.Actor.Member, cancellation))
             )
             .Shows(Shown.Speech);
         api.MapLazyGet(
                 "/chats/matters",
-                async Task<Answer<ChatMattersView>> (Acting by, ChatQueries chats, CancellationToken cancellation) =>
+                async Task<Answer<ChatMattersView>> (Acting acting, ChatQueries chats, CancellationToken cancellation) =>
                     new ChatMattersView(
-                        Array.ConvertAll(await chats.Above(by, cancellation: cancellation), ChatMatterView.Of)
+                        Array.ConvertAll(await chats.Above(acting, cancellation: cancellation), ChatMatterView.Of)
                     )
             )
             .Shows(Shown.Speech);
@@ -38,15 +38,15 @@ public sealed class ChatRoutes : IRoutes
             async Task<Answer> (
                 string id,
                 JudgeMessage request,
-                Acting by,
+                Acting acting,
                 ChatQueries chats,
                 IGrainFactory grains,
                 CancellationToken cancellation
             ) =>
-                (await chats.Above(by, id, request.Seq, cancellation)).Length == 0
+                (await chats.Above(acting, id, request.Seq, cancellation)).Length == 0
                     ? Rulebook.NotFound
                     : Answers.Done(
-                        await grains.GetGrain<IChatGrain>(id).Judge(by, request.Seq, request.Stands, request.Reason ?? "")
+                        await grains.GetGrain<IChatGrain>(id).Judge(acting, request.Seq, request.Stands, request.Reason ?? "")
                     )
         );
         api.MapLazyGet("/chats/unread", Unread);
@@ -56,15 +56,15 @@ public sealed class ChatRoutes : IRoutes
     }
 
     private static async Task<Answer<UnreadView>> Unread(
-        Acting by,
+        Acting acting,
         UnreadChats unread,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => await unread.Read(by.Actor.Member, grains.Known<IOwnStateGrain>(by.Actor.Member).Read(), cancellation);
+    ) => await unread.Read(acting.Actor.Member, grains.Known<IOwnStateGrain>(acting.Actor.Member).Read(), cancellation);
 
     private static async Task<Answer<LogView>> Log(
         string id,
-        Acting by,
+        Acting acting,
         ChatQueries chats,
         LogPages pages,
         long after = 0,
@@ -78,25 +78,25 @@ public sealed class ChatRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        if (await chats.Since(id, by.Actor.Member, cancellation) is not { } since)
+        if (await chats.Since(id, acting.Actor.Member, cancellation) is not { } since)
         {
             return Rulebook.NotFound;
         }
 
         var head = await chats.Head(id, cancellation);
         var from = await chats.Before(id, head, since, cancellation);
-        var reader = new LogReader(id, by.Actor.Member, From: from);
+        var reader = new LogReader(id, acting.Actor.Member, From: from);
         return await pages.Read(reader, Math.Max(after, from), count, replyTo, head, cancellation);
     }
 
     private static async Task<Answer<ChatFilesView>> Files(
         string id,
-        Acting by,
+        Acting acting,
         ChatQueries chats,
         long? before = null,
         CancellationToken cancellation = default
     ) =>
-        await chats.Since(id, by.Actor.Member, cancellation) is null
+        await chats.Since(id, acting.Actor.Member, cancellation) is null
             ? Rulebook.NotFound
             : new ChatFilesView(
                 await chats.Files(
@@ -114,12 +114,12 @@ public sealed class ChatRoutes : IRoutes
     /// <summary>For those who lead the chat, but for what is said of one of them.</summary>
     private static async Task<Answer<ChatFlagsView>> Flags(
         string id,
-        Acting by,
+        Acting acting,
         ChatQueries chats,
         CancellationToken cancellation
     ) =>
-        await chats.Since(id, by.Actor.Member, cancellation) is null ? Rulebook.NotFound
-        : !by.Actor.Offices.Any(o => RoomId.OfChat(o.Node) == id && Rights.ModeratorRoles.Contains(o.Role))
+        await chats.Since(id, acting.Actor.Member, cancellation) is null ? Rulebook.NotFound
+        : !acting.Actor.Offices.Any(o => RoomId.OfChat(o.Node) == id && Rights.ModeratorRoles.Contains(o.Role))
             ? RightRefusals.OfficerOnly
         : new ChatFlagsView(await chats.Flags(id, cancellation));
 }

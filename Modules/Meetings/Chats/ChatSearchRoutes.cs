@@ -33,7 +33,7 @@ public sealed class ChatSearchRoutes : IRoutes
 
     private static async Task<Answer<ChatHits>> Find(
         SearchChat request,
-        Acting by,
+        Acting acting,
         ChatQueries chats,
         ChatSearch search,
         CancellationToken cancellation
@@ -49,7 +49,7 @@ public sealed class ChatSearchRoutes : IRoutes
             return SearchRefusals.Long;
         }
 
-        if (await chats.Since(request.Chat, by.Actor.Member, cancellation) is not { } since)
+        if (await chats.Since(request.Chat, acting.Actor.Member, cancellation) is not { } since)
         {
             return Rulebook.NotFound;
         }
@@ -73,13 +73,13 @@ public sealed class ChatSearchRoutes : IRoutes
 
     private static async Task<Answer<NamedPerson[]>> Authors(
         string id,
-        Acting by,
+        Acting acting,
         ChatQueries chats,
         ChatSearch search,
         CancellationToken cancellation
     )
     {
-        if (await chats.Since(id, by.Actor.Member, cancellation) is not { } since)
+        if (await chats.Since(id, acting.Actor.Member, cancellation) is not { } since)
         {
             return Rulebook.NotFound;
         }

@@ -25,24 +25,24 @@ public sealed class RecordFormRoutes : IRoutes
 
     private static async Task<Answer<RecordFormView>> Read(
         string id,
-        Acting by,
+        Acting acting,
         IOrganisationStore organisation,
         RecordForms forms
     ) =>
-        await Kept(by, id, organisation) is { } node
+        await Kept(acting, id, organisation) is { } node
             ? new RecordFormView(await forms.For(node.Path), RecordFormFile.Placeholders)
             : Rulebook.NotFound;
 
     private static async Task<IResult> Download(
         string id,
-        Acting by,
+        Acting acting,
         HttpContext context,
         IOrganisationStore organisation,
         RecordForms forms,
         MediaStore media
     )
     {
-        if (await Kept(by, id, organisation) is not { } node)
+        if (await Kept(acting, id, organisation) is not { } node)
         {
             return Answers.Refused(Rulebook.NotFound);
         }
@@ -60,7 +60,7 @@ public sealed class RecordFormRoutes : IRoutes
         string id,
         string? requestId,
         string? name,
-        Acting by,
+        Acting acting,
         HttpContext context,
         IOrganisationStore organisation,
         RecordForms forms,
@@ -74,13 +74,13 @@ public sealed class RecordFormRoutes : IRoutes
             size.MaxRequestBodySize = 4 * RecordForms.MaxBytes;
         }
 
-        if (await Kept(by, id, organisation) is not { } node)
+        if (await Kept(acting, id, organisation) is not { } node)
         {
             return Rulebook.NotFound;
         }
 
         using var turn = await allowance.ReserveAsync(
-            by.Actor.Member,
+            acting.Actor.Member,
             RecordForms.MaxBytes,
             ownLimit: false,
             context.RequestAborted
@@ -107,7 +107,7 @@ public sealed class RecordFormRoutes : IRoutes
         return Answers.Done(
             await HeavyWork.Compute(() => RecordFormFile.Check(file))
                 ?? await forms.Set(
-                    by,
+                    acting,
                     node,
                     requestId,
                     $"{(title.Length is 0 or > UploadLimits.FileNameLength ? "会议记录模板" : title)}.docx",
@@ -118,11 +118,11 @@ public sealed class RecordFormRoutes : IRoutes
 
     private static async Task<Answer> Remove(
         string id,
-        Acting by,
+        Acting acting,
         IOrganisationStore organisation,
         RecordForms forms
-    ) => Answers.Done(await Kept(by, id, organisation) is { } node ? await forms.Remove(by, node) : Rulebook.NotFound);
+    ) => Answers.Done(await Kept(acting, id, organisation) is { } node ? await forms.Remove(acting, node) : Rulebook.NotFound);
 
-    private static async Task<NodeRow?> Kept(Actor by, string id, IOrganisationStore organisation) =>
-        await organisation.Node(id, default) is { } node && RecordForms.AuthorizeChange(by, node) is null ? node : null;
+    private static async Task<NodeRow?> Kept(Actor actor, string id, IOrganisationStore organisation) =>
+        await organisation.Node(id, default) is { } node && RecordForms.AuthorizeChange(actor, node) is null ? node : null;
 }

@@ -33,19 +33,19 @@ public sealed class RecordForms(CommandRunner commands, HubDatabase database, Me
             """
         );
 
-    public static Refusal? AuthorizeChange(Actor by, NodeRow node) => DataRights.AuthorizeRolls(by, node.Path);
+    public static Refusal? AuthorizeChange(Actor actor, NodeRow node) => DataRights.AuthorizeRolls(actor, node.Path);
 
     /// <summary>Takes a file whose content was checked, in the place of the node's earlier one.</summary>
-    public Task<Refusal?> Set(Actor by, NodeRow node, string? request, string name, Stream content) =>
-        commands.Run(by.Member, request, $"record form {node.Id}", async now =>
+    public Task<Refusal?> Set(Actor actor, NodeRow node, string? request, string name, Stream content) =>
+        commands.Run(actor.Member, request, $"record form {node.Id}", async now =>
         {
-            if (AuthorizeChange(by, node) is { } refusal)
+            if (AuthorizeChange(actor, node) is { } refusal)
             {
                 return refusal;
             }
 
             var file = await media.SaveAsync(
-                new NewMedia(by.Member, null, MediaPurpose.File, null, "application/octet-stream", 0, 0)
+                new NewMedia(actor.Member, null, MediaPurpose.File, null, "application/octet-stream", 0, 0)
                 {
                     Name = name,
                 },
@@ -53,13 +53,13 @@ public sealed class RecordForms(CommandRunner commands, HubDatabase database, Me
             );
             return Drop(node)
                 .Must(
-                    $"insert into record_form (node, media, made_by, at) values ({node.Id}, {file.Id}, {by.Member}, {now})"
+                    $"insert into record_form (node, media, made_by, at) values ({node.Id}, {file.Id}, {actor.Member}, {now})"
                 )
                 .Audit(DocumentActions.SetForm, node.Id);
         });
 
-    public async Task<Refusal?> Remove(Actor by, NodeRow node) =>
-        AuthorizeChange(by, node) ?? await commands.Run(Drop(node).Audit(DocumentActions.RemoveForm, node.Id), by.Member);
+    public async Task<Refusal?> Remove(Actor actor, NodeRow node) =>
+        AuthorizeChange(actor, node) ?? await commands.Run(Drop(node).Audit(DocumentActions.RemoveForm, node.Id), actor.Member);
 
     private static Changes Drop(NodeRow node) =>
         new Changes().May(MediaStore.Remove(FileOf(node))).May($"delete from record_form where node = {node.Id}");

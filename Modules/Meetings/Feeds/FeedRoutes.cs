@@ -162,7 +162,7 @@ public sealed record FeedSender(string Gathering, string Member)
         // Their page is in the background while they share, and this keeps their seat.
         return
             await GuestCaller.BindAsync(context) is { } guest
-            && (await guest.Submit(static by => new GuestHere(by))).Refusal?.Rule != Rulebook.NotFound.Rule
+            && (await guest.Submit(static actor => new GuestHere(actor))).Refusal?.Rule != Rulebook.NotFound.Rule
             ? new FeedSender(guest.Gathering, guest.Actor.Member)
             : null;
     }

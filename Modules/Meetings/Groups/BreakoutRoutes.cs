@@ -119,15 +119,15 @@ public sealed class BreakoutRoutes : IRoutes
             ? Rulebook.NotFound
             : new FormerGroupsView(await breakouts.Former(entrance.Id, entrance.Actor.Member));
 
-    private static async Task<Answer> Call(string id, GroupCallRequest request, Acting by, GroupCommands groups) =>
-        Answers.Done(await groups.Call(id, by, request));
+    private static async Task<Answer> Call(string id, GroupCallRequest request, Acting acting, GroupCommands groups) =>
+        Answers.Done(await groups.Call(id, acting, request));
 
-    private static async Task<Answer> Summarise(string id, SummaryRequest request, Acting by, GroupCommands groups) =>
-        Answers.Done(await groups.Summarise(id, by, request));
+    private static async Task<Answer> Summarise(string id, SummaryRequest request, Acting acting, GroupCommands groups) =>
+        Answers.Done(await groups.Summarise(id, acting, request));
 
     private static async Task<Answer<LogView>> Log(
         string id,
-        Acting by,
+        Acting acting,
         IGrainFactory grains,
         Breakouts breakouts,
         LogPages pages,
@@ -143,13 +143,13 @@ public sealed class BreakoutRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        var member = by.Actor.Member;
+        var member = acting.Actor.Member;
         if (!GroupCommands.IsGroup(id) || await grains.GetGrain<IBreakoutGrain>(id).From(member) is not { } from)
         {
             return Rulebook.NotFound;
         }
 
-        if (by.Actor.CheckOwner() is { } reset && await breakouts.IsOfLifeMeeting(id))
+        if (acting.Actor.CheckOwner() is { } reset && await breakouts.IsOfLifeMeeting(id))
         {
             return reset;
         }

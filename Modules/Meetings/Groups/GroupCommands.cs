@@ -8,13 +8,13 @@ public sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrainF
 {
     public static bool IsGroup(string id) => Shape.Id(id) && RoomId.IsGroup(id);
 
-    public async Task<Refusal?> Call(string group, Actor by, GroupCallRequest request) =>
+    public async Task<Refusal?> Call(string group, Actor actor, GroupCallRequest request) =>
         !IsGroup(group) ? Rulebook.NotFound
         : request.On is not { } on ? Rulebook.Invalid
-        : (await rooms.Submit(group, new CallChair(by, on))).Refusal;
+        : (await rooms.Submit(group, new CallChair(actor, on))).Refusal;
 
     /// <summary>The group takes it while it is out, and the hall afterwards.</summary>
-    public async Task<Refusal?> Summarise(string group, Actor by, SummaryRequest request)
+    public async Task<Refusal?> Summarise(string group, Actor actor, SummaryRequest request)
     {
         if (!IsGroup(group))
         {
@@ -29,7 +29,7 @@ public sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrainF
         var hall = await breakouts.HallIfBack(group);
         if (hall is null)
         {
-            var refusal = (await rooms.Submit(group, new WriteSummary(by, step, request.Text))).Refusal;
+            var refusal = (await rooms.Submit(group, new WriteSummary(actor, step, request.Text))).Refusal;
             // The recall may have come in between.
             if (refusal is null || (hall = await breakouts.HallIfBack(group)) is null)
             {
@@ -38,19 +38,19 @@ public sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrainF
         }
 
         return (
-            await rooms.Submit(hall, new WriteLateSummary(by, group, step, request.Text, request.Replaces))
+            await rooms.Submit(hall, new WriteLateSummary(actor, group, step, request.Text, request.Replaces))
         ).Refusal;
     }
 
     /// <summary>Answers once the old group has let the person go.</summary>
-    public async Task<Refusal?> Move(string hall, Actor by, GroupMove request)
+    public async Task<Refusal?> Move(string hall, Actor actor, GroupMove request)
     {
         if (!Shape.Id(request.Member) || !Shape.Id(request.Group))
         {
             return Rulebook.Invalid;
         }
 
-        var moved = await rooms.Submit(hall, new MoveToGroup(by, request.Member, request.Group));
+        var moved = await rooms.Submit(hall, new MoveToGroup(actor, request.Member, request.Group));
         if (moved.Group is { } left)
         {
             // The move is stored. A group that cannot be reached now reads its row again within seconds.

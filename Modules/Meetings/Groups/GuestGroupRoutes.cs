@@ -79,7 +79,7 @@ public sealed class GuestGroupRoutes : IRoutes
             return refusal;
         }
 
-        return (await guest!.Submit(static by => new GuestHere(by))).Refusal is { } over
+        return (await guest!.Submit(static actor => new GuestHere(actor))).Refusal is { } over
             ? over
             : new FormerGroupsView(await breakouts.Former(guest.Gathering, guest.Actor.Member));
     }
@@ -116,7 +116,7 @@ public sealed class GuestGroupRoutes : IRoutes
     }
 
     private static async Task<Answer> Say(GuestGroupWords request, GuestInGroup? guest) =>
-        await Done(guest, by => new Post(by, request.ClientId ?? "", Shape.Short(request.Text), null, null));
+        await Done(guest, actor => new Post(actor, request.ClientId ?? "", Shape.Short(request.Text), null, null));
 
     private static async Task<Answer> Call(GroupCallRequest request, GuestInGroup? guest, GroupCommands groups) =>
         guest is null ? Rulebook.NotFound : Answers.Done(await groups.Call(guest.Group, guest.Actor, request));
@@ -153,12 +153,12 @@ public sealed class GuestGroupRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var opened = await guest.Submit(by => new OpenMicrophone(by, "", request.ClientId ?? "", request.Resume));
+        var opened = await guest.Submit(actor => new OpenMicrophone(actor, "", request.ClientId ?? "", request.Resume));
         return opened.Refusal is { } refusal ? refusal : new GuestMicrophoneView((int)opened.Seq);
     }
 
     private static Task<Answer> Close(int number, GuestInGroup? guest) =>
-        Done(guest, by => new CloseMicrophone(by, number));
+        Done(guest, actor => new CloseMicrophone(actor, number));
 
     private static async Task<Answer> Done(GuestInGroup? guest, Func<Actor, RoomCommand> command) =>
         guest is null ? Rulebook.NotFound : Answers.Done((await guest.Submit(command)).Noted().Refusal);

@@ -19,8 +19,8 @@ public sealed record GuestInGroup(string Group, GuestCaller Guest)
         }
 
         var answers = await Task.WhenAll(
-            guest.Submit(static by => new GuestHere(by)),
-            guest.Submit(static by => new FindGroup(by))
+            guest.Submit(static actor => new GuestHere(actor)),
+            guest.Submit(static actor => new FindGroup(actor))
         );
         return
             answers is [{ Refusal: null }, { Group: { } own }] && own == (string?)context.Request.RouteValues["group"]

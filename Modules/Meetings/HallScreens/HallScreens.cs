@@ -57,21 +57,21 @@ public sealed class HallScreens(
     public Task<int> Count(string gathering) =>
         database.First<int>($"select count(*) from hall_screen where gathering = {gathering} and {IsPaired}");
 
-    public Task<Refusal?> Pair(Actor by, GatheringSummary meeting, PairScreen request) =>
-        commands.Run(by.Member, request.RequestId, $"pair {meeting.Charter.Id}", async now =>
+    public Task<Refusal?> Pair(Actor actor, GatheringSummary meeting, PairScreen request) =>
+        commands.Run(actor.Member, request.RequestId, $"pair {meeting.Charter.Id}", async now =>
         {
             if (meeting.Terms.State is not (GatheringState.Planned or GatheringState.Open))
             {
                 return GatheringRefusals.NotOpen;
             }
 
-            if (RosterScope.CheckOwner(meeting.Charter, by) is { } reset)
+            if (RosterScope.CheckOwner(meeting.Charter, actor) is { } reset)
             {
                 return reset;
             }
 
             // A screen shows pinned messages, so in a 生活会 only its caller or somebody inside may add one.
-            if (by.Member != meeting.Charter.Summoner && await logs.Authorize(meeting.Charter.Id, by.Member) is { } outside)
+            if (actor.Member != meeting.Charter.Summoner && await logs.Authorize(meeting.Charter.Id, actor.Member) is { } outside)
             {
                 return outside;
             }
@@ -92,16 +92,16 @@ public sealed class HallScreens(
                 : HallRefusals.Pairing;
         });
 
-    public Task<Refusal?> Unpair(Actor by, string gathering) =>
+    public Task<Refusal?> Unpair(Actor actor, string gathering) =>
         commands.Run(
             new Changes()
                 .May($"delete from hall_screen where gathering = {gathering}")
                 .Audit(HallActions.Unpair, gathering),
-            by.Member
+            actor.Member
         );
 
     /// <summary>Shows one message or question on the screens, or with null none.</summary>
-    public async Task<Refusal?> Pin(Actor by, string gathering, long? seq) =>
+    public async Task<Refusal?> Pin(Actor actor, string gathering, long? seq) =>
         seq is { } message && await log.Visible(gathering, [message], orQuestions: true) is not [{ Text.Length: > 0 }]
             ? HallRefusals.Pin
             : await commands.Run(
@@ -109,7 +109,7 @@ public sealed class HallScreens(
                     .May(HallCodes.Create(gathering))
                     .Must($"update hall set pinned = {seq}, pinned_at = {clock.Now()} where gathering = {gathering}")
                     .Audit(HallActions.Pin, gathering, $"{seq}"),
-                by.Member
+                actor.Member
             );
 
     /// <summary>

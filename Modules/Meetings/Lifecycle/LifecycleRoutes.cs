@@ -65,13 +65,13 @@ public sealed class LifecycleRoutes : IRoutes
         TimeProvider clock
     )
     {
-        if (entrance is not { Actor: var by, Gathering: var meeting })
+        if (entrance is not { Actor: var actor, Gathering: var meeting })
         {
             return Rulebook.NotFound;
         }
 
-        var standing = await voids.Standing(by, meeting);
-        var mayReopen = ReopenRules.Validate(by, meeting.Charter, meeting.Terms, meeting.IsEnteredLate, clock.Now()) is null;
+        var standing = await voids.Standing(actor, meeting);
+        var mayReopen = ReopenRules.Validate(actor, meeting.Charter, meeting.Terms, meeting.IsEnteredLate, clock.Now()) is null;
         return new RemediesView(
             mayReopen ? ReopenRules.Until(meeting.Terms) : null,
             standing.Note,

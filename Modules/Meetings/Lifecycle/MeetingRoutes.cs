@@ -18,7 +18,7 @@ public sealed class MeetingRoutes : IRoutes
 
     private static async Task<Answer<PastMeetings>> Past(
         string? before,
-        Acting by,
+        Acting acting,
         GatheringDoor door,
         Recordings recordings,
         CancellationToken cancellation
@@ -29,7 +29,7 @@ public sealed class MeetingRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        var (items, next) = await door.Past(by, before, cancellation);
+        var (items, next) = await door.Past(acting, before, cancellation);
         var recorded = await recordings.Among(Array.ConvertAll(items, static it => it.Id));
         return new PastMeetings(
             Array.ConvertAll(items, it => recorded.Contains(it.Id) ? it with { Recorded = true } : it),
@@ -39,7 +39,7 @@ public sealed class MeetingRoutes : IRoutes
 
     private static async Task<Answer<FoundMinutes[]>> Search(
         FindMinutes request,
-        Acting by,
+        Acting acting,
         GatheringDoor door,
         MinutesSearch search,
         CancellationToken cancellation
@@ -53,7 +53,7 @@ public sealed class MeetingRoutes : IRoutes
         var words = PlainText.Clean(request.Words).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var found = new List<FoundMinutes>();
         foreach (
-            var entrance in await door.Among(by, [.. await search.Candidates(by, words, cancellation)], cancellation)
+            var entrance in await door.Among(acting, [.. await search.Candidates(acting, words, cancellation)], cancellation)
         )
         {
             if (await search.Passage(entrance.Gathering, words) is { } passage)

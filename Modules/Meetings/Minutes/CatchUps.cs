@@ -103,17 +103,17 @@ public sealed class CatchUps(
         }
     }
 
-    public async Task<Refusal?> Finish(Actor by, GatheringCharter charter, CatchUpRequest request)
+    public async Task<Refusal?> Finish(Actor actor, GatheringCharter charter, CatchUpRequest request)
     {
-        var refusal = await commands.Run(by.Member, request.RequestId, $"catch up {charter.Id}", async now =>
+        var refusal = await commands.Run(actor.Member, request.RequestId, $"catch up {charter.Id}", async now =>
         {
-            if (await Pending(charter.Id, by.Member) is not { } task)
+            if (await Pending(charter.Id, actor.Member) is not { } task)
             {
                 return MinutesRefusals.CatchUpClosed;
             }
 
             if (
-                !(await OpenedBy(charter.Id, by.Member)).Contains(TheMinutes)
+                !(await OpenedBy(charter.Id, actor.Member)).Contains(TheMinutes)
                 || task.Replayed == false
                 || task.Materials.Any(static it => !it.Opened)
             )
@@ -122,7 +122,7 @@ public sealed class CatchUps(
             }
 
             var text = PlainText.Clean(request.Text, lines: true);
-            return IsEnough(text) ? await Record(charter, by.Member, text, now) : MinutesRefusals.CatchUpText;
+            return IsEnough(text) ? await Record(charter, actor.Member, text, now) : MinutesRefusals.CatchUpText;
         });
         if (refusal is null)
         {

@@ -98,7 +98,7 @@ public sealed class MinutesRoutes : IRoutes
     }
 
     private static async Task<Answer<CommitteeMeetingsView>> Decisions(
-        Acting by,
+        Acting acting,
         PublishedDecisions decisions,
         int after = 0
     )
@@ -108,7 +108,7 @@ public sealed class MinutesRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        var meetings = await decisions.For(by, after);
+        var meetings = await decisions.For(acting, after);
         return new CommitteeMeetingsView(meetings, meetings.Length == Paging.Default ? after + meetings.Length : null);
     }
 }

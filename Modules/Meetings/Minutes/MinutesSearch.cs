@@ -22,16 +22,16 @@ public sealed class MinutesSearch(
     /// The latest gatherings of the member's rosters and offices that may hold all the words. The caller checks who may
     /// read them, and <see cref="Passage"/> whether they do.
     /// </summary>
-    public async Task<IReadOnlyList<string>> Candidates(Actor by, string[] words, CancellationToken cancellation)
+    public async Task<IReadOnlyList<string>> Candidates(Actor actor, string[] words, CancellationToken cancellation)
     {
         var own = Sql.AnyOf([
-            OnRoster(by.Member),
-            .. by.Offices.Select(static it =>
+            OnRoster(actor.Member),
+            .. actor.Offices.Select(static it =>
                 (Sql)$"(g.node_path >= {it.Path} and g.node_path < {Paths.End(it.Path)})"
             ),
         ]);
         // Without `|| ''`, SQLite goes through every signed meeting. That suits only somebody whose office covers many of them.
-        Sql isSigned = by.Offices is [] ? (Sql)$"g.state || '' = 'Signed'" : $"g.state = 'Signed'";
+        Sql isSigned = actor.Offices is [] ? (Sql)$"g.state || '' = 'Signed'" : $"g.state = 'Signed'";
         var recent = await database.Query<(string Id, string Topic, DateTimeOffset At)>(
             $"select g.id, g.topic, g.opens_at from gathering g where {isSigned} and ({own}) order by g.opens_at desc limit {Recent}",
             cancellation

@@ -66,9 +66,9 @@ public sealed class MinutesService(
         });
     }
 
-    public async Task<SignAnswer> Sign(Actor by, GatheringSummary meeting, SignMinutes request)
+    public async Task<SignAnswer> Sign(Actor actor, GatheringSummary meeting, SignMinutes request)
     {
-        if (!PlanRules.MaySign(meeting.Charter, by))
+        if (!PlanRules.MaySign(meeting.Charter, actor))
         {
             return new SignAnswer(RightRefusals.OfficerOnly, null);
         }
@@ -83,7 +83,7 @@ public sealed class MinutesService(
             return new SignAnswer(MinutesRefusals.NotClosed, null);
         }
 
-        var (refusal, served) = await proofs.Confirm(by, meeting.Charter, request.Type, request.Duties, request.ForYear);
+        var (refusal, served) = await proofs.Confirm(actor, meeting.Charter, request.Type, request.Duties, request.ForYear);
         var quotes = await Pick(meeting.Charter, latest, request.Messages);
         if (refusal is not null || quotes is null)
         {
@@ -103,7 +103,7 @@ public sealed class MinutesService(
             && Signing.ValidateSign(latest, request.Version, PlainText.Clean(request.Remarks, lines: true), reason) is null
         )
         {
-            var (refused, changed) = await marks.Apply(by, meeting, reason);
+            var (refused, changed) = await marks.Apply(actor, meeting, reason);
             if (refused is not null)
             {
                 return new SignAnswer(refused, null);
@@ -129,7 +129,7 @@ public sealed class MinutesService(
             id,
             await grains
                 .GetGrain<IGatheringGrain>(id)
-                .Sign(by, request.Version, request.Remarks ?? "", request.Reason, record)
+                .Sign(actor, request.Version, request.Remarks ?? "", request.Reason, record)
         );
     }
 

@@ -15,10 +15,10 @@ public sealed record WithdrawNotedDecision(
 public sealed class NotedDecisions(CommandRunner commands, GatheringQueries gatherings, MinutesService minutes)
     : IFeature
 {
-    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawNotedDecision request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw-decision {id} {request.Decision}", async now =>
+    public Task<Refusal?> Withdraw(Actor actor, string id, WithdrawNotedDecision request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw-decision {id} {request.Decision}", async now =>
             await gatherings.One(id) is not { } meeting ? Rulebook.NotFound
-            : !PlanRules.MaySign(meeting.Charter, by) ? RightRefusals.OfficerOnly
+            : !PlanRules.MaySign(meeting.Charter, actor) ? RightRefusals.OfficerOnly
             : meeting.Terms.Voided ? VoidRefusals.IsVoid
             : meeting.Terms.State == GatheringState.Signed ? MinutesRefusals.DecisionSigned
             : meeting.Terms.State != GatheringState.Closed ? MinutesRefusals.NotClosed
@@ -38,7 +38,7 @@ public sealed class NotedDecisions(CommandRunner commands, GatheringQueries gath
                 .Audit(RoomActions.WithdrawDecision, id, noted.Id)
                 .Then(
                     new DecisionRecord(AmendmentKind.NotedDecision, id) { Was = noted.Text, Word = noted.Id }.By(
-                        by,
+                        actor,
                         request.Reason,
                         now
                     )

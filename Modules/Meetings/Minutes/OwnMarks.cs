@@ -91,7 +91,7 @@ public sealed class OwnMarks(
     /// minutes keep their own copy until they are amended.
     /// </summary>
     public async Task<Changes> Correct(
-        Actor by,
+        Actor actor,
         string correction,
         string gathering,
         string member,
@@ -125,7 +125,7 @@ public sealed class OwnMarks(
             MeetingMark.Excused => changes.May(
                 $"""
                 insert into excuse (gathering, member, reason, excused_by, at)
-                    values ({gathering}, {member}, {Excuse.NoReason}, {by.Member}, {now}) on conflict do nothing
+                    values ({gathering}, {member}, {Excuse.NoReason}, {actor.Member}, {now}) on conflict do nothing
                 """
             ),
             MeetingMark.CaughtUp => changes.Then(await catchUps.Record(meeting.Charter, member, "", now)),

@@ -39,9 +39,9 @@ public sealed class PublishedDecisions(CommandRunner commands, HubDatabase datab
     public static bool AppliesTo(GatheringSummary meeting) =>
         meeting.Charter.Type.IsCommittee() && meeting.Terms.State == GatheringState.Signed;
 
-    public Task<Refusal?> Set(Actor by, GatheringSummary meeting, PublishDecision request) =>
+    public Task<Refusal?> Set(Actor actor, GatheringSummary meeting, PublishDecision request) =>
         commands.Run(
-            by.Member,
+            actor.Member,
             request.RequestId,
             $"publish {meeting.Charter.Id} {request.Decision} {request.Published}",
             async now =>

@@ -26,29 +26,29 @@ public sealed class RecordEditing(
 ) : IFeature
 {
     /// <summary>Officers and the recorder may edit a draft. Only those who may sign can edit a correction.</summary>
-    public static Refusal? Validate(Actor by, GatheringSummary meeting) =>
+    public static Refusal? Validate(Actor actor, GatheringSummary meeting) =>
         meeting.Terms switch
         {
-            _ when RosterScope.CheckOwner(meeting.Charter, by) is { } reset => reset,
-            _ when !RosterScope.Records(meeting.Charter, meeting.Terms.Proceedings, by) => AgendaRefusals.RecorderOnly,
+            _ when RosterScope.CheckOwner(meeting.Charter, actor) is { } reset => reset,
+            _ when !RosterScope.Records(meeting.Charter, meeting.Terms.Proceedings, actor) => AgendaRefusals.RecorderOnly,
             { Voided: true } => VoidRefusals.IsVoid,
             { State: GatheringState.Open or GatheringState.Closed } => null,
-            { State: GatheringState.Signed } => PlanRules.MaySign(meeting.Charter, by) ? null : RecordRefusals.Signed,
+            { State: GatheringState.Signed } => PlanRules.MaySign(meeting.Charter, actor) ? null : RecordRefusals.Signed,
             _ => RecordRefusals.NotBegun,
         };
 
     /// <summary>Answers the field as it is stored.</summary>
-    public async Task<(Refusal? Refusal, RecordField? Stored)> Edit(Actor by, string id, EditRecord request)
+    public async Task<(Refusal? Refusal, RecordField? Stored)> Edit(Actor actor, string id, EditRecord request)
     {
         var (field, was) = (RecordKeys.Cleaned(request.Key, request.Text), request.Was ?? "");
-        var refusal = await Run(by, request.RequestId, id, (meeting, now) =>
-            field.Is(RecordKeys.Mark) ? marks.Edit(by, meeting, field, was, now) : Write(by, meeting, field, was)
+        var refusal = await Run(actor, request.RequestId, id, (meeting, now) =>
+            field.Is(RecordKeys.Mark) ? marks.Edit(actor, meeting, field, was, now) : Write(actor, meeting, field, was)
         );
         return (refusal, refusal is null ? field : null);
     }
 
-    public Task<Refusal?> Discard(Actor by, string id, DiscardCorrection request) =>
-        Run(by, request.RequestId, id, async (meeting, _) =>
+    public Task<Refusal?> Discard(Actor actor, string id, DiscardCorrection request) =>
+        Run(actor, request.RequestId, id, async (meeting, _) =>
         {
             if (await minutes.NewestSigned(id) is not { } signed)
             {
@@ -73,18 +73,18 @@ public sealed class RecordEditing(
 
     /// <summary>Decides on the meeting as it is, and again if it is signed or voided meanwhile.</summary>
     internal Task<Refusal?> Run(
-        Actor by,
+        Actor actor,
         string? request,
         string id,
         Func<GatheringSummary, DateTimeOffset, Task<Changes>> decide
-    ) => commands.Run(by.Member, request, $"record {id}", async now =>
+    ) => commands.Run(actor.Member, request, $"record {id}", async now =>
         {
             if (await gatherings.One(id) is not { } meeting)
             {
                 return Rulebook.NotFound;
             }
 
-            return Validate(by, meeting) is { } refusal
+            return Validate(actor, meeting) is { } refusal
                 ? refusal
                 : new Changes()
                     .Must($"update gathering set revision = revision where id = {id} and state = {meeting.Terms.State}")
@@ -100,7 +100,7 @@ public sealed class RecordEditing(
             ? GatheringRefusals.TwoThirds
             : null;
 
-    private async Task<Changes> Write(Actor by, GatheringSummary meeting, RecordField field, string was)
+    private async Task<Changes> Write(Actor actor, GatheringSummary meeting, RecordField field, string was)
     {
         var (id, isSigned) = (meeting.Charter.Id, meeting.Terms.State == GatheringState.Signed);
         var working = await records.Working(meeting, await minutes.NewestSigned(id));
@@ -131,7 +131,7 @@ public sealed class RecordEditing(
         var changes = new Changes().Must(RecordQueries.Write(id, field, was, isSigned));
         var plan = meeting.Terms.Proceedings;
         string?[] keepers = [plan.Recorder?.Member, plan.Chair?.Member ?? meeting.Charter.Summoner];
-        foreach (var member in keepers.OfType<string>().Except([by.Member]))
+        foreach (var member in keepers.OfType<string>().Except([actor.Member]))
         {
             changes.Tell(member, NoticeKinds.Gist, id);
         }

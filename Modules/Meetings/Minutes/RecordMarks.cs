@@ -38,11 +38,11 @@ public sealed class RecordMarks(
     private const string BeforeSigning = "签署前核对出勤";
 
     /// <summary>A 记录人 who is no officer does not learn who was absent.</summary>
-    public static Refusal? Validate(Actor by, GatheringSummary meeting) =>
-        RecordEditing.Validate(by, meeting)
+    public static Refusal? Validate(Actor actor, GatheringSummary meeting) =>
+        RecordEditing.Validate(actor, meeting)
         ?? (
-            !PlanRules.MayArrange(meeting.Charter, by) ? RightRefusals.OfficerOnly
-            : RosterScope.AuthorizeRoster(meeting.Charter, by) is { } hidden && !RosterScope.Prepares(meeting.Charter, by)
+            !PlanRules.MayArrange(meeting.Charter, actor) ? RightRefusals.OfficerOnly
+            : RosterScope.AuthorizeRoster(meeting.Charter, actor) is { } hidden && !RosterScope.Prepares(meeting.Charter, actor)
                 ? hidden
             : meeting.Terms.State == GatheringState.Open ? RecordRefusals.MarksLive
             : null
@@ -99,7 +99,7 @@ public sealed class RecordMarks(
     }
 
     internal async Task<Changes> Edit(
-        Actor by,
+        Actor actor,
         GatheringSummary meeting,
         RecordField field,
         string was,
@@ -107,7 +107,7 @@ public sealed class RecordMarks(
     )
     {
         var (id, member) = (meeting.Charter.Id, field.Key[RecordKeys.Mark.Length..]);
-        if (Validate(by, meeting) is { } refusal)
+        if (Validate(actor, meeting) is { } refusal)
         {
             return refusal;
         }
@@ -140,12 +140,12 @@ public sealed class RecordMarks(
         // Until it is signed, a 补录 is still being copied from paper.
         var reason = (await backfills.Of([id])).Count > 0 ? null : BeforeSigning;
         return fenced
-            .Then(await Change(by, meeting, field, [], reason, now))
+            .Then(await Change(actor, meeting, field, [], reason, now))
             .AfterCommit(all => Reread(all, id).Ignore());
     }
 
     /// <summary>Makes the waiting marks count. True if there were any.</summary>
-    internal async Task<(Refusal? Refusal, bool Changed)> Apply(Actor by, GatheringSummary meeting, string reason)
+    internal async Task<(Refusal? Refusal, bool Changed)> Apply(Actor actor, GatheringSummary meeting, string reason)
     {
         var id = meeting.Charter.Id;
         if (!(await records.Typed(id)).Any(static it => it.Is(RecordKeys.Mark)))
@@ -153,7 +153,7 @@ public sealed class RecordMarks(
             return (null, false);
         }
 
-        var refusal = await commands.Run(by.Member, Ids.New("r-"), $"marks {id}", async now =>
+        var refusal = await commands.Run(actor.Member, Ids.New("r-"), $"marks {id}", async now =>
         {
             var changes = await Fenced(id);
             var waiting = (await records.Typed(id)).Where(static it => it.Is(RecordKeys.Mark)).ToList();
@@ -164,7 +164,7 @@ public sealed class RecordMarks(
                     .Must(
                         $"delete from minutes_field where gathering = {id} and field = {field.Key} and text = {field.Text}"
                     )
-                    .Then(await Change(by, meeting, field, members, reason, now));
+                    .Then(await Change(actor, meeting, field, members, reason, now));
             }
 
             return changes;
@@ -202,7 +202,7 @@ public sealed class RecordMarks(
     /// <param name="alongside">The members whose marks change in the same commit.</param>
     /// <param name="reason">Null: the member is not told.</param>
     private async Task<Changes> Change(
-        Actor by,
+        Actor actor,
         GatheringSummary meeting,
         RecordField field,
         string[] alongside,
@@ -233,7 +233,7 @@ public sealed class RecordMarks(
             .TouchGathering(id)
             .Audit(MinutesActions.Mark, id, member)
             .Then(was is null && !leaves ? await past.Add(meeting, member) : new Changes())
-            .Then(await marks.Correct(by, Ids.New("mk-"), id, member, wanted, now));
+            .Then(await marks.Correct(actor, Ids.New("mk-"), id, member, wanted, now));
         if (leaves)
         {
             changes.May($"delete from roster_line where gathering = {id} and member = {member}");
@@ -245,6 +245,6 @@ public sealed class RecordMarks(
             Members = [member],
             Page = id,
         };
-        return reason is null ? changes : changes.Then(note.By(by, reason, now));
+        return reason is null ? changes : changes.Then(note.By(actor, reason, now));
     }
 }

@@ -58,9 +58,9 @@ public sealed class RecordPhotoRoutes : IRoutes
             return refusal;
         }
 
-        var (by, cancellation) = (entrance!.Actor, context.RequestAborted);
+        var (actor, cancellation) = (entrance!.Actor, context.RequestAborted);
         using var turn = await allowance.ReserveAsync(
-            by.Member,
+            actor.Member,
             context.Request.ContentLength ?? MediaStore.MaxBytes,
             ownLimit: false,
             cancellation
@@ -84,8 +84,8 @@ public sealed class RecordPhotoRoutes : IRoutes
 
         var shown = PlainText.Clean(name) is { Length: > 0 } typed ? TableText.Shorten(typed, MaxName) : "照片";
         return Answers.Done(
-            await Recognise(file, by.Member) is { } kind
-                ? await photos.Add(by, entrance.Id, requestId, shown, kind, file)
+            await Recognise(file, actor.Member) is { } kind
+                ? await photos.Add(actor, entrance.Id, requestId, shown, kind, file)
                 : RecordRefusals.Photo
         );
     }

@@ -40,8 +40,8 @@ public sealed class RecordPhotos(
     }
 
     /// <summary>Adds a file whose content was checked.</summary>
-    public Task<Refusal?> Add(Actor by, string id, string? request, string name, NewMedia kind, Stream content) =>
-        editing.Run(by, request, id, async (meeting, _) =>
+    public Task<Refusal?> Add(Actor actor, string id, string? request, string name, NewMedia kind, Stream content) =>
+        editing.Run(actor, request, id, async (meeting, _) =>
         {
             if ((await records.Working(meeting, await minutes.NewestSigned(id))).Photos.Length >= Max)
             {

@@ -24,12 +24,12 @@ public sealed class AttendanceRoutes : IRoutes
         string id,
         int? year,
         string? after,
-        Acting by,
+        Acting acting,
         AttendanceSheets sheets,
         CancellationToken cancellation
     )
     {
-        var (refusal, sheet) = await sheets.Read(by, id, year, after, cancellation);
+        var (refusal, sheet) = await sheets.Read(acting, id, year, after, cancellation);
         return refusal ?? Answers.Ok(sheet!);
     }
 
@@ -37,7 +37,7 @@ public sealed class AttendanceRoutes : IRoutes
         string id,
         int? year,
         string? type,
-        Acting by,
+        Acting acting,
         AttendanceSheets sheets,
         Showing showing,
         Spool spools,
@@ -45,7 +45,7 @@ public sealed class AttendanceRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var (refusal, first) = await sheets.Read(by, id, year, null, cancellation);
+        var (refusal, first) = await sheets.Read(acting, id, year, null, cancellation);
         if (refusal is not null)
         {
             return Answers.Refused(refusal);
@@ -66,7 +66,7 @@ public sealed class AttendanceRoutes : IRoutes
         for (var page = first; page is not null; )
         {
             rows.AddRange(page.Rows);
-            page = page.Next is null ? null : (await sheets.Read(by, id, first!.Year, page.Next, cancellation)).Sheet;
+            page = page.Next is null ? null : (await sheets.Read(acting, id, first!.Year, page.Next, cancellation)).Sheet;
         }
 
         // Spooled: a fault in the middle is then a refusal and never half a table.
@@ -143,8 +143,8 @@ public sealed class AttendanceSheets(NodeDoor door, YearAttendance attendance) :
     )
     {
         if (
-            await door.OpenOnRecordAsync(id, caller, cancellation) is not { Node: var node, Actor: var by }
-            || DataRights.AuthorizeRolls(by, node.Path) is not null
+            await door.OpenOnRecordAsync(id, caller, cancellation) is not { Node: var node, Actor: var actor }
+            || DataRights.AuthorizeRolls(actor, node.Path) is not null
         )
         {
             return (Rulebook.NotFound, null);

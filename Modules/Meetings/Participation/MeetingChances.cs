@@ -13,10 +13,10 @@ public sealed class MeetingChances(
     TimeProvider clock
 ) : IWebFeature, IPointChances
 {
-    public async Task<IReadOnlyList<PointChance>> Today(Actor by, DateOnly today, CancellationToken cancellation)
+    public async Task<IReadOnlyList<PointChance>> Today(Actor actor, DateOnly today, CancellationToken cancellation)
     {
-        var live = await gatherings.OfActor(by, GatheringScope.Live, null, cancellation);
-        var planned = await gatherings.OfActor(by, GatheringScope.Planned, null, cancellation);
+        var live = await gatherings.OfActor(actor, GatheringScope.Live, null, cancellation);
+        var planned = await gatherings.OfActor(actor, GatheringScope.Planned, null, cancellation);
         var chances = new List<PointChance>();
         foreach (var meeting in live.Concat(planned.Where(it => calendar.DateOf(it.OpensAt) == today)))
         {
@@ -34,7 +34,7 @@ public sealed class MeetingChances(
             chances.Add(new(PointRules.Spoke, null, meeting.Id, meeting.Topic));
         }
 
-        if (await catchUps.Earning(by.Member, cancellation) is [var first, ..] missed)
+        if (await catchUps.Earning(actor.Member, cancellation) is [var first, ..] missed)
         {
             chances.Add(new(PointRules.CaughtUp, missed.Count, first.Id, first.Topic));
         }

@@ -13,14 +13,14 @@ public sealed class MemberFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/me/file", (int? year, Acting by, MemberFiles files, CancellationToken cancellation) =>
-                files.Read(by, by.Actor.Member, year, cancellation)
+        api.MapLazyGet("/me/file", (int? year, Acting acting, MemberFiles files, CancellationToken cancellation) =>
+                files.Read(acting, acting.Actor.Member, year, cancellation)
             )
             .Shows(Shown.Roster);
         api.MapLazyGet(
                 "/members/{id}/file",
-                (string id, int? year, Acting by, MemberFiles files, CancellationToken cancellation) =>
-                    files.Read(by, id, year, cancellation)
+                (string id, int? year, Acting acting, MemberFiles files, CancellationToken cancellation) =>
+                    files.Read(acting, id, year, cancellation)
             )
             .Shows(Shown.Roster, MemberActions.Look, "file");
     }
@@ -66,13 +66,13 @@ public sealed class MemberFiles(
     TimeProvider clock
 ) : IWebFeature
 {
-    public async Task<Answer<MemberFileView>> Read(Actor by, string id, int? askedYear, CancellationToken cancellation)
+    public async Task<Answer<MemberFileView>> Read(Actor actor, string id, int? askedYear, CancellationToken cancellation)
     {
-        var isOwn = by.Member == id;
+        var isOwn = actor.Member == id;
         if (
             await members.Profile(id, cancellation) is not { } profile
             || await organisation.Node(profile.Node, cancellation) is not { } home
-            || (!isOwn && !await Keeps(by, profile))
+            || (!isOwn && !await Keeps(actor, profile))
         )
         {
             return Rulebook.NotFound;
@@ -106,6 +106,6 @@ public sealed class MemberFiles(
         };
     }
 
-    private async Task<bool> Keeps(Actor by, Profile member) =>
-        DataRights.AuthorizeRolls(by, member.Path) is null && await names.Shows(by, member.Id);
+    private async Task<bool> Keeps(Actor actor, Profile member) =>
+        DataRights.AuthorizeRolls(actor, member.Path) is null && await names.Shows(actor, member.Id);
 }

@@ -40,8 +40,8 @@ public sealed class AgendaProposals(
     IGrainFactory grains
 ) : IFeature, IDesk
 {
-    public Task<Refusal?> Propose(Actor by, GatheringSummary meeting, ProposeItem request) =>
-        commands.Run(by.Member, request.RequestId, $"propose {meeting.Charter.Id}", async now =>
+    public Task<Refusal?> Propose(Actor actor, GatheringSummary meeting, ProposeItem request) =>
+        commands.Run(actor.Member, request.RequestId, $"propose {meeting.Charter.Id}", async now =>
         {
             var id = meeting.Charter.Id;
             if (!meeting.Charter.IsAhead(meeting.Terms, now))
@@ -55,7 +55,7 @@ public sealed class AgendaProposals(
             }
 
             Sql waiting =
-                $"select count(*) from agenda_proposal where gathering = {id} and member = {by.Member} and state = 'Open'";
+                $"select count(*) from agenda_proposal where gathering = {id} and member = {actor.Member} and state = 'Open'";
             if (await database.First<int>(waiting) >= PlanRules.MaxOpenProposals)
             {
                 return PlanRefusals.ProposalTooMany;
@@ -64,7 +64,7 @@ public sealed class AgendaProposals(
             var changes = new Changes().Must(
                 $"""
                 insert into agenda_proposal (id, gathering, member, title, at, state, answer)
-                select {Ids.New("a-")}, {id}, {by.Member}, {title}, {now}, 'Open', ''
+                select {Ids.New("a-")}, {id}, {actor.Member}, {title}, {now}, 'Open', ''
                 where ({waiting}) < {PlanRules.MaxOpenProposals}
                 """
             );
@@ -73,9 +73,9 @@ public sealed class AgendaProposals(
             );
         });
 
-    public async Task<Refusal?> Decide(Actor by, GatheringCharter charter, string id, DecideProposal request)
+    public async Task<Refusal?> Decide(Actor actor, GatheringCharter charter, string id, DecideProposal request)
     {
-        if (!PlanRules.MayArrange(charter, by))
+        if (!PlanRules.MayArrange(charter, actor))
         {
             return RightRefusals.OfficerOnly;
         }
@@ -88,16 +88,16 @@ public sealed class AgendaProposals(
         if (proposal.State != ProposalState.Open)
         {
             return request.Accept == (proposal.State == ProposalState.Accepted)
-                ? await commands.DoneBefore(by.Member, request.RequestId)
+                ? await commands.DoneBefore(actor.Member, request.RequestId)
                 : PlanRefusals.ProposalDecided;
         }
 
         var refusal = await (
             request.Accept
-                ? commands.Around(by.Member, request.RequestId, $"accept {id}", () =>
-                    service.Submit(charter.Id, new AcceptProposal(by, id, proposal.Title))
+                ? commands.Around(actor.Member, request.RequestId, $"accept {id}", () =>
+                    service.Submit(charter.Id, new AcceptProposal(actor, id, proposal.Title))
                 )
-                : Decline(by, proposal, request)
+                : Decline(actor, proposal, request)
         );
         if (refusal is null)
         {
@@ -140,8 +140,8 @@ public sealed class AgendaProposals(
         return matters;
     }
 
-    private Task<Refusal?> Decline(Actor by, AgendaProposal proposal, DecideProposal request) =>
-        commands.Run(by.Member, request.RequestId, $"decline {proposal.Id}", now =>
+    private Task<Refusal?> Decline(Actor actor, AgendaProposal proposal, DecideProposal request) =>
+        commands.Run(actor.Member, request.RequestId, $"decline {proposal.Id}", now =>
             Task.FromResult(
                 Texts.Required(() => request.Answer) is { } answer
                     ? new Changes()

@@ -19,8 +19,8 @@ public sealed class EnteredExcuses(
     PlanService plans
 ) : IFeature
 {
-    /// <param name="by">An officer of the meeting.</param>
-    public async Task<Refusal?> Withdraw(Actor by, GatheringCharter charter, WithdrawEnteredExcuse request)
+    /// <param name="actor">An officer of the meeting.</param>
+    public async Task<Refusal?> Withdraw(Actor actor, GatheringCharter charter, WithdrawEnteredExcuse request)
     {
         var (id, member) = (charter.Id, request.Member ?? "");
         Sql entered = $"select excused_by from excuse where gathering = {id} and member = {member}";
@@ -29,16 +29,16 @@ public sealed class EnteredExcuses(
             Members = [member],
             Page = id,
         };
-        var refusal = await commands.Run(by.Member, request.RequestId, $"withdraw-excuse {id} {member}", async now =>
+        var refusal = await commands.Run(actor.Member, request.RequestId, $"withdraw-excuse {id} {member}", async now =>
             await gatherings.One(id) is not { Terms.State: GatheringState.Planned or GatheringState.Open }
                 ? PlanRefusals.ExcuseOver
             : await database.First<string>(entered) is not { } who ? AmendmentRefusals.Nothing
             : who == member ? PlanRefusals.OwnExcuse
-            : note.By(by, request.Reason, now)
+            : note.By(actor, request.Reason, now)
         );
         // Sent again, it leaves alone an excuse that the member has given since.
         return refusal is not null || await database.First<string>(entered) == member
             ? refusal
-            : await plans.Reply(charter, new WithdrawExcuse(by, member));
+            : await plans.Reply(charter, new WithdrawExcuse(actor, member));
     }
 }

@@ -25,9 +25,9 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
     public async Task<MeetingPaper[]> Latest(string gathering) =>
         [.. (await Of(gathering)).DistinctBy(static it => it.Paper)];
 
-    public static Refusal? AuthorizeChange(GatheringSummary meeting, Actor by)
+    public static Refusal? AuthorizeChange(GatheringSummary meeting, Actor actor)
     {
-        if (!PlanRules.MayArrange(meeting.Charter, by))
+        if (!PlanRules.MayArrange(meeting.Charter, actor))
         {
             return RightRefusals.OfficerOnly;
         }
@@ -42,13 +42,13 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
     /// with the same name.
     /// </summary>
     public Task<Refusal?> Add(
-        Actor by,
+        Actor actor,
         string gathering,
         string? request,
         string? paper,
         string name,
         Stream content
-    ) => commands.Run(by.Member, request, $"add paper {gathering}", async now =>
+    ) => commands.Run(actor.Member, request, $"add paper {gathering}", async now =>
         {
             var papers = await Latest(gathering);
             var previous = Array.Find(papers, it => paper is null ? it.Name == name : it.Paper == paper);
@@ -66,7 +66,7 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
 
             // It belongs to no room, so the route for a room's pictures does not serve it, and erasing a log does not delete it.
             var file = await media.SaveAsync(
-                new NewMedia(by.Member, null, MediaPurpose.File, null, "application/octet-stream", 0, 0)
+                new NewMedia(actor.Member, null, MediaPurpose.File, null, "application/octet-stream", 0, 0)
                 {
                     Name = name,
                     Max = PlanRules.MaxPaperBytes,
@@ -87,17 +87,17 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
         });
 
     /// <summary>For a file that was added by mistake: all its versions go.</summary>
-    public async Task<Refusal?> Remove(Actor by, GatheringSummary meeting, string paper)
+    public async Task<Refusal?> Remove(Actor actor, GatheringSummary meeting, string paper)
     {
         var id = meeting.Charter.Id;
         Sql versions = $"from meeting_paper where gathering = {id} and paper = {paper}";
-        return AuthorizeChange(meeting, by)
+        return AuthorizeChange(meeting, actor)
             ?? await commands.Run(
                 WhileUnsigned(id)
                     .May(MediaStore.Remove(Files(versions)))
                     .May($"delete {versions}")
                     .Audit(PlanActions.RemovePaper, id),
-                by.Member
+                actor.Member
             );
     }
 

@@ -21,13 +21,13 @@ public sealed class PaperReceiver(UploadAllowance allowance, MediaConverter conv
     /// <param name="store">Gets the name, with the extension that fits the content.</param>
     public async Task<Refusal?> Receive(
         HttpContext context,
-        Actor by,
+        Actor actor,
         string? name,
         Func<string, Stream, Task<Refusal?>> store
     )
     {
         using var turn = await allowance.ReserveAsync(
-            by.Member,
+            actor.Member,
             PlanRules.MaxPaperBytes,
             ownLimit: false,
             context.RequestAborted

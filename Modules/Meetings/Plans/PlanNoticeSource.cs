@@ -10,7 +10,7 @@ public sealed class PlanNoticeSource(PlanQueries plans, AgendaProposals proposal
         Sql.AnyRow(
             $"""
             gathering g where g.state in ('Planned', 'Cancelled') and g.opens_at > {request.Now.AddDays(-1)}
-                and {GatheringQueries.MayCover(request.By)}
+                and {GatheringQueries.MayCover(request.Actor)}
             """,
             $"agenda_proposal where member = {request.Member} and decided_at > {request.Since}"
         );

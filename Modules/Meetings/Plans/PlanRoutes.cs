@@ -16,15 +16,15 @@ public sealed class PlanRoutes : IRoutes
         api.MapLazyGet("/gatherings/{id}/plan", Read).Shows(Shown.Attendance);
         api.MapLazyGet("/gatherings/{id}/series-preview", PreviewSeries);
         api.MapLazyPost("/gatherings/{id}/reply", (ReplyRequest request, Entrance? entrance, PlanService plans) =>
-            Reply(entrance, plans, by =>
-                request.Coming ? new AcceptInvitation(by) : new ExcuseMember(by, by.Member, Excuse.NoReason)
+            Reply(entrance, plans, actor =>
+                request.Coming ? new AcceptInvitation(actor) : new ExcuseMember(actor, actor.Member, Excuse.NoReason)
             )
         );
         api.MapLazyPost("/gatherings/{id}/excuse", (ExcuseRequest request, Entrance? entrance, PlanService plans) =>
-            Reply(entrance, plans, by => new ExcuseMember(by, by.Member, request.Reason ?? ""))
+            Reply(entrance, plans, actor => new ExcuseMember(actor, actor.Member, request.Reason ?? ""))
         );
         api.MapLazyDelete("/gatherings/{id}/excuse", (Entrance? entrance, PlanService plans) =>
-            Reply(entrance, plans, static by => new AcceptInvitation(by))
+            Reply(entrance, plans, static actor => new AcceptInvitation(actor))
         );
         api.MapLazyPost("/gatherings/{id}/time", (TimeRequest request, Entrance? entrance, PlanService plans) =>
             entrance.Run(async it =>
@@ -87,19 +87,19 @@ public sealed class PlanRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var (charter, by) = (entrance.Gathering.Charter, entrance.Actor);
+        var (charter, actor) = (entrance.Gathering.Charter, entrance.Actor);
         return new MeetingPlanView(
             (await door.Briefs([entrance], cancellation))[0],
             charter.Place,
             entrance.Gathering.Terms.Proceedings.Agenda,
             (await plans.Status(charter.Id)).CancelReason,
             await plans.Series(charter.Id),
-            await proposals.Of(charter, by),
+            await proposals.Of(charter, actor),
             Invited: entrance.Place is not null,
             MayPropose(entrance),
-            PlanRules.MayArrange(charter, by),
-            await plans.ReplyOf(charter.Id, by.Member),
-            entrance.Officer ? await plans.Replies(charter, by) : null
+            PlanRules.MayArrange(charter, actor),
+            await plans.ReplyOf(charter.Id, actor.Member),
+            entrance.Officer ? await plans.Replies(charter, actor) : null
         );
     }
 

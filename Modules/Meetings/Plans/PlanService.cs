@@ -36,7 +36,7 @@ public sealed class PlanService(
             return refusal;
         }
 
-        foreach (var member in (await plans.Organisers(charter)).Union([reply.By.Member]))
+        foreach (var member in (await plans.Organisers(charter)).Union([reply.Actor.Member]))
         {
             grains.Tell(member, new Notice(PlanRules.Changed, charter.Id));
         }
@@ -45,7 +45,7 @@ public sealed class PlanService(
     }
 
     /// <param name="following">Also cancels the later meetings of its series.</param>
-    public async Task<Refusal?> Cancel(Actor by, GatheringCharter charter, string reason, bool following)
+    public async Task<Refusal?> Cancel(Actor actor, GatheringCharter charter, string reason, bool following)
     {
         var later = following ? await plans.Series(charter.Id) : [];
         foreach (
@@ -55,7 +55,7 @@ public sealed class PlanService(
                 .Prepend(charter.Id)
         )
         {
-            if (await Submit(id, new CancelMeeting(by, reason)) is { } refusal)
+            if (await Submit(id, new CancelMeeting(actor, reason)) is { } refusal)
             {
                 return refusal;
             }
@@ -64,12 +64,12 @@ public sealed class PlanService(
         return null;
     }
 
-    public async Task<Refusal?> Repeat(Actor by, GatheringCharter charter, RepeatMeeting request)
+    public async Task<Refusal?> Repeat(Actor actor, GatheringCharter charter, RepeatMeeting request)
     {
-        var refusal = PlanRules.MayArrange(charter, by)
-            ? Rights.AuthorizeSigned(by, charter.NodePath)
+        var refusal = PlanRules.MayArrange(charter, actor)
+            ? Rights.AuthorizeSigned(actor, charter.NodePath)
             : RightRefusals.OfficerOnly;
-        refusal ??= await commands.Run(by.Member, request.RequestId, $"repeat {charter.Id}", now =>
+        refusal ??= await commands.Run(actor.Member, request.RequestId, $"repeat {charter.Id}", now =>
             DecideRepeat(charter.Id, request, now)
         );
         await Announce(refusal is null ? (await plans.Series(charter.Id)).Select(static it => it.Id) : []);

@@ -33,15 +33,15 @@ public sealed class YearMeetings(HubDatabase database, Summoning summoning, Plan
     }
 
     /// <summary>Answers the id of each series, with spaces between.</summary>
-    public async Task<Changes> Plan(Actor by, IEnumerable<MeetingDraft> drafts, DateTimeOffset now)
+    public async Task<Changes> Plan(Actor actor, IEnumerable<MeetingDraft> drafts, DateTimeOffset now)
     {
         var (changes, allSeries) = (new Changes(), new List<string>());
         foreach (var alike in drafts.OrderBy(static it => it.OpensAt).GroupBy(static it => (it.Host, it.Type)))
         {
             var (host, type) = alike.Key;
-            var blank = (summoning.Charter(by, host, type) with { Subtree = true, SummonedAt = now }).ByKind();
-            var (noChair, roles) = await summoning.WithChair(by, blank, Proceedings.None);
-            if ((await summoning.Validate(by, host, type) ?? noChair) is { } refusal)
+            var blank = (summoning.Charter(actor, host, type) with { Subtree = true, SummonedAt = now }).ByKind();
+            var (noChair, roles) = await summoning.WithChair(actor, blank, Proceedings.None);
+            if ((await summoning.Validate(actor, host, type) ?? noChair) is { } refusal)
             {
                 return refusal;
             }
@@ -78,12 +78,12 @@ public sealed class YearMeetings(HubDatabase database, Summoning summoning, Plan
     }
 
     /// <summary>Each is its own commit, so asking again finishes the rest. Only the first and the near ones send a notice.</summary>
-    public async Task<Refusal?> Cancel(Actor by, IEnumerable<GatheringCharter> meetings, string reason)
+    public async Task<Refusal?> Cancel(Actor actor, IEnumerable<GatheringCharter> meetings, string reason)
     {
         foreach (var (nth, meeting) in meetings.OrderBy(static it => it.OpensAt).Index())
         {
             var isQuiet = nth > 0 && meeting.OpensAt > clock.Now() + Near;
-            if (await plans.Submit(meeting.Id, new CancelMeeting(by, reason, isQuiet)) is { } refusal)
+            if (await plans.Submit(meeting.Id, new CancelMeeting(actor, reason, isQuiet)) is { } refusal)
             {
                 return refusal;
             }

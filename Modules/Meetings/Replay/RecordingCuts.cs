@@ -17,7 +17,7 @@ public sealed class RecordingCuts(
 
     /// <summary>Cuts what was said between two moments, in Unix milliseconds. Asked again, it changes nothing.</summary>
     /// <param name="exact">Refuses instead of losing any of the screen after the cut.</param>
-    public async Task<Refusal?> Cut(string gathering, long from, long to, string by, bool exact = false)
+    public async Task<Refusal?> Cut(string gathering, long from, long to, string actorId, bool exact = false)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -27,7 +27,7 @@ public sealed class RecordingCuts(
                 return RecordingRefusals.CutLosesScreen;
             }
 
-            var refusal = changes is null ? null : await commands.Run(changes, by);
+            var refusal = changes is null ? null : await commands.Run(changes, actorId);
             if (refusal != Rulebook.Overtaken || attempt == Attempts)
             {
                 return refusal;

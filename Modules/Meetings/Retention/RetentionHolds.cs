@@ -34,10 +34,10 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
         return [.. held.Where(static it => it.Count > 0)];
     }
 
-    public async Task<Refusal?> Confirm(string by, ConfirmRetention request, DateTimeOffset now)
+    public async Task<Refusal?> Confirm(string actorId, ConfirmRetention request, DateTimeOffset now)
     {
         var unusual = new HeldDeletions(database);
-        if (await unusual.Confirm(by, request, now))
+        if (await unusual.Confirm(actorId, request, now))
         {
             return null;
         }
@@ -57,7 +57,7 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
                     await transaction.Execute(RetentionConfirmations.Add(held.Kind, now));
                     var fact = new AuditFact(
                         now,
-                        by,
+                        actorId,
                         RetentionActions.Confirm,
                         "retention",
                         $"{held.Kind} {held.Count} {held.Due}"

@@ -10,16 +10,16 @@ public sealed class AbsenceReasons(HubDatabase database, IGrainFactory grains) :
 
     public Sql Count(string member) => $"select count(*) from excuse where {Reasons(member)}";
 
-    public async Task<Changes> Forget(Actor by) =>
-        await ForgetInRooms(by)
-        ?? new Changes().May($"update excuse set reason = {Excuse.NoReason} where {Reasons(by.Member)}");
+    public async Task<Changes> Forget(Actor actor) =>
+        await ForgetInRooms(actor)
+        ?? new Changes().May($"update excuse set reason = {Excuse.NoReason} where {Reasons(actor.Member)}");
 
     /// <summary>An open room has the reason in its memory, too.</summary>
-    private async Task<Refusal?> ForgetInRooms(Actor by)
+    private async Task<Refusal?> ForgetInRooms(Actor actor)
     {
         foreach (
             var open in await database.Query<string>(
-                $"select gathering from excuse join gathering g on g.id = gathering where {Reasons(by.Member)} and g.state = 'Open'"
+                $"select gathering from excuse join gathering g on g.id = gathering where {Reasons(actor.Member)} and g.state = 'Open'"
             )
         )
         {
@@ -27,7 +27,7 @@ public sealed class AbsenceReasons(HubDatabase database, IGrainFactory grains) :
                 (
                     await grains
                         .GetGrain<IGatheringGrain>(open)
-                        .Submit("", [new ExcuseMember(by, by.Member, Excuse.NoReason)])
+                        .Submit("", [new ExcuseMember(actor, actor.Member, Excuse.NoReason)])
                 )[0].Refusal is
                 { Status: >= 500 } refusal
             )

@@ -17,7 +17,7 @@ public sealed class FlagReader(LogQueries log, MeetingLogs logs, Showing showing
     /// <param name="officer">Whether the reader judges there; null: for them it is not there.</param>
     public async Task<IResult> Read(
         string place,
-        Actor by,
+        Actor actor,
         bool? officer,
         string? known,
         CancellationToken cancellation
@@ -29,14 +29,14 @@ public sealed class FlagReader(LogQueries log, MeetingLogs logs, Showing showing
         }
 
         var view = new FlagsView(
-            await log.Flags(place, by.Member, cancellation),
-            await log.Appeals(place, by, cancellation),
+            await log.Flags(place, actor.Member, cancellation),
+            await log.Appeals(place, actor, cancellation),
             ""
         )
         {
-            IsAlone = Flow.MessageAppeal.IsAlone(by) ? true : null,
+            IsAlone = Flow.MessageAppeal.IsAlone(actor) ? true : null,
         };
-        if (await logs.Authorize(place, by.Member) is not null)
+        if (await logs.Authorize(place, actor.Member) is not null)
         {
             // Neither carries words out of a 生活会. An officer who wasn't inside goes by what the flag or the appeal itself says.
             view = view with

@@ -170,12 +170,12 @@ public sealed class GatheringRoutes : IRoutes
 
     private static async Task<IResult> Flags(
         string id,
-        Acting by,
+        Acting acting,
         Entrance? entrance,
         FlagReader flags,
         string? known = null,
         CancellationToken cancellation = default
-    ) => await flags.Read(id, by, entrance?.Officer, known, cancellation);
+    ) => await flags.Read(id, acting, entrance?.Officer, known, cancellation);
 
     private static async Task<Answer<PollsView>> Polls(
         Entrance? entrance,

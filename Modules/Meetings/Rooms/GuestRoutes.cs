@@ -163,7 +163,7 @@ public sealed class GuestRoutes : IRoutes
                     ? Rulebook.NotFound
                     : Answers.Done(
                         (
-                            await guest.Submit(by => request.Up ? new RaiseHand(by, Order: false) : new LowerHand(by, ""))
+                            await guest.Submit(actor => request.Up ? new RaiseHand(actor, Order: false) : new LowerHand(actor, ""))
                         ).Refusal
                     )
             )
@@ -230,7 +230,7 @@ public sealed class GuestRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var here = await guest.Submit(static by => new GuestHere(by));
+        var here = await guest.Submit(static actor => new GuestHere(actor));
         if (here.Entrance is not { } seat || await guest.Rooms.Read(guest.Gathering) is not var (charter, state))
         {
             return here.Refusal ?? GatheringRefusals.NotOpen;
@@ -239,7 +239,7 @@ public sealed class GuestRoutes : IRoutes
         return new GuestView(
             state.Head,
             state.Head == request.Head ? null : GuestRoom.Of(charter, state, guest.Actor, seat),
-            state.Proceedings.Split is null ? null : (await guest.Submit(static by => new FindGroup(by))).Group
+            state.Proceedings.Split is null ? null : (await guest.Submit(static actor => new FindGroup(actor))).Group
         );
     }
 
@@ -250,17 +250,17 @@ public sealed class GuestRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        await guest.Submit(static by => new GuestHere(by));
+        await guest.Submit(static actor => new GuestHere(actor));
         if (request.Rules is { } version)
         {
-            await guest.Submit(by => new AcceptRules(by, version));
+            await guest.Submit(actor => new AcceptRules(actor, version));
         }
 
         var (id, text) = (request.ClientId ?? "", request.Text ?? "");
         return Answers.Done(
             (
-                await guest.Submit(by =>
-                    request.Question ? new AskQuestion(by, id, text) : new Post(by, id, text, null, null)
+                await guest.Submit(actor =>
+                    request.Question ? new AskQuestion(actor, id, text) : new Post(actor, id, text, null, null)
                 )
             )
                 .Noted()

@@ -17,7 +17,7 @@ public sealed class MentionQueries(HubDatabase database, NameRule names, Namesak
 
     /// <param name="online">Who is connected. Who has the chat open would give away who reads it.</param>
     public async Task<MentionableView> OfChat(
-        Actor by,
+        Actor actor,
         string chat,
         DateTimeOffset since,
         string[] online,
@@ -30,16 +30,16 @@ public sealed class MentionQueries(HubDatabase database, NameRule names, Namesak
             where t.member = m.id and t.until is null and (n.id = {node} or n.parent = {node})
             """;
         return await Offer(
-            by,
+            actor,
             takesPart,
-            await Speakers(by, chat, since, takesPart, cancellation),
+            await Speakers(actor, chat, since, takesPart, cancellation),
             online,
             cancellation
         );
     }
 
     public async Task<MentionableView> OfGathering(
-        Actor by,
+        Actor actor,
         string gathering,
         bool isOpen,
         CancellationToken cancellation
@@ -48,34 +48,34 @@ public sealed class MentionQueries(HubDatabase database, NameRule names, Namesak
         Sql takesPart = $"select 1 from roster_line r where r.gathering = {gathering} and r.member = m.id";
         if (!isOpen)
         {
-            return await Offer(by, takesPart, [], [], cancellation);
+            return await Offer(actor, takesPart, [], [], cancellation);
         }
 
         var seated = await database.Query<string>(RosterCall.Seated(gathering), cancellation);
-        var speakers = await Speakers(by, gathering, DateTimeOffset.UnixEpoch, takesPart, cancellation);
-        return await Offer(by, takesPart, speakers, seated, cancellation);
+        var speakers = await Speakers(actor, gathering, DateTimeOffset.UnixEpoch, takesPart, cancellation);
+        return await Offer(actor, takesPart, speakers, seated, cancellation);
     }
 
     private async Task<MentionableView> Offer(
-        Actor by,
+        Actor actor,
         Sql takesPart,
         IEnumerable<(string Member, string Name)> speakers,
         IEnumerable<string> present,
         CancellationToken cancellation
     )
     {
-        var listed = await Listed(by, takesPart, cancellation);
+        var listed = await Listed(actor, takesPart, cancellation);
         var here = present.ToHashSet();
         var people = speakers
             .Union(listed.OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal))
             .OrderByDescending(it => here.Contains(it.Member))
             .ToList();
         var alike = people
-            .Append((by.Member, by.Name))
+            .Append((actor.Member, actor.Name))
             .GroupBy(static it => it.Name, static it => it.Member)
             .Where(static it => it.Count() > 1);
         // The hint goes into the message, so it holds only what every member may see.
-        var hints = await namesakes.Of(by with { Offices = [] }, [.. alike.SelectMany(static it => it)]);
+        var hints = await namesakes.Of(actor with { Offices = [] }, [.. alike.SelectMany(static it => it)]);
         return new MentionableView(
             [.. listed.Select(static it => it.Name).Distinct()],
             [
@@ -90,7 +90,7 @@ public sealed class MentionQueries(HubDatabase database, NameRule names, Namesak
     }
 
     private Task<IReadOnlyList<(string Member, string Name)>> Speakers(
-        Actor by,
+        Actor actor,
         string room,
         DateTimeOffset since,
         Sql takesPart,
@@ -102,25 +102,25 @@ public sealed class MentionQueries(HubDatabase database, NameRule names, Namesak
             from (select seq, author, at from message where gathering = {room} and kind = 'Message'
                 order by seq desc limit {RecentMessages}) said
             join member m on m.id = said.author
-            where said.at >= {since} and m.id <> {by.Member} and exists ({takesPart})
+            where said.at >= {since} and m.id <> {actor.Member} and exists ({takesPart})
             group by m.id, m.name order by max(said.seq) desc
             """,
             cancellation
         );
 
-    private async Task<(string Member, string Name)[]> Listed(Actor by, Sql takesPart, CancellationToken cancellation)
+    private async Task<(string Member, string Name)[]> Listed(Actor actor, Sql takesPart, CancellationToken cancellation)
     {
         var people = await database.Query<(string Member, string Name)>(
             $"""
             select m.id as member, m.name from member m
             where m.node in
-                ({MemberQueries.BranchPartsOf(by.Branch.Id)}) and m.id <> {by.Member} and exists ({takesPart})
+                ({MemberQueries.BranchPartsOf(actor.Branch.Id)}) and m.id <> {actor.Member} and exists ({takesPart})
             order by m.name, m.id limit {Max}
             """,
             cancellation
         );
         var withheld = await names.Withheld(
-            new ListReader(by with { Offices = [] }),
+            new ListReader(actor with { Offices = [] }),
             people.Select(static it => it.Member)
         );
         return [.. people.Where(it => !withheld.Contains(it.Member))];

@@ -19,20 +19,20 @@ public sealed class MentionRoutes : IRoutes
 
     private static async Task<Answer<MentionableView>> OfChat(
         string id,
-        Acting by,
+        Acting acting,
         ChatQueries chats,
         MentionQueries mentions,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        if (await chats.Since(id, by.Actor.Member, cancellation) is not { } since)
+        if (await chats.Since(id, acting.Actor.Member, cancellation) is not { } since)
         {
             return Rulebook.NotFound;
         }
 
         var online = await grains.GetGrain<IBranchGrain>(RoomId.NodeOfChat(id)).Online();
-        return await mentions.OfChat(by.Actor, id, since, online, cancellation);
+        return await mentions.OfChat(acting.Actor, id, since, online, cancellation);
     }
 
     private static async Task<Answer<MentionableView>> OfGathering(

@@ -11,7 +11,7 @@ public sealed class ModerationNoticeSource(HubDatabase database, IThreadSource t
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow(
             $"attendance_mark a join message h on h.gathering = a.gathering and h.kind = 'Hidden' where a.member = {request.Member}",
-            $"message where kind = 'Hidden' and gathering in {Array.ConvertAll(NodePaths.LinesOf(request.By), RoomId.OfChat)}",
+            $"message where kind = 'Hidden' and gathering in {Array.ConvertAll(NodePaths.LinesOf(request.Actor), RoomId.OfChat)}",
             threads.HiddenRows(request.Member)
         );
 

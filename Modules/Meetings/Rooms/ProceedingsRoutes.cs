@@ -35,10 +35,10 @@ public sealed class ProceedingsRoutes : IRoutes
         api.MapLazyPost("/gatherings/{id}/chair", Chair);
         api.MapLazyPost("/gatherings/{id}/recorder", Recorder);
         api.MapLazyPost("/gatherings/{id}/current-item", (ItemRequest request, Entrance? entrance, ILiveRooms rooms) =>
-            Submit(entrance, rooms, by => new GoToItem(by, request.Item))
+            Submit(entrance, rooms, actor => new GoToItem(actor, request.Item))
         );
         api.MapLazyPost("/gatherings/{id}/on-site", (OnSiteRequest request, Entrance? entrance, ILiveRooms rooms) =>
-            Submit(entrance, rooms, by => new MarkOnSite(by, request.Member ?? "", request.On)
+            Submit(entrance, rooms, actor => new MarkOnSite(actor, request.Member ?? "", request.On)
             {
                 WasMistaken = request.Mistaken,
             })
@@ -91,7 +91,7 @@ public sealed class ProceedingsRoutes : IRoutes
         var known = entrance.Gathering.Terms.Proceedings.Agenda.Select(static item => item.Study);
         return request.Items is null || AgendaItem.Checked(request.Items) is not { } items ? AgendaRefusals.Agenda
             : await checks.MayStudy(entrance.Actor, items.ExceptBy(known, static item => item.Study))
-                ? await Submit(entrance, rooms, by => new SetAgenda(by, items, request.Was))
+                ? await Submit(entrance, rooms, actor => new SetAgenda(actor, items, request.Was))
             : AgendaRefusals.Study;
     }
 
@@ -103,7 +103,7 @@ public sealed class ProceedingsRoutes : IRoutes
     ) =>
         entrance is not { Officer: true } ? NoOfficer(entrance)
         : await organisation.Actor(request.Member ?? entrance.Actor.Member, default) is { } chair
-            ? await Submit(entrance, rooms, by => new PassChair(by, chair))
+            ? await Submit(entrance, rooms, actor => new PassChair(actor, chair))
         : AgendaRefusals.ChairNamed;
 
     private static async Task<Answer> Recorder(
@@ -121,7 +121,7 @@ public sealed class ProceedingsRoutes : IRoutes
         var recorder = await checks.Invited(entrance.Gathering.Charter, request.Member);
         return recorder is null && request.Member is not null
             ? AgendaRefusals.Recorder
-            : await Submit(entrance, rooms, by => new NameRecorder(by, recorder));
+            : await Submit(entrance, rooms, actor => new NameRecorder(actor, recorder));
     }
 
     private static Refusal NoOfficer(Entrance? entrance) =>
@@ -147,11 +147,11 @@ public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning
             ? NamedPerson.Of(person)
             : null;
 
-    public async Task<bool> MayStudy(Actor by, IEnumerable<AgendaItem> agenda)
+    public async Task<bool> MayStudy(Actor actor, IEnumerable<AgendaItem> agenda)
     {
         foreach (var item in agenda.Select(static it => it.Study).OfType<string>())
         {
-            if (!RoomId.IsStudyItem(item) || !await readers.MayRead(by, item))
+            if (!RoomId.IsStudyItem(item) || !await readers.MayRead(actor, item))
             {
                 return false;
             }

@@ -18,40 +18,40 @@ public sealed partial class SummonRoutes : IRoutes
     {
         api.MapLazyGet("/nodes/{id}/meeting-kinds", Offer).Shows(Shown.Office);
         api.MapLazyGet("/nodes/{id}/meeting-preview", Preview).Shows(Shown.Attendance, RosterActions.Look);
-        api.MapLazyPost("/nodes/{id}/stand-ins", async (string id, NameStandIn request, Acting by, Summoning summoning) =>
-            Answers.Done(await summoning.Name(by, id, request))
+        api.MapLazyPost("/nodes/{id}/stand-ins", async (string id, NameStandIn request, Acting acting, Summoning summoning) =>
+            Answers.Done(await summoning.Name(acting, id, request))
         );
-        api.MapLazyPost("/nodes/{id}/centre", async (string id, NameCentre request, Acting by, Summoning summoning) =>
-            Answers.Done(await summoning.Name(by, id, request))
+        api.MapLazyPost("/nodes/{id}/centre", async (string id, NameCentre request, Acting acting, Summoning summoning) =>
+            Answers.Done(await summoning.Name(acting, id, request))
         );
         api.MapLazyPost("/gatherings", Summon).Shows(Shown.Office).Creates();
     }
 
     private static async Task<Answer<MeetingOffer>> Offer(
         string id,
-        Acting by,
+        Acting acting,
         Summoning summoning,
         LateEntries entries,
         bool backfill = false
     )
     {
-        if (await summoning.Find(by, id) is not { } node)
+        if (await summoning.Find(acting, id) is not { } node)
         {
             return Rulebook.NotFound;
         }
 
-        if (backfill && await entries.Caller(by, node) is { } caller && caller.Member != by.Actor.Member)
+        if (backfill && await entries.Caller(acting, node) is { } caller && caller.Member != acting.Actor.Member)
         {
             return new MeetingOffer((await summoning.Offer(caller, node)).Kinds, null, null);
         }
 
-        return Summoning.Calls(by, node.Path) ? await summoning.Offer(by, node) : Rights.AuthorizeSummon(by, node.Path)!;
+        return Summoning.Calls(acting, node.Path) ? await summoning.Offer(acting, node) : Rights.AuthorizeSummon(acting, node.Path)!;
     }
 
     private static async Task<Answer<MeetingPreview>> Preview(
         string id,
         string? type,
-        Acting by,
+        Acting acting,
         Summoning summoning,
         LateEntries entries,
         Showing showing,
@@ -67,8 +67,8 @@ public sealed partial class SummonRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        var node = await summoning.Find(by, id);
-        var caller = (backfill && node is not null ? await entries.Caller(by, node) : null) ?? by.Actor;
+        var node = await summoning.Find(acting, id);
+        var caller = (backfill && node is not null ? await entries.Caller(acting, node) : null) ?? acting.Actor;
         if (
             (
                 node is null
@@ -81,7 +81,7 @@ public sealed partial class SummonRoutes : IRoutes
             return refusal;
         }
 
-        var charter = (summoning.Charter(by, node!, kind) with { Subtree = subtree, Activists = activists }).ByKind();
+        var charter = (summoning.Charter(acting, node!, kind) with { Subtree = subtree, Activists = activists }).ByKind();
         if (
             heldAt is { } past
             && !(backfill ? LateEntries.IsInReach(past, charter.OpensAt) : LateEntries.IsRecent(past, charter.OpensAt))
@@ -95,14 +95,14 @@ public sealed partial class SummonRoutes : IRoutes
         );
         // Posts are public.
         var isOfPosts = charter.Type.SpansUnits() || charter.Type.IsCommittee();
-        showing.ReadAs(new NodeOnRecord(node!, by).AsReader() with { HasOtherGround = isOfPosts });
-        var readsNames = RosterScope.AuthorizeRoster(charter, caller) is null || RosterScope.Prepares(charter, by);
+        showing.ReadAs(new NodeOnRecord(node!, acting).AsReader() with { HasOtherGround = isOfPosts });
+        var readsNames = RosterScope.AuthorizeRoster(charter, caller) is null || RosterScope.Prepares(charter, acting);
         return showing.Look(readsNames ? preview : preview with { Names = [] }, id, $"{kind}");
     }
 
     private static async Task<Answer<BriefView>> Summon(
         SummonRequest request,
-        Acting by,
+        Acting acting,
         Summoning summoning,
         ProceedingsChecks checks,
         GatheringDoor door,
@@ -117,14 +117,14 @@ public sealed partial class SummonRoutes : IRoutes
             return fields.Refuse();
         }
 
-        var node = await summoning.Find(by, request.Node!);
+        var node = await summoning.Find(acting, request.Node!);
         var type = request.Type!.Value;
-        if ((node is null ? Rulebook.NotFound : await summoning.Validate(by, node, type)) is { } refusal)
+        if ((node is null ? Rulebook.NotFound : await summoning.Validate(acting, node, type)) is { } refusal)
         {
             return refusal;
         }
 
-        var charter = Filled(summoning.Charter(by, node!, type), request);
+        var charter = Filled(summoning.Charter(acting, node!, type), request);
         var plan = Proceedings.None with
         {
             Agenda = AgendaItem.Checked(request.Agenda ?? type.OfferedAgenda())!,
@@ -133,7 +133,7 @@ public sealed partial class SummonRoutes : IRoutes
             Lecturer = await checks.Invited(charter, request.Lecturer),
         };
         var wrong = new Fields()
-            .Check("agenda", await checks.MayStudy(by, plan.Agenda), AgendaRefusals.Study)
+            .Check("agenda", await checks.MayStudy(acting, plan.Agenda), AgendaRefusals.Study)
             .Check("recorder", request.Recorder is null || plan.Recorder is not null, AgendaRefusals.Recorder)
             .Check("lecturer", request.Lecturer is null || plan.Lecturer is not null, VoiceRefusals.Lecturer);
         if (wrong.Any)
@@ -141,7 +141,7 @@ public sealed partial class SummonRoutes : IRoutes
             return wrong.Refuse();
         }
 
-        (var noChair, plan) = await summoning.WithChair(by, charter, plan);
+        (var noChair, plan) = await summoning.WithChair(acting, charter, plan);
         if (
             (noChair ?? YearlyMeetings.CheckYear(charter, plan.Agenda) ?? await summoning.ValidateTwin(charter)) is
             { } refused
@@ -150,12 +150,12 @@ public sealed partial class SummonRoutes : IRoutes
             return refused;
         }
 
-        var answer = await commands.InGrain(by.Actor.Member, CommandFact.Making(charter.Id), () =>
-            grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, TimeSpan.FromMinutes(minutes), plan)
+        var answer = await commands.InGrain(acting.Actor.Member, CommandFact.Making(charter.Id), () =>
+            grains.GetGrain<IGatheringGrain>(charter.Id).Summon(acting, charter, TimeSpan.FromMinutes(minutes), plan)
         );
         return answer is { Refusal: null, Gathering: { } brief }
             ? Answers.Created(
-                BriefView.Of(brief.Charter, brief.Terms, brief.Counts, await door.OfCaller(brief.Charter, by))
+                BriefView.Of(brief.Charter, brief.Terms, brief.Counts, await door.OfCaller(brief.Charter, acting))
             )
             : answer.Refusal ?? Rulebook.Unavailable;
     }

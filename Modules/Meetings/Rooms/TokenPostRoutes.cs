@@ -31,18 +31,18 @@ public sealed class TokenPostRoutes : IRoutes
         IGrainFactory grains
     )
     {
-        var by = context.Features.Get<ApiToken>() is { Member: null } bot
+        var actor = context.Features.Get<ApiToken>() is { Member: null } bot
             ? Bots.ActorOf(bot)
             : await Acting.BindAsync(context);
-        return await chats.Since(id, by.Member, context.RequestAborted) is null
+        return await chats.Since(id, actor.Member, context.RequestAborted) is null
             ? Rulebook.NotFound
-            : await Post(grains.GetGrain<IChatGrain>(id), by, request);
+            : await Post(grains.GetGrain<IChatGrain>(id), actor, request);
     }
 
-    private static async Task<Answer<Posted>> Post(IRoomGrain room, Actor by, PostText request)
+    private static async Task<Answer<Posted>> Post(IRoomGrain room, Actor actor, PostText request)
     {
         var answer = (
-            await room.Submit(node: "", [new Post(by, request.ClientId ?? "", Shape.Short(request.Text), null, null)])
+            await room.Submit(node: "", [new Post(actor, request.ClientId ?? "", Shape.Short(request.Text), null, null)])
         )[0]
             .Noted();
         return answer.Refusal ?? Answers.Ok(new Posted(answer.Seq));

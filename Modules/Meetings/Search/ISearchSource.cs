@@ -7,7 +7,7 @@ public interface ISearchSource
     Task<ChangedArticle[]> Changed(long after, int count, CancellationToken cancellation);
 
     /// <summary>The articles among these places that the member may read, by id.</summary>
-    Task<Dictionary<string, ReadableArticle>> Readable(Actor by, string[] places, CancellationToken cancellation);
+    Task<Dictionary<string, ReadableArticle>> Readable(Actor actor, string[] places, CancellationToken cancellation);
 
     /// <summary>The plain text of articles, by id.</summary>
     Task<Dictionary<string, string>> Texts(string[] articles, CancellationToken cancellation);

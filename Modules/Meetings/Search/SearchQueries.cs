@@ -69,21 +69,21 @@ public sealed class SearchQueries(
 
     /// <param name="before">Continue behind this one.</param>
     public async Task<SearchPage> Find(
-        Actor by,
+        Actor actor,
         SearchWords words,
         long before = long.MaxValue,
         CancellationToken cancellation = default
     )
     {
         // Who asks a hundred things at once waits for oneself, not the others.
-        var mine = Each[(uint)SearchIndex.KeyOf(by.Member) % Each.Length];
+        var mine = Each[(uint)SearchIndex.KeyOf(actor.Member) % Each.Length];
         await mine.WaitAsync(cancellation);
         try
         {
             await All.WaitAsync(cancellation);
             try
             {
-                return await Look(by, words, before, cancellation);
+                return await Look(actor, words, before, cancellation);
             }
             finally
             {
@@ -96,15 +96,15 @@ public sealed class SearchQueries(
         }
     }
 
-    private async Task<SearchPage> Look(Actor by, SearchWords words, long before, CancellationToken cancellation)
+    private async Task<SearchPage> Look(Actor actor, SearchWords words, long before, CancellationToken cancellation)
     {
-        var own = (await chats.OfMember(by.Member, cancellation)).ToDictionary(static chat => chat.Id);
-        var places = Array.ConvertAll(await Places(by, own.Keys, cancellation), SearchIndex.KeyOf);
+        var own = (await chats.OfMember(actor.Member, cancellation)).ToDictionary(static chat => chat.Id);
+        var places = Array.ConvertAll(await Places(actor, own.Keys, cancellation), SearchIndex.KeyOf);
         var hits = new List<SearchHit>();
         for (var lookedAt = 0; lookedAt < MaxLookedAt; lookedAt += Part)
         {
             var found = await index.Find(words.Keys, places, before, Part, cancellation);
-            var there = await Read(by, own, found, cancellation);
+            var there = await Read(actor, own, found, cancellation);
             foreach (var candidate in found)
             {
                 before = candidate.Id;
@@ -140,19 +140,19 @@ public sealed class SearchQueries(
     }
 
     /// <summary>Where there may be something for the member: too much does no harm.</summary>
-    private async Task<string[]> Places(Actor by, IEnumerable<string> own, CancellationToken cancellation)
+    private async Task<string[]> Places(Actor actor, IEnumerable<string> own, CancellationToken cancellation)
     {
-        var nodes = new HashSet<string>(by.Memberships.Select(static membership => membership.Node));
+        var nodes = new HashSet<string>(actor.Memberships.Select(static membership => membership.Node));
         nodes.UnionWith(
             await database.Query<string>(
                 $"""
                 select distinct g.node from roster_line r join gathering g on g.id = r.gathering
-                    where r.member = {by.Member}
+                    where r.member = {actor.Member}
                 """,
                 cancellation
             )
         );
-        foreach (var path in by.Offices.Select(static office => office.Path).Distinct())
+        foreach (var path in actor.Offices.Select(static office => office.Path).Distinct())
         {
             nodes.UnionWith(
                 await database.Query<string>(
@@ -169,7 +169,7 @@ public sealed class SearchQueries(
     /// Reads the places of these as they are now. The answer says what one of them is for the member; null: nothing.
     /// </summary>
     private async Task<Func<SearchCandidate, There?>> Read(
-        Actor by,
+        Actor actor,
         Dictionary<string, OwnChat> own,
         IReadOnlyList<SearchCandidate> found,
         CancellationToken cancellation
@@ -180,12 +180,12 @@ public sealed class SearchQueries(
             found.Select(static it => it.Id).ToArray(),
             found.Select(static it => it.Place).Distinct().ToArray()
         );
-        var items = await source.Readable(by, rooms, cancellation);
+        var items = await source.Readable(actor, rooms, cancellation);
         var articles = await source.Texts(
             [.. found.Where(hit => hit.Seq == 0 && items.ContainsKey(hit.Place)).Select(static hit => hit.Place)],
             cancellation
         );
-        var lapsed = await lapsedPlaces.Among(by, rooms, cancellation);
+        var lapsed = await lapsedPlaces.Among(actor, rooms, cancellation);
         var gatherings = (
             await database.Query<(
                 string Id,
@@ -198,12 +198,12 @@ public sealed class SearchQueries(
                 $"""
                 select g.id, g.topic, g.type, g.node_path as path, g.summoner, case when r.member is null then 0
                     else 1 end as mine
-                from gathering g left join roster_line r on r.gathering = g.id and r.member = {by.Member}
-                where g.id in {rooms} and {LogPrivacy.IsReadableBy(by.Member)}
+                from gathering g left join roster_line r on r.gathering = g.id and r.member = {actor.Member}
+                where g.id in {rooms} and {LogPrivacy.IsReadableBy(actor.Member)}
                 """,
                 cancellation
             )
-        ).Where(it => (it.Mine && !lapsed.Contains(it.Id)) || RosterScope.IsOpenTo(it.Type, it.Path, it.Summoner, by)).ToDictionary(static it => it.Id, static it => it.Topic);
+        ).Where(it => (it.Mine && !lapsed.Contains(it.Id)) || RosterScope.IsOpenTo(it.Type, it.Path, it.Summoner, actor)).ToDictionary(static it => it.Id, static it => it.Topic);
         var entries = (await Entries($"m.seq = t.seq", ids, cancellation)).ToDictionary(static row =>
             (row.Place, row.Seq)
         );
@@ -236,29 +236,29 @@ public sealed class SearchQueries(
 
         There? Said(Row row, Entry entry)
         {
-            var (text, by) = ($"{entry.Text}\n{entry.File?.Name}".Trim(), entry.AuthorName ?? "");
+            var (text, actorId) = ($"{entry.Text}\n{entry.File?.Name}".Trim(), entry.AuthorName ?? "");
             return gatherings.TryGetValue(row.Place, out var topic)
                 ? entry.Kind == EntryKind.Opened
-                    ? new There(SearchKind.Gathering, topic, "", by, IsNamed: true)
+                    ? new There(SearchKind.Gathering, topic, "", actorId, IsNamed: true)
                     // Questions have a place of their own in the room.
                     : new There(
                         SearchKind.Gathering,
                         topic,
                         text,
-                        by,
+                        actorId,
                         entry.Kind == EntryKind.Question ? null : row.Seq
                     )
                 : items.TryGetValue(row.Place, out var item)
-                    ? new There(SearchKind.Reflection, item.Title, text, by, row.Seq, row.Root)
+                    ? new There(SearchKind.Reflection, item.Title, text, actorId, row.Seq, row.Root)
                     : !own.TryGetValue(row.Place, out var chat)
                         ? null
                         : entry.At >= chat.Since
-                            ? new There(SearchKind.Chat, chat.Name, text, by, row.Seq)
+                            ? new There(SearchKind.Chat, chat.Name, text, actorId, row.Seq)
                             // Who came later sees what is on top, and the files.
                             : entry.IsNotice && entry.Value > now.ToUnixTimeMilliseconds()
-                                ? new There(SearchKind.Chat, chat.Name, text, by)
+                                ? new There(SearchKind.Chat, chat.Name, text, actorId)
                                 : entry.File is { } file
-                                    ? new There(SearchKind.Chat, chat.Name, file.Name, by, File: file.Media)
+                                    ? new There(SearchKind.Chat, chat.Name, file.Name, actorId, File: file.Media)
                                     : null;
         }
     }

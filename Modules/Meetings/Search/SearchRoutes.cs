@@ -20,7 +20,7 @@ public sealed class SearchRoutes : IRoutes
 
     private static async Task<Answer<SearchPage>> Find(
         SearchFor request,
-        Acting by,
+        Acting acting,
         SearchQueries search,
         CancellationToken cancellation
     )
@@ -31,6 +31,6 @@ public sealed class SearchRoutes : IRoutes
             : request.After is { } after
             && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out before)
                 ? Rulebook.Invalid
-            : await search.Find(by, words, before, cancellation);
+            : await search.Find(acting, words, before, cancellation);
     }
 }

@@ -28,7 +28,7 @@ public sealed record StageCaller(GatheringSummary Gathering, Actor Actor, bool I
         // A guest sees the room only while it is open, and is counted and seen meanwhile.
         return
             await GuestCaller.BindAsync(context) is { } guest
-            && (await guest.Submit(static by => new GuestHere(by))).Refusal is null
+            && (await guest.Submit(static actor => new GuestHere(actor))).Refusal is null
             && await context.RequestServices.GetRequiredService<GatheringQueries>().One(guest.Gathering) is { } open
             ? new StageCaller(open, guest.Actor, IsSeated: true)
             : null;

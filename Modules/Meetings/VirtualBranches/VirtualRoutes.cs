@@ -31,30 +31,30 @@ public sealed class VirtualRoutes : IRoutes
         api.MapLazyGet(
             "/virtual-branches",
             async (
-                Acting by,
+                Acting acting,
                 VirtualQueries queries,
                 IOptions<VirtualBranchOptions> options,
                 CancellationToken cancellation
             ) =>
                 Answers.Ok(
-                    new OwnVirtualsView(options.Value.Most, await queries.OfMember(by.Actor.Member, cancellation))
+                    new OwnVirtualsView(options.Value.Most, await queries.OfMember(acting.Actor.Member, cancellation))
                 )
         );
-        api.MapLazyPost("/virtual-branches", (FoundVirtual request, Acting by, VirtualSender sender) =>
-                Found(request, by, sender, OutsideTree.IsVirtualId(request.Id))
+        api.MapLazyPost("/virtual-branches", (FoundVirtual request, Acting acting, VirtualSender sender) =>
+                Found(request, acting, sender, OutsideTree.IsVirtualId(request.Id))
             )
             .Creates();
-        api.MapLazyPost("/life-groups", (FoundVirtual request, Acting by, VirtualSender sender) =>
-                Found(request, by, sender, OutsideTree.IsGroupId(request.Id))
+        api.MapLazyPost("/life-groups", (FoundVirtual request, Acting acting, VirtualSender sender) =>
+                Found(request, acting, sender, OutsideTree.IsGroupId(request.Id))
             )
             .Creates();
         api.MapLazyGet(
             "/virtual-branches/texts",
-            async (Acting by, VirtualQueries queries, TimeProvider clock, CancellationToken cancellation) =>
-                Answers.Ok(await queries.Texts(clock.Now(), by.Actor.Member, cancellation))
+            async (Acting acting, VirtualQueries queries, TimeProvider clock, CancellationToken cancellation) =>
+                Answers.Ok(await queries.Texts(clock.Now(), acting.Actor.Member, cancellation))
         );
-        api.MapLazyPost("/virtual-branches/texts", async (PublishText request, Acting by, VirtualService service) =>
-                await service.Publish(by, request) is { } refusal
+        api.MapLazyPost("/virtual-branches/texts", async (PublishText request, Acting acting, VirtualService service) =>
+                await service.Publish(acting, request) is { } refusal
                     ? refusal
                     : Answers.Created(new VirtualDoneView("published"))
             )
@@ -66,47 +66,47 @@ public sealed class VirtualRoutes : IRoutes
         api.MapLazyGet("/virtual-branches/{id}/requests", Requests).Shows(Shown.Request, VirtualActions.Requests);
         api.MapLazyGet("/virtual-branches/{id}/members", Members).Shows(Shown.Roster, VirtualActions.Members);
         var one = api.MapGroup("/virtual-branches/{id}");
-        one.MapLazyPost("/join", (string id, JoinVirtual request, Acting by, VirtualSender sender) =>
-            Send(id, request, by, sender)
+        one.MapLazyPost("/join", (string id, JoinVirtual request, Acting acting, VirtualSender sender) =>
+            Send(id, request, acting, sender)
         );
-        one.MapLazyPost("/take-back", (string id, TakeBackRequest request, Acting by, VirtualSender sender) =>
-            Send(id, request, by, sender)
+        one.MapLazyPost("/take-back", (string id, TakeBackRequest request, Acting acting, VirtualSender sender) =>
+            Send(id, request, acting, sender)
         );
-        one.MapLazyPost("/answer", (string id, AnswerRequest request, Acting by, VirtualSender sender) =>
-            Send(id, request, by, sender)
+        one.MapLazyPost("/answer", (string id, AnswerRequest request, Acting acting, VirtualSender sender) =>
+            Send(id, request, acting, sender)
         );
-        one.MapLazyPost("/leave", (string id, LeaveVirtual request, Acting by, VirtualSender sender) =>
-            Send(id, request, by, sender)
+        one.MapLazyPost("/leave", (string id, LeaveVirtual request, Acting acting, VirtualSender sender) =>
+            Send(id, request, acting, sender)
         );
-        one.MapLazyPost("/sign", (string id, SignTexts request, Acting by, VirtualSender sender) =>
-            Send(id, request, by, sender)
+        one.MapLazyPost("/sign", (string id, SignTexts request, Acting acting, VirtualSender sender) =>
+            Send(id, request, acting, sender)
         );
-        one.MapLazyPost("/settings", (string id, ChangeVirtual request, Acting by, VirtualSender sender) =>
-            Send(id, request, by, sender)
+        one.MapLazyPost("/settings", (string id, ChangeVirtual request, Acting acting, VirtualSender sender) =>
+            Send(id, request, acting, sender)
         );
-        one.MapLazyPost("/offer", (string id, OfferPost request, Acting by, VirtualSender sender) =>
-            Send(id, request, by, sender)
+        one.MapLazyPost("/offer", (string id, OfferPost request, Acting acting, VirtualSender sender) =>
+            Send(id, request, acting, sender)
         );
-        one.MapLazyPost("/accept", (string id, AcceptPost request, Acting by, VirtualSender sender) =>
-            Send(id, request, by, sender)
+        one.MapLazyPost("/accept", (string id, AcceptPost request, Acting acting, VirtualSender sender) =>
+            Send(id, request, acting, sender)
         );
-        one.MapLazyPost("/stand", (string id, StandForPost request, Acting by, VirtualSender sender) =>
-            Send(id, request, by, sender)
+        one.MapLazyPost("/stand", (string id, StandForPost request, Acting acting, VirtualSender sender) =>
+            Send(id, request, acting, sender)
         );
-        one.MapLazyPost("/vote", (string id, CastVote request, Acting by, VirtualSender sender) =>
-            Send(id, request, by, sender)
+        one.MapLazyPost("/vote", (string id, CastVote request, Acting acting, VirtualSender sender) =>
+            Send(id, request, acting, sender)
         );
-        one.MapLazyPost("/county", (string id, MoveCounty request, Acting by, VirtualSender sender) =>
-            Send(id, request, by, sender)
+        one.MapLazyPost("/county", (string id, MoveCounty request, Acting acting, VirtualSender sender) =>
+            Send(id, request, acting, sender)
         );
-        one.MapLazyPost("/suspend", (string id, SuperviseVirtual request, Acting by, VirtualSender sender) =>
-            Send(id, request with { To = VirtualState.Suspended }, by, sender)
+        one.MapLazyPost("/suspend", (string id, SuperviseVirtual request, Acting acting, VirtualSender sender) =>
+            Send(id, request with { To = VirtualState.Suspended }, acting, sender)
         );
-        one.MapLazyPost("/resume", (string id, SuperviseVirtual request, Acting by, VirtualSender sender) =>
-            Send(id, request with { To = VirtualState.Active }, by, sender)
+        one.MapLazyPost("/resume", (string id, SuperviseVirtual request, Acting acting, VirtualSender sender) =>
+            Send(id, request with { To = VirtualState.Active }, acting, sender)
         );
-        one.MapLazyPost("/dissolve", (string id, SuperviseVirtual request, Acting by, VirtualSender sender) =>
-            Send(id, request with { To = VirtualState.Dissolved }, by, sender)
+        one.MapLazyPost("/dissolve", (string id, SuperviseVirtual request, Acting acting, VirtualSender sender) =>
+            Send(id, request with { To = VirtualState.Dissolved }, acting, sender)
         );
         api.MapLazyGet(
             "/life-groups",
@@ -125,40 +125,40 @@ public sealed class VirtualRoutes : IRoutes
     private static async Task<Answer<VirtualDoneView>> Send(
         string id,
         VirtualCommand command,
-        Actor by,
+        Actor actor,
         VirtualSender sender
     )
     {
         var (refusal, result) = OutsideTree.IsId(id)
-            ? await sender.Submit(id, by, command)
+            ? await sender.Submit(id, actor, command)
             : new(Rulebook.NotFound, "");
         return refusal is null ? new VirtualDoneView(result) : refusal;
     }
 
     private static async Task<Answer<VirtualDoneView>> Found(
         FoundVirtual request,
-        Actor by,
+        Actor actor,
         VirtualSender sender,
         bool hasId
     )
     {
-        var (refusal, result) = hasId ? await sender.Submit(request.Id!, by, request) : new(VirtualRefusals.Id, "");
+        var (refusal, result) = hasId ? await sender.Submit(request.Id!, actor, request) : new(VirtualRefusals.Id, "");
         return refusal is null ? Answers.Created(new VirtualDoneView(result)) : refusal;
     }
 
     private static async Task<Answer<TextVersionsView>> Versions(
-        Acting by,
+        Acting acting,
         VirtualQueries queries,
         CancellationToken cancellation
     )
     {
-        if (Rights.AuthorizeOperator(by) is not null)
+        if (Rights.AuthorizeOperator(acting) is not null)
         {
             return RightRefusals.OperatorOnly;
         }
 
         var (members, secretaries) = await queries.Signers(cancellation);
-        return new TextVersionsView(members, secretaries, await queries.Versions(by.Actor.Member, cancellation));
+        return new TextVersionsView(members, secretaries, await queries.Versions(acting.Actor.Member, cancellation));
     }
 
     private static async Task<Answer<CountiesView>> Counties(
@@ -183,7 +183,7 @@ public sealed class VirtualRoutes : IRoutes
 
     /// <summary>What the officer's own reach holds; the queue too where the officer moderates at the root.</summary>
     private static async Task<Answer<SupervisedPageView>> Supervised(
-        Acting by,
+        Acting acting,
         VirtualQueries queries,
         string? q,
         string? after,
@@ -191,9 +191,9 @@ public sealed class VirtualRoutes : IRoutes
         CancellationToken cancellation = default
     )
     {
-        var path = by
+        var path = acting
             .Actor.Offices.Select(static o => o.Path)
-            .Where(p => !OutsideTree.IsOutside(p) && Rights.AuthorizeOfficer(by, p) is null)
+            .Where(p => !OutsideTree.IsOutside(p) && Rights.AuthorizeOfficer(acting, p) is null)
             .OrderBy(static p => p.Length)
             .FirstOrDefault();
         if (path is null || q?.Length > Shape.MaxId)
@@ -202,7 +202,7 @@ public sealed class VirtualRoutes : IRoutes
         }
 
         var (root, word, from) = (
-            Rights.AuthorizeOperator(by) is null,
+            Rights.AuthorizeOperator(acting) is null,
             PlainText.Clean(q),
             await After(queries, after, cancellation)
         );
@@ -228,21 +228,21 @@ public sealed class VirtualRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var by = acting.Actor;
-        var (leads, inCharge) = (row.Secretary == by.Member, row.IsUnder(by));
+        var actor = acting.Actor;
+        var (leads, inCharge) = (row.Secretary == actor.Member, row.IsUnder(actor));
         if (leads && clock.Now() - row.SeenAt >= VirtualBranchLimits.SeenEvery)
         {
-            await grains.GetGrain<IVirtualBranchGrain>(id).Seen(by);
+            await grains.GetGrain<IVirtualBranchGrain>(id).Seen(actor);
         }
 
-        var place = await queries.Place(id, by.Member, cancellation);
+        var place = await queries.Place(id, actor.Member, cancellation);
         var inside = place.Member || inCharge;
         string?[] shown = inside ? [row.Secretary, leads ? row.Heir : null, .. row.Election?.Candidates ?? []] : [];
         var names = await queries.Names([.. shown.OfType<string>()], cancellation);
         string? NameOf(string? member) => member is null ? null : names.GetValueOrDefault(member);
         var county =
             row.CountyPath is null || row.County is null ? null : await organisation.Node(row.County, cancellation);
-        var mustSign = by.Memberships.Any(m => m.Node == id && m.Terms.HasFlag(MembershipTerms.MustSign));
+        var mustSign = actor.Memberships.Any(m => m.Node == id && m.Terms.HasFlag(MembershipTerms.MustSign));
         return new VirtualView(
             id,
             row.Kind,
@@ -261,9 +261,9 @@ public sealed class VirtualRoutes : IRoutes
                 place.Requested,
                 leads,
                 inCharge,
-                row.Heir == by.Member && place.Member,
+                row.Heir == actor.Member && place.Member,
                 mustSign,
-                Rights.AuthorizeSummon(by, row.Path) is null,
+                Rights.AuthorizeSummon(actor, row.Path) is null,
                 place.Rules,
                 place.Pledge
             ),
@@ -278,8 +278,8 @@ public sealed class VirtualRoutes : IRoutes
                     election.OpenedAt.ToUnixTimeMilliseconds(),
                     election.ClosesAt.ToUnixTimeMilliseconds(),
                     election.Ballots,
-                    place.Elector && await grains.GetGrain<IVirtualBranchGrain>(id).HasVoted(by.Member),
-                    election.Candidates.Contains(by.Member),
+                    place.Elector && await grains.GetGrain<IVirtualBranchGrain>(id).HasVoted(actor.Member),
+                    election.Candidates.Contains(actor.Member),
                     [.. election.Candidates.Select(c => new CandidateView(c, NameOf(c) ?? ""))]
                 )
                 : null
@@ -288,7 +288,7 @@ public sealed class VirtualRoutes : IRoutes
 
     private static async Task<Answer<JoinRequestsView>> Requests(
         string id,
-        Acting by,
+        Acting acting,
         VirtualQueries queries,
         string? after,
         CancellationToken cancellation
@@ -298,7 +298,7 @@ public sealed class VirtualRoutes : IRoutes
         if (
             (
                 row is null ? Rulebook.NotFound
-                : row.Secretary != by.Actor.Member ? VirtualRefusals.LeaderOnly
+                : row.Secretary != acting.Actor.Member ? VirtualRefusals.LeaderOnly
                 : null
             ) is
             { } refusal
@@ -333,11 +333,11 @@ public sealed class VirtualRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var by = acting.Actor;
-        var leads = row.Secretary == by.Member;
+        var actor = acting.Actor;
+        var leads = row.Secretary == actor.Member;
         if (
             (
-                !leads && !row.IsUnder(by) ? VirtualRefusals.LeaderOnly
+                !leads && !row.IsUnder(actor) ? VirtualRefusals.LeaderOnly
                 : q?.Length > Shape.MaxId || after?.Length > Shape.MaxId ? Rulebook.Invalid
                 : null
             ) is
@@ -356,8 +356,8 @@ public sealed class VirtualRoutes : IRoutes
             cancellation: cancellation
         );
         // It stands right below who is in charge of it: its county or, from the central queue, the root.
-        var path = (row.CountyPath ?? by.Path[..(by.Path.IndexOf('/', 1) + 1)]) + id + "/";
-        showing.ReadAs(new ListReader(by, path) { KeepsList = leads });
+        var path = (row.CountyPath ?? actor.Path[..(actor.Path.IndexOf('/', 1) + 1)]) + id + "/";
+        showing.ReadAs(new ListReader(actor, path) { KeepsList = leads });
         showing.LookAt([id], string.IsNullOrEmpty(q) ? "" : "search");
         // Whoever looks for a name is not told either that there is one.
         var shown = word.Length == 0 ? rows : (await showing.Of(rows)).Where(static it => it.Name.Length > 0);

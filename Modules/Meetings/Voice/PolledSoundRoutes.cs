@@ -63,7 +63,7 @@ public sealed class PolledSoundRoutes : IRoutes
     )
     {
         // As in any other way of following the room, a guest who listens is counted and seen.
-        if (guest is not null && (await guest.Submit(static by => new GuestHere(by))).Refusal is { } refusal)
+        if (guest is not null && (await guest.Submit(static actor => new GuestHere(actor))).Refusal is { } refusal)
         {
             return refusal;
         }
@@ -78,14 +78,14 @@ public sealed class PolledSoundRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var opened = await guest.Submit(by => new OpenMicrophone(by, "", request.ClientId ?? "", request.Resume));
+        var opened = await guest.Submit(actor => new OpenMicrophone(actor, "", request.ClientId ?? "", request.Resume));
         return opened.Refusal is { } refusal ? refusal : new GuestMicrophoneView((int)opened.Seq);
     }
 
     private static async Task<Answer> Close(int number, GuestCaller? guest) =>
         guest is null
             ? Rulebook.NotFound
-            : Answers.Done((await guest.Submit(by => new CloseMicrophone(by, number))).Refusal);
+            : Answers.Done((await guest.Submit(actor => new CloseMicrophone(actor, number))).Refusal);
 
     private static Answer Speak(
         GuestSound request,

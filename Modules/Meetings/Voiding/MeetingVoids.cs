@@ -44,24 +44,24 @@ public sealed class MeetingVoids(
 {
     public DecisionKind Kind => DecisionKind.VoidMeeting;
 
-    public async Task<VoidStanding> Standing(Actor by, GatheringSummary meeting)
+    public async Task<VoidStanding> Standing(Actor actor, GatheringSummary meeting)
     {
         var (voiding, hasResult) = (await Find(meeting.Charter.Id), await HasVote(meeting, VoteState.Closed));
         return voiding is null
-            ? new VoidStanding(null, hasResult, WhyNot(VoidRules.AuthorizeVoid(by, meeting, hasResult)))
+            ? new VoidStanding(null, hasResult, WhyNot(VoidRules.AuthorizeVoid(actor, meeting, hasResult)))
             : new VoidStanding(
                 new VoidNote(voiding.Name, voiding.VoidedAt, voiding.Reason),
                 hasResult,
-                WhyNot(VoidRules.AuthorizeRestore(by, meeting, hasResult, voiding))
+                WhyNot(VoidRules.AuthorizeRestore(actor, meeting, hasResult, voiding))
             );
 
         static Refusal? WhyNot(Refusal? refusal) => refusal.LeavesOpen() ? null : refusal;
     }
 
-    public Task<Refusal?> Void(Actor by, string id, VoidMeeting request) =>
-        Run(by, request.RequestId, "void", id, async (meeting, now) =>
+    public Task<Refusal?> Void(Actor actor, string id, VoidMeeting request) =>
+        Run(actor, request.RequestId, "void", id, async (meeting, now) =>
         {
-            if (VoidRules.AuthorizeVoid(by, meeting, await HasVote(meeting, VoteState.Closed)) is { } refusal)
+            if (VoidRules.AuthorizeVoid(actor, meeting, await HasVote(meeting, VoteState.Closed)) is { } refusal)
             {
                 return refusal;
             }
@@ -73,23 +73,23 @@ public sealed class MeetingVoids(
 
             return await HasVote(meeting, VoteState.Open)
                 ? VoteRefusals.Running
-                : Voiding(by, meeting, reason, now)
+                : Voiding(actor, meeting, reason, now)
                     .Then(await Followers(id, isVoid: true, now))
                     .Audit(VoidActions.Void, id);
         });
 
-    public Task<Refusal?> Restore(Actor by, string id, RestoreMeeting request) =>
-        Run(by, request.RequestId, "restore", id, async (meeting, now) =>
+    public Task<Refusal?> Restore(Actor actor, string id, RestoreMeeting request) =>
+        Run(actor, request.RequestId, "restore", id, async (meeting, now) =>
         {
             var voiding = await Find(id);
-            if (VoidRules.AuthorizeRestore(by, meeting, await HasVote(meeting, VoteState.Closed), voiding) is { } refusal)
+            if (VoidRules.AuthorizeRestore(actor, meeting, await HasVote(meeting, VoteState.Closed), voiding) is { } refusal)
             {
                 return refusal;
             }
 
             return await WasEnteredAgain(id)
                 ? VoidRefusals.EnteredAgain
-                : Restoring(by, id, voiding!, now)
+                : Restoring(actor, id, voiding!, now)
                     .Then(await Followers(id, isVoid: false, now))
                     .Audit(VoidActions.Restore, id);
         });
@@ -130,14 +130,14 @@ public sealed class MeetingVoids(
             """;
 
     private async Task<Refusal?> Run(
-        Actor by,
+        Actor actor,
         string? request,
         string verb,
         string id,
         Func<GatheringSummary, DateTimeOffset, Task<Changes>> decide
     )
     {
-        var refusal = await commands.Run(by.Member, request, $"{verb} {id}", async now =>
+        var refusal = await commands.Run(actor.Member, request, $"{verb} {id}", async now =>
             await gatherings.One(id) is { } meeting ? await decide(meeting, now) : Rulebook.NotFound
         );
         if (refusal is null)
@@ -161,13 +161,13 @@ public sealed class MeetingVoids(
     }
 
     // The head stands for the votes, which a meeting that was entered later still takes.
-    private static Changes Voiding(Actor by, GatheringSummary meeting, string reason, DateTimeOffset now)
+    private static Changes Voiding(Actor actor, GatheringSummary meeting, string reason, DateTimeOffset now)
     {
         var (id, terms) = (meeting.Charter.Id, meeting.Terms);
-        var fromAbove = !PlanRules.MaySign(meeting.Charter, by);
+        var fromAbove = !PlanRules.MaySign(meeting.Charter, actor);
         Sql losers = $"""
             select r.member from roster_line r join member m on m.id = r.member
-            where r.gathering = {id} and r.member <> {by.Member} and {TookPart($"r.gathering", $"r.member")}
+            where r.gathering = {id} and r.member <> {actor.Member} and {TookPart($"r.gathering", $"r.member")}
                 and not {Backfills.Has($"r.gathering")}
             """;
         return new Changes()
@@ -181,16 +181,16 @@ public sealed class MeetingVoids(
             .Must(
                 $"""
                 insert into meeting_void (gathering, state, opened_at, reason, voided_by, from_above, voided_at)
-                values ({id}, {terms.State}, {terms.OpenedAt}, {reason}, {by.Member}, {fromAbove}, {now})
+                values ({id}, {terms.State}, {terms.OpenedAt}, {reason}, {actor.Member}, {fromAbove}, {now})
                 """
             )
             .May(MeetingPoints.TakeBack(id, now))
-            .Then(new DecisionRecord(AmendmentKind.MeetingVoided, Subject(id)).Store(by, reason, now))
+            .Then(new DecisionRecord(AmendmentKind.MeetingVoided, Subject(id)).Store(actor, reason, now))
             .May(InboxLines.Add(losers, $"{Word.Place}/{now.Ms()}", Urgency.Soon, Word.Place, now))
             .TouchGathering(id);
     }
 
-    private static Changes Restoring(Actor by, string id, VoidRow voiding, DateTimeOffset now) =>
+    private static Changes Restoring(Actor actor, string id, VoidRow voiding, DateTimeOffset now) =>
         new Changes()
             .Must(
                 $"""
@@ -207,7 +207,7 @@ public sealed class MeetingVoids(
                 new DecisionRecord(AmendmentKind.MeetingRestored, Subject(id))
                 {
                     TakesBack = AmendmentKind.MeetingVoided,
-                }.Store(by, "", now)
+                }.Store(actor, "", now)
             )
             .TouchGathering(id);
 

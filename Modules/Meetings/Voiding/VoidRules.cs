@@ -6,8 +6,8 @@ namespace Modules.Meetings;
 internal static class VoidRules
 {
     /// <param name="hasResult">A vote was counted in it.</param>
-    public static Refusal? AuthorizeVoid(Actor by, GatheringSummary meeting, bool hasResult) =>
-        AuthorizeOfficer(by, meeting, hasResult)
+    public static Refusal? AuthorizeVoid(Actor actor, GatheringSummary meeting, bool hasResult) =>
+        AuthorizeOfficer(actor, meeting, hasResult)
         ?? meeting.Terms switch
         {
             { Voided: true } => VoidRefusals.IsVoid,
@@ -15,20 +15,20 @@ internal static class VoidRules
             _ => VoidRefusals.NotHeld,
         };
 
-    public static Refusal? AuthorizeRestore(Actor by, GatheringSummary meeting, bool hasResult, VoidRow? voiding) =>
-        AuthorizeOfficer(by, meeting, hasResult)
+    public static Refusal? AuthorizeRestore(Actor actor, GatheringSummary meeting, bool hasResult, VoidRow? voiding) =>
+        AuthorizeOfficer(actor, meeting, hasResult)
         ?? (
             voiding is null ? VoidRefusals.NotVoid
-            : voiding.FromAbove && !IsAbove(by, meeting.Charter) ? VoidRefusals.FromAbove
+            : voiding.FromAbove && !IsAbove(actor, meeting.Charter) ? VoidRefusals.FromAbove
             : null
         );
 
-    public static bool IsAbove(Actor by, GatheringCharter charter) => Rights.AuthorizeSuperior(by, charter.NodePath) is null;
+    public static bool IsAbove(Actor actor, GatheringCharter charter) => Rights.AuthorizeSuperior(actor, charter.NodePath) is null;
 
-    private static Refusal? AuthorizeOfficer(Actor by, GatheringSummary meeting, bool hasResult)
+    private static Refusal? AuthorizeOfficer(Actor actor, GatheringSummary meeting, bool hasResult)
     {
         var charter = meeting.Charter;
-        if (!PlanRules.MaySign(charter, by) && !IsAbove(by, charter))
+        if (!PlanRules.MaySign(charter, actor) && !IsAbove(actor, charter))
         {
             return RightRefusals.OfficerOnly;
         }
@@ -44,6 +44,6 @@ internal static class VoidRules
             Above = new LevelAbove(charter.NodePath, VoidRefusals.HasResult),
             Officer = it => Rights.AuthorizePersonnel(it, charter.NodePath) is null ? null : VoidRefusals.SecondOfficer,
         };
-        return approval.Check(by);
+        return approval.Check(actor);
     }
 }

@@ -10,8 +10,8 @@ public sealed class HealthExclusions : IFeature, ISensitiveData
 
     public Sql Count(string member) => $"select count(*) from exclusion where {Exclusions(member)}";
 
-    public Task<Changes> Forget(Actor by) =>
-        Task.FromResult(new Changes().May($"delete from exclusion where {Exclusions(by.Member)}"));
+    public Task<Changes> Forget(Actor actor) =>
+        Task.FromResult(new Changes().May($"delete from exclusion where {Exclusions(actor.Member)}"));
 
     private static Sql Exclusions(string member) =>
         $"member = {member} and ground in ({ExclusionGround.Incapacitated}, {ExclusionGround.Bedridden})";

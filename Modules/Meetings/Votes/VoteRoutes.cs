@@ -18,57 +18,57 @@ public sealed class VoteRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/gatherings/{id}/votes", Votes).Shows(Shown.Decision | Shown.Minutes);
-        api.MapLazyGet("/gatherings/{id}/vote-desk", (VotingRoom room, Acting by) =>
-                room.Read(grain => grain.ChairDesk(by))
+        api.MapLazyGet("/gatherings/{id}/vote-desk", (VotingRoom room, Acting acting) =>
+                room.Read(grain => grain.ChairDesk(acting))
             )
             .Shows(Shown.Decision);
-        api.MapLazyGet("/gatherings/{id}/votes/{vote}/names", (string vote, VotingRoom room, Acting by) =>
-                room.Read(grain => grain.VoteNames(by, vote))
+        api.MapLazyGet("/gatherings/{id}/votes/{vote}/names", (string vote, VotingRoom room, Acting acting) =>
+                room.Read(grain => grain.VoteNames(acting, vote))
             )
             .Shows(Shown.Decision);
         api.MapLazyPost(
             "/gatherings/{id}/votes",
-            (string id, VoteRequest request, VotingRoom room, Acting by, CommandStore commands) =>
-                commands.InGrain(by.Actor.Member, CommandFact.Making(id, request.Id), () =>
-                    room.Conduct(by, new OpenVote(request))
+            (string id, VoteRequest request, VotingRoom room, Acting acting, CommandStore commands) =>
+                commands.InGrain(acting.Actor.Member, CommandFact.Making(id, request.Id), () =>
+                    room.Conduct(acting, new OpenVote(request))
                 )
         );
         api.MapLazyPost("/gatherings/{id}/votes/{vote}/close", Close);
         api.MapLazyPost(
             "/gatherings/{id}/votes/{vote}/void",
-            (string vote, VoidVoteRequest request, VotingRoom room, Acting by) =>
-                room.Conduct(by, new VoidVote(vote, request.Reason))
+            (string vote, VoidVoteRequest request, VotingRoom room, Acting acting) =>
+                room.Conduct(acting, new VoidVote(vote, request.Reason))
         );
         api.MapLazyPost("/gatherings/{id}/votes/{vote}/count", Count);
         api.MapLazyPost(
             "/gatherings/{id}/votes/{vote}/confirm",
-            (string vote, ConfirmCountRequest request, VotingRoom room, Acting by) =>
-                room.Conduct(by, new ConfirmCount(vote, request.Version))
+            (string vote, ConfirmCountRequest request, VotingRoom room, Acting acting) =>
+                room.Conduct(acting, new ConfirmCount(vote, request.Version))
         );
-        api.MapLazyPost("/gatherings/{id}/announced-votes", (AnnounceVote request, VotingRoom room, Acting by) =>
-            room.Conduct(by, request)
+        api.MapLazyPost("/gatherings/{id}/announced-votes", (AnnounceVote request, VotingRoom room, Acting acting) =>
+            room.Conduct(acting, request)
         );
-        api.MapLazyPost("/gatherings/{id}/opinions", (OpinionRequest request, VotingRoom room, Acting by) =>
-            room.Conduct(by, new SendOpinion(request.Subject, request.Choice))
+        api.MapLazyPost("/gatherings/{id}/opinions", (OpinionRequest request, VotingRoom room, Acting acting) =>
+            room.Conduct(acting, new SendOpinion(request.Subject, request.Choice))
         );
     }
 
-    private static Task<Answer<MeetingVotes>> Votes(VotingRoom room, Acting by, Showing showing) =>
+    private static Task<Answer<MeetingVotes>> Votes(VotingRoom room, Acting acting, Showing showing) =>
         room.Read(async grain =>
         {
-            var votes = await grain.Votes(by);
-            showing.ReadAs(new ListReader(by) { WasInRoom = votes is { TakesPart: true } });
+            var votes = await grain.Votes(acting);
+            showing.ReadAs(new ListReader(acting) { WasInRoom = votes is { TakesPart: true } });
             return votes;
         });
 
-    private static async Task<Answer> Close(string vote, CloseVoteRequest request, VotingRoom room, Acting by)
+    private static async Task<Answer> Close(string vote, CloseVoteRequest request, VotingRoom room, Acting acting)
     {
         var fields = new Fields();
         var hands = request.Hands is null ? null : Whole(fields, "hands", request.Hands);
-        return fields.Any ? fields.Refuse() : await room.Conduct(by, new CloseVote(vote, hands));
+        return fields.Any ? fields.Refuse() : await room.Conduct(acting, new CloseVote(vote, hands));
     }
 
-    private static async Task<Answer> Count(string vote, PaperCountRequest request, VotingRoom room, Acting by)
+    private static async Task<Answer> Count(string vote, PaperCountRequest request, VotingRoom room, Acting acting)
     {
         var fields = new Fields();
         var count = new PaperCount(
@@ -85,7 +85,7 @@ public sealed class VoteRoutes : IRoutes
                 ),
             ]
         );
-        return fields.Any ? fields.Refuse() : await room.Conduct(by, new EnterCount(vote, count));
+        return fields.Any ? fields.Refuse() : await room.Conduct(acting, new EnterCount(vote, count));
     }
 
     private static Marks Whole(Fields fields, string name, TypedMarks? typed) =>
@@ -120,9 +120,9 @@ public sealed class VotingRoom(IGatheringGrain? grain)
     public async Task<Answer<T>> Read<T>(Func<IGatheringGrain, Task<T?>> read)
         where T : class => Answers.Found(grain is null ? null : await read(grain));
 
-    public async Task<Answer> Conduct(Actor by, VoteOrder order)
+    public async Task<Answer> Conduct(Actor actor, VoteOrder order)
     {
-        var (refusal, field) = grain is null ? Rulebook.NotFound : await grain.Conduct(by, order);
+        var (refusal, field) = grain is null ? Rulebook.NotFound : await grain.Conduct(actor, order);
         return refusal is not null && field is not null
             ? Answers.Refused(refusal, field, refusal)
             : Answers.Done(refusal);

@@ -14,35 +14,35 @@ public sealed class VotingRulesRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/meeting-policy", Policy);
-        api.MapLazyPost("/meeting-policy", async (SetMeetingPolicy request, Acting by, MeetingPolicies policies) =>
-            Answers.Done(await policies.Set(by, request))
+        api.MapLazyPost("/meeting-policy", async (SetMeetingPolicy request, Acting acting, MeetingPolicies policies) =>
+            Answers.Done(await policies.Set(acting, request))
         );
         api.MapLazyGet("/nodes/{id}/voting", Read).Shows(Shown.Attendance, MemberActions.Look, "names");
         api.MapLazyPost(
             "/nodes/{id}/phone-votes",
-            async (string id, AllowPhones request, Acting by, PhonePermissions phones) =>
-                Answers.Done(await phones.Set(by, id, request))
+            async (string id, AllowPhones request, Acting acting, PhonePermissions phones) =>
+                Answers.Done(await phones.Set(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/exclusions",
-            async (string id, RequestExclusion request, Acting by, Exclusions exclusions) =>
-                Answers.Done(await exclusions.Request(by, id, request))
+            async (string id, RequestExclusion request, Acting acting, Exclusions exclusions) =>
+                Answers.Done(await exclusions.Request(acting, id, request))
         );
         api.MapLazyPost(
             "/exclusions/{id}",
-            async (string id, DecideExclusion request, Acting by, Exclusions exclusions) =>
-                Answers.Done(await exclusions.Decide(by, id, request))
+            async (string id, DecideExclusion request, Acting acting, Exclusions exclusions) =>
+                Answers.Done(await exclusions.Decide(acting, id, request))
         );
     }
 
     private static async Task<Answer<MeetingPolicyView>> Policy(
-        Acting by,
+        Acting acting,
         MeetingPolicies policies,
         HubCalendar calendar,
         TimeProvider clock
     )
     {
-        var (today, maySet) = (calendar.DateOf(clock.Now()), Rights.AuthorizePolicy(by) is null);
+        var (today, maySet) = (calendar.DateOf(clock.Now()), Rights.AuthorizePolicy(acting) is null);
         return new MeetingPolicyView(
             today,
             await policies.On(today),
@@ -54,7 +54,7 @@ public sealed class VotingRulesRoutes : IRoutes
 
     private static async Task<Answer<NodeVotingView>> Read(
         string id,
-        Acting by,
+        Acting acting,
         NodeDoor door,
         PhonePermissions phones,
         Exclusions exclusions,
@@ -65,12 +65,12 @@ public sealed class VotingRulesRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await door.OpenAsync(id, by.Actor.Member, cancellation) is not { Node: var node })
+        if (await door.OpenAsync(id, acting.Actor.Member, cancellation) is not { Node: var node })
         {
             return Rulebook.NotFound;
         }
 
-        if (Rights.AuthorizePersonnel(by, node.Path) is { } refusal)
+        if (Rights.AuthorizePersonnel(acting, node.Path) is { } refusal)
         {
             return refusal;
         }
@@ -80,7 +80,7 @@ public sealed class VotingRulesRoutes : IRoutes
         return new NodeVotingView(
             calendar.DateOf(clock.Now()),
             node.Name,
-            PhonePermissions.AuthorizeAbove(by, node) is null,
+            PhonePermissions.AuthorizeAbove(acting, node) is null,
             await phones.Latest(id),
             [.. requested],
             [

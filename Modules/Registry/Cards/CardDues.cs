@@ -18,18 +18,18 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
 {
     private const long MaxFen = 10_000_000;
 
-    public Task<Refusal?> Enter(Actor by, string id, EnterCardDues request) =>
-        commands.Run(by.Member, request.RequestId, $"{id}/EnterDues", now => Decide(by, id, request, now));
+    public Task<Refusal?> Enter(Actor actor, string id, EnterCardDues request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id}/EnterDues", now => Decide(actor, id, request, now));
 
-    public Task<Refusal?> Remove(Actor by, string id, RemoveCardDues request) =>
-        commands.Run(by.Member, request.RequestId, $"{id}/RemoveDues {request.Month}", async now =>
+    public Task<Refusal?> Remove(Actor actor, string id, RemoveCardDues request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id}/RemoveDues {request.Month}", async now =>
         {
-            if (await cards.Open(by, id) is not { } card)
+            if (await cards.Open(actor, id) is not { } card)
             {
                 return Rulebook.NotFound;
             }
 
-            if (AuthorizeHost(by, card) is { } refusal)
+            if (AuthorizeHost(actor, card) is { } refusal)
             {
                 return refusal;
             }
@@ -49,18 +49,18 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
                         {
                             Word = $"{request.Month} {fen}",
                             Members = [card.Member],
-                        }.Store(by, reason, now)
+                        }.Store(actor, reason, now)
                     );
         });
 
-    private async Task<Changes> Decide(Actor by, string id, EnterCardDues request, DateTimeOffset now)
+    private async Task<Changes> Decide(Actor actor, string id, EnterCardDues request, DateTimeOffset now)
     {
-        if (await cards.Open(by, id) is not { } card)
+        if (await cards.Open(actor, id) is not { } card)
         {
             return Rulebook.NotFound;
         }
 
-        if (Validate(by, card, request, now) is { } refusal)
+        if (Validate(actor, card, request, now) is { } refusal)
         {
             return refusal;
         }
@@ -73,13 +73,13 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
             is var (fen, officer)
         )
         {
-            return fen == request.Fen && officer == by.Member ? new Changes() : CardRefusals.Dues;
+            return fen == request.Fen && officer == actor.Member ? new Changes() : CardRefusals.Dues;
         }
 
         return (await cards.Change(card, CardActions.EnterDues, now)).Must(
             $"""
             insert into card_dues (card, month, fen, entered_by, at)
-                values ({id}, {request.Month}, {request.Fen}, {by.Member}, {now})
+                values ({id}, {request.Month}, {request.Fen}, {actor.Member}, {now})
             on conflict do nothing
             """
         );
@@ -118,14 +118,14 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
         ];
     }
 
-    private static Refusal? AuthorizeHost(Actor by, Card card) =>
-        !TransferRights.Holds(by, card.Host) ? TransferRefusals.Hands
-        : Approval.Bars(by, card.Member) ? CardRefusals.DuesOwnCash
+    private static Refusal? AuthorizeHost(Actor actor, Card card) =>
+        !TransferRights.Holds(actor, card.Host) ? TransferRefusals.Hands
+        : Approval.Bars(actor, card.Member) ? CardRefusals.DuesOwnCash
         : null;
 
-    private Refusal? Validate(Actor by, Card card, EnterCardDues request, DateTimeOffset now)
+    private Refusal? Validate(Actor actor, Card card, EnterCardDues request, DateTimeOffset now)
     {
-        if (AuthorizeHost(by, card) is { } refusal)
+        if (AuthorizeHost(actor, card) is { } refusal)
         {
             return refusal;
         }

@@ -19,12 +19,12 @@ public sealed class CardRoutes : IRoutes
                 async (
                     string id,
                     GiveCard request,
-                    Acting by,
+                    Acting acting,
                     CardService cards,
                     CardDues dues,
                     TimeProvider clock,
                     CancellationToken cancellation
-                ) => await cards.Give(by, id, request) ?? await Page(id, by, cards, dues, clock, cancellation)
+                ) => await cards.Give(acting, id, request) ?? await Page(id, acting, cards, dues, clock, cancellation)
             )
             .Shows(Shown.Request);
         api.MapLazyPost(
@@ -32,56 +32,56 @@ public sealed class CardRoutes : IRoutes
                 async (
                     string id,
                     EndCard request,
-                    Acting by,
+                    Acting acting,
                     CardService cards,
                     CardDues dues,
                     TimeProvider clock,
                     CancellationToken cancellation
-                ) => await cards.End(by, id, request) ?? await Page(id, by, cards, dues, clock, cancellation)
+                ) => await cards.End(acting, id, request) ?? await Page(id, acting, cards, dues, clock, cancellation)
             )
             .Shows(Shown.Request);
-        api.MapLazyPost("/cards/{id}/dues/remove", async (string id, RemoveCardDues request, Acting by, CardDues dues) =>
-            Answers.Done(await dues.Remove(by, id, request))
+        api.MapLazyPost("/cards/{id}/dues/remove", async (string id, RemoveCardDues request, Acting acting, CardDues dues) =>
+            Answers.Done(await dues.Remove(acting, id, request))
         );
         api.MapLazyPost(
                 "/cards/{id}/dues",
                 async (
                     string id,
                     EnterCardDues request,
-                    Acting by,
+                    Acting acting,
                     CardService cards,
                     CardDues dues,
                     TimeProvider clock,
                     CancellationToken cancellation
-                ) => await dues.Enter(by, id, request) ?? await Page(id, by, cards, dues, clock, cancellation)
+                ) => await dues.Enter(acting, id, request) ?? await Page(id, acting, cards, dues, clock, cancellation)
             )
             .Shows(Shown.Request);
     }
 
-    private static async Task<Answer<CardsView>> Desk(Acting by, CardService cards, CancellationToken cancellation) =>
-        TransferRights.NodesOf(by) is { Length: > 0 } nodes
+    private static async Task<Answer<CardsView>> Desk(Acting acting, CardService cards, CancellationToken cancellation) =>
+        TransferRights.NodesOf(acting) is { Length: > 0 } nodes
             ? new CardsView(await cards.OfNodes(nodes, cancellation))
             : RightRefusals.OfficerOnly;
 
     private static async Task<Answer<Card>> Submit(
         RequestCard request,
-        Acting by,
+        Acting acting,
         CardService cards,
         CancellationToken cancellation
     ) =>
-        await cards.Request(by, request)
-        ?? (await cards.Open(by, request.Id!, cancellation) is { } card ? Answers.Created(card) : Rulebook.NotFound);
+        await cards.Request(acting, request)
+        ?? (await cards.Open(acting, request.Id!, cancellation) is { } card ? Answers.Created(card) : Rulebook.NotFound);
 
     private static async Task<Answer<CardPageView>> Page(
         string id,
-        Acting by,
+        Acting acting,
         CardService cards,
         CardDues dues,
         TimeProvider clock,
         CancellationToken cancellation
     ) =>
-        await cards.Open(by, id, cancellation) is { } card
-            ? new CardPageView(card, await dues.Months(by, card, clock.Now(), cancellation))
+        await cards.Open(acting, id, cancellation) is { } card
+            ? new CardPageView(card, await dues.Months(acting, card, clock.Now(), cancellation))
             : Rulebook.NotFound;
 }
 

@@ -132,8 +132,8 @@ public sealed class CardService(
 
     public Job Job { get; } = new("activity-cards", "结束到期的活动证", "End expired activity cards");
 
-    public Task<Refusal?> Request(Actor by, RequestCard request) =>
-        commands.Run(by.Member, request.RequestId, $"{request.Id}/{nameof(RequestCard)}", async now =>
+    public Task<Refusal?> Request(Actor actor, RequestCard request) =>
+        commands.Run(actor.Member, request.RequestId, $"{request.Id}/{nameof(RequestCard)}", async now =>
         {
             if (
                 request.Id is not { Length: 24 } id
@@ -148,13 +148,13 @@ public sealed class CardService(
 
             if (await Find(id) is { } held)
             {
-                return held.Member != by.Member ? Rulebook.NotFound
+                return held.Member != actor.Member ? Rulebook.NotFound
                     : held.Host == request.Host ? Changes.MadeBefore(held.Note != PlainText.Clean(request.Note))
                     : Rulebook.Conflict;
             }
 
             if (
-                await organisation.Standing(by.Member, default) is not { } standing
+                await organisation.Standing(actor.Member, default) is not { } standing
                 || !Rights.IsPartyMember(standing.Category)
             )
             {
@@ -162,8 +162,8 @@ public sealed class CardService(
             }
 
             var host = await organisation.Node(request.Host!, default);
-            var home = await organisation.Node(by.Branch.Id, default);
-            var earlier = await OfMember(by.Member);
+            var home = await organisation.Node(actor.Branch.Id, default);
+            var earlier = await OfMember(actor.Member);
             var note = Texts.Optional(() => request.Note);
             var until = new DateTimeOffset(
                 day.AddDays(1).ToDateTime(TimeOnly.MinValue),
@@ -171,7 +171,7 @@ public sealed class CardService(
             ).ToUniversalTime();
             var refusal =
                 standing.Relation != Relation.Registered ? CardRefusals.Registered
-                : host is null || !TreeRules.TakesMembers(host.Kind) || host.Branch().Id == by.Branch.Id
+                : host is null || !TreeRules.TakesMembers(host.Kind) || host.Branch().Id == actor.Branch.Id
                     ? CardRefusals.Host
                 : note is null ? TransferRefusals.Text
                 : earlier.Any(c => c.Host == host.Id && c.State is CardState.Requested or CardState.Running)
@@ -185,9 +185,9 @@ public sealed class CardService(
 
             var card = new Card(
                 id,
-                by.Member,
-                by.Name,
-                by.Branch.Id,
+                actor.Member,
+                actor.Name,
+                actor.Branch.Id,
                 home?.Name ?? "",
                 host!.Id,
                 host.Name,
@@ -206,8 +206,8 @@ public sealed class CardService(
             );
         });
 
-    public Task<Refusal?> Give(Actor by, string id, GiveCard request) =>
-        Decide(by, id, request.RequestId, nameof(GiveCard), async (card, now) => ApprovalOf(card).Check(by) is { } barred
+    public Task<Refusal?> Give(Actor actor, string id, GiveCard request) =>
+        Decide(actor, id, request.RequestId, nameof(GiveCard), async (card, now) => ApprovalOf(card).Check(actor) is { } barred
                 ? barred
             : card.State == CardState.Running ? new Changes()
             : card.State != CardState.Requested || card.Until <= now ? CardRefusals.State
@@ -220,21 +220,21 @@ public sealed class CardService(
                     {
                         State = CardState.Running,
                         Since = now,
-                        GivenName = by.Name,
+                        GivenName = actor.Name,
                     },
                     CardActions.GiveCard,
                     now
                 )
-            ).Then(NoticeOf(card, FlowEvent.Granted).Send([card.Member], by.Member, now)));
+            ).Then(NoticeOf(card, FlowEvent.Granted).Send([card.Member], actor.Member, now)));
 
-    public Task<Refusal?> End(Actor by, string id, EndCard request) =>
-        Decide(by, id, request.RequestId, nameof(EndCard), async (card, now) =>
+    public Task<Refusal?> End(Actor actor, string id, EndCard request) =>
+        Decide(actor, id, request.RequestId, nameof(EndCard), async (card, now) =>
         {
-            var own = by.Member == card.Member;
+            var own = actor.Member == card.Member;
             var why = Texts.Read(() => request.Why, required: !own);
             var isRefused = card.State == CardState.Requested && !own;
             var notice = NoticeOf(card, isRefused ? FlowEvent.Declined : FlowEvent.Dropped) with { Note = why };
-            return !own && !Gives(by, card) ? TransferRefusals.Hands
+            return !own && !Gives(actor, card) ? TransferRefusals.Hands
                 : card.State is CardState.Ended or CardState.Refused ? new Changes()
                 : why is null ? TransferRefusals.Reason
                 : (
@@ -243,7 +243,7 @@ public sealed class CardService(
                         CardActions.EndCard,
                         now
                     )
-                ).Then(notice.Send([card.Member], by.Member, now));
+                ).Then(notice.Send([card.Member], actor.Member, now));
         });
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
@@ -260,11 +260,11 @@ public sealed class CardService(
     /// <summary>
     /// The card as the member, or an organiser of its home or host, sees it. For all others it does not exist.
     /// </summary>
-    public async Task<Card?> Open(Actor by, string id, CancellationToken cancellation = default) =>
+    public async Task<Card?> Open(Actor actor, string id, CancellationToken cancellation = default) =>
         await Find(id, cancellation) is not { } card ? null
-        : card.Member == by.Member ? card
-        : Gives(by, card) ? card with { As = CardSide.Home }
-        : TransferRights.Holds(by, card.Host) ? card with { As = CardSide.Host }
+        : card.Member == actor.Member ? card
+        : Gives(actor, card) ? card with { As = CardSide.Home }
+        : TransferRights.Holds(actor, card.Host) ? card with { As = CardSide.Host }
         : null;
 
     /// <summary>Oldest first.</summary>
@@ -384,14 +384,14 @@ public sealed class CardService(
     }
 
     private Task<Refusal?> Decide(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string command,
         Func<Card, DateTimeOffset, Task<Changes>> decide
     ) =>
-        commands.Run(by.Member, request, $"{id}/{command}", async now =>
-            await Open(by, id) is { } card ? await decide(card, now) : Rulebook.NotFound
+        commands.Run(actor.Member, request, $"{id}/{command}", async now =>
+            await Open(actor, id) is { } card ? await decide(card, now) : Rulebook.NotFound
         );
 
     /// <summary>The membership at the host is written with the card and never without it.</summary>
@@ -438,11 +438,11 @@ public sealed class CardService(
         new(Flow.Card, TransferRefusals.Hands)
         {
             Concerned = [card.Member],
-            Officer = by => Gives(by, card) ? null : TransferRefusals.Hands,
+            Officer = actor => Gives(actor, card) ? null : TransferRefusals.Hands,
         };
 
-    private static bool Gives(Actor by, Card card) =>
-        TransferRights.Holds(by, card.Home) || TransferRights.Holds(by, card.Desk);
+    private static bool Gives(Actor actor, Card card) =>
+        TransferRights.Holds(actor, card.Home) || TransferRights.Holds(actor, card.Desk);
 
     private string MonthOf(DateTimeOffset at) => MonthOf(calendar.DateOf(at));
 

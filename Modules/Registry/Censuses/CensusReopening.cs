@@ -10,10 +10,10 @@ public sealed record ReopenCensus(string? RequestId, long ClosesAt);
 /// <summary>A census that was closed too early is opened again, as long as the register has not been changed by it.</summary>
 public sealed class CensusReopening(CommandRunner commands, HubDatabase database, CensusService censuses) : IFeature
 {
-    public Task<Refusal?> Reopen(Actor by, string id, ReopenCensus request) =>
-        commands.Run(by.Member, request.RequestId, $"reopen {id}", async now =>
+    public Task<Refusal?> Reopen(Actor actor, string id, ReopenCensus request) =>
+        commands.Run(actor.Member, request.RequestId, $"reopen {id}", async now =>
         {
-            if (await censuses.Place(by, id, null, default) is not { Decides: true, Census: var census })
+            if (await censuses.Place(actor, id, null, default) is not { Decides: true, Census: var census })
             {
                 return Rulebook.NotFound;
             }

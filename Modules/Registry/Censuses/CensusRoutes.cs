@@ -27,20 +27,20 @@ public sealed class CensusRoutes : IRoutes
         api.MapLazyPost("/censuses/{id}/close", Close);
         api.MapLazyPost(
             "/censuses/{id}/reopen",
-            async (string id, ReopenCensus request, Acting by, CensusReopening reopening) =>
-                Answers.Done(await reopening.Reopen(by, id, request))
+            async (string id, ReopenCensus request, Acting acting, CensusReopening reopening) =>
+                Answers.Done(await reopening.Reopen(acting, id, request))
         );
         api.MapLazyPost("/censuses/{id}/apply", Apply);
     }
 
     private static async Task<Answer<IReadOnlyList<Census>>> OfNode(
         string id,
-        Acting by,
+        Acting acting,
         NodeDoor door,
         CensusService censuses,
         CancellationToken cancellation
     ) =>
-        await door.OpenOnRecordAsync(id, by, cancellation) is not { } place ? Rulebook.NotFound
+        await door.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
         : place.Officer ? Answers.Ok(await censuses.OfNode(place.Node.Path, cancellation))
         : RightRefusals.OfficerOnly;
 
@@ -59,13 +59,13 @@ public sealed class CensusRoutes : IRoutes
     private static async Task<Answer<CensusView>> Read(
         string id,
         string? node,
-        Acting by,
+        Acting acting,
         CensusService censuses,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
-        if (await censuses.Place(by, id, node, cancellation) is not { } place)
+        if (await censuses.Place(acting, id, node, cancellation) is not { } place)
         {
             return Rulebook.NotFound;
         }
@@ -95,7 +95,7 @@ public sealed class CensusRoutes : IRoutes
         string? node,
         string? list,
         string? after,
-        Acting by,
+        Acting acting,
         CensusService censuses,
         Showing showing,
         CancellationToken cancellation
@@ -120,7 +120,7 @@ public sealed class CensusRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        if (await censuses.Place(by, id, node, cancellation) is not { } place)
+        if (await censuses.Place(acting, id, node, cancellation) is not { } place)
         {
             return Rulebook.NotFound;
         }
@@ -141,42 +141,42 @@ public sealed class CensusRoutes : IRoutes
     private static async Task<Answer<OwnCensus>> Answer(
         string id,
         AnswerCensus request,
-        Acting by,
+        Acting acting,
         CensusService censuses,
         CancellationToken cancellation
     )
     {
-        var member = request.Member is null ? by.Actor.Member : (await censuses.MembersOf(id, [request.Member]))[0];
+        var member = request.Member is null ? acting.Actor.Member : (await censuses.MembersOf(id, [request.Member]))[0];
         // A member learns of the own line only.
-        return await censuses.Answer(by, id, member, request) is { } refusal ? refusal
+        return await censuses.Answer(acting, id, member, request) is { } refusal ? refusal
             : Array.Find(await censuses.Own(member, cancellation), own => own.Census.Id == id) is { } line ? line
             : CensusRefusals.Closed;
     }
 
     private static async Task<Answer<Census>> Close(
         string id,
-        Acting by,
+        Acting acting,
         CensusService censuses,
         CancellationToken cancellation
     ) =>
-        await censuses.Place(by, id, null, cancellation) is null ? Rulebook.NotFound
-        : await censuses.Close(by, id) is { } refusal ? refusal
+        await censuses.Place(acting, id, null, cancellation) is null ? Rulebook.NotFound
+        : await censuses.Close(acting, id) is { } refusal ? refusal
         : (await censuses.Find(id, cancellation))!;
 
     private static async Task<Answer<CensusAppliedView>> Apply(
         string id,
         ApplyCensus request,
-        Acting by,
+        Acting acting,
         CensusService censuses,
         CancellationToken cancellation
     )
     {
-        if (await censuses.Place(by, id, null, cancellation) is null)
+        if (await censuses.Place(acting, id, null, cancellation) is null)
         {
             return Rulebook.NotFound;
         }
 
-        var (refusal, result) = await censuses.Apply(by, id, request);
+        var (refusal, result) = await censuses.Apply(acting, id, request);
         if (refusal is not null)
         {
             return refusal;

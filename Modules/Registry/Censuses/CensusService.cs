@@ -143,18 +143,18 @@ public sealed class CensusService(
     private const int Large = 10_000;
     private readonly MemoryCache _shared = new(new MemoryCacheOptions());
 
-    public async Task<Refusal?> Open(Actor by, NodeRow node, OpenCensus request)
+    public async Task<Refusal?> Open(Actor actor, NodeRow node, OpenCensus request)
     {
         var (now, title) = (clock.Now(), Texts.Required(() => request.Title));
-        if (Rights.AuthorizeOfficer(by, node.Path) is { } refusal)
+        if (Rights.AuthorizeOfficer(actor, node.Path) is { } refusal)
         {
             return refusal;
         }
 
         if (await Find(request.Id) is { } there)
         {
-            await done.Recall(by.Member, CommandFact.Making(there.Id));
-            return there.OpenedBy == by.Member && there.Node == node.Id && there.Title == title
+            await done.Recall(actor.Member, CommandFact.Making(there.Id));
+            return there.OpenedBy == actor.Member && there.Node == node.Id && there.Title == title
                 ? null
                 : Rulebook.Conflict;
         }
@@ -181,15 +181,15 @@ public sealed class CensusService(
         }
 
         // On record before it is there: an entry without a census harms nobody.
-        if (await commands.Run(new Changes().Audit(CensusActions.Opened, id, node.Id), by.Member) is { } lost)
+        if (await commands.Run(new Changes().Audit(CensusActions.Opened, id, node.Id), actor.Member) is { } lost)
         {
             return lost;
         }
 
-        var census = new Census(id, node.Id, node.Path, title, by.Member, now.Ms(), request.ClosesAt, null);
-        if (!await Freeze(census, CommandFact.Made(by.Member, now, id)))
+        var census = new Census(id, node.Id, node.Path, title, actor.Member, now.Ms(), request.ClosesAt, null);
+        if (!await Freeze(census, CommandFact.Made(actor.Member, now, id)))
         {
-            await done.Recall(by.Member, CommandFact.Making(id));
+            await done.Recall(actor.Member, CommandFact.Making(id));
         }
 
         grains.GetGrain<IBranchGrain>(node.Id).Notice(new Notice(Kind, id)).Ignore();
@@ -198,14 +198,14 @@ public sealed class CensusService(
     }
 
     /// <param name="member">Whose answer it is: the actor's own, or of a member below their office.</param>
-    public async Task<Refusal?> Answer(Actor by, string id, string member, AnswerCensus request)
+    public async Task<Refusal?> Answer(Actor actor, string id, string member, AnswerCensus request)
     {
         if (!RequestId.IsValid(member))
         {
             return Rulebook.Invalid;
         }
 
-        var own = member == by.Member;
+        var own = member == actor.Member;
         var evidence = request.Evidence ?? (own ? CensusEvidence.Statement : CensusEvidence.Verified);
         if (
             await Find(id) is not { } census
@@ -215,7 +215,7 @@ public sealed class CensusService(
                 !own
                 && (
                     await organisation.Actor(member, default) is not { } person
-                    || Rights.AuthorizeOfficer(by, person.Path) is not null
+                    || Rights.AuthorizeOfficer(actor, person.Path) is not null
                 )
             )
         )
@@ -237,7 +237,7 @@ public sealed class CensusService(
         var changes = new Changes()
             .Must(
                 $"""
-                update census_line set answer = {request.Answer}, evidence = {evidence}, answered_by = {by.Member},
+                update census_line set answer = {request.Answer}, evidence = {evidence}, answered_by = {actor.Member},
                     answered_at = {now}
                 where census = {id} and member = {member} and exists (select 1 from census c
                     where c.id = {id} and c.closed_at is null)
@@ -245,35 +245,35 @@ public sealed class CensusService(
             )
             // The branch page tells its watchers at most once a second, however many answer.
             .TellPage(census.Node, Kind, id);
-        return await commands.Run(own ? changes : changes.Audit(CensusActions.Filled, member, id), by.Member);
+        return await commands.Run(own ? changes : changes.Audit(CensusActions.Filled, member, id), actor.Member);
     }
 
     /// <summary>Ends it; to close a closed one changes nothing.</summary>
-    public async Task<Refusal?> Close(Actor by, string id) =>
+    public async Task<Refusal?> Close(Actor actor, string id) =>
         await Find(id) is not { } census ? Rulebook.NotFound
-        : Rights.AuthorizeOfficer(by, census.Path) is { } refusal ? refusal
+        : Rights.AuthorizeOfficer(actor, census.Path) is { } refusal ? refusal
         : census.ClosedAt is not null ? null
         : await commands.Run(
             new Changes()
                 .Must(
-                    $"update census set closed_by = {by.Member}, closed_at = {clock.Now()} where id = {id} and closed_at is null"
+                    $"update census set closed_by = {actor.Member}, closed_at = {clock.Now()} where id = {id} and closed_at is null"
                 )
                 .Audit(CensusActions.Closed, id, census.Node)
                 .TellPage(census.Node, Kind, id),
-            by.Member
+            actor.Member
         );
 
     /// <summary>
     /// Answers how many register entries are now what the member answered. Who has moved away, or is right already, is
     /// left as they are.
     /// </summary>
-    public Task<CommandOutcome> Apply(Actor by, string id, ApplyCensus request) =>
-        commands.RunFor(by.Member, request.RequestId, id, async now =>
+    public Task<CommandOutcome> Apply(Actor actor, string id, ApplyCensus request) =>
+        commands.RunFor(actor.Member, request.RequestId, id, async now =>
         {
             var census = await Find(id);
             var refusal = census is null
                 ? Rulebook.NotFound
-                : Rights.AuthorizeOfficer(by, census.Path)
+                : Rights.AuthorizeOfficer(actor, census.Path)
                     ?? (
                         request.Members is null ? Rulebook.Invalid
                         : request.Members.Length is 0 or > MaxApply || !request.Members.All(RequestId.IsValid)
@@ -304,7 +304,7 @@ public sealed class CensusService(
                     // Who is registered votes: to give or take that is for an office above the branch, and never one's own, as in any correction.
                     || (
                         (answer == Relation.Registered || standing.Relation == Relation.Registered)
-                        && DataRights.AuthorizeCorrection(by, member, node.Kind, node.Path, standing: true) is not null
+                        && DataRights.AuthorizeCorrection(actor, member, node.Kind, node.Path, standing: true) is not null
                     )
                 )
                 {
@@ -328,7 +328,7 @@ public sealed class CensusService(
                                 now,
                                 "census",
                                 id,
-                                by.Member
+                                actor.Member
                             )
                         )
                         .Audit(CensusActions.Applied, member, id)
@@ -344,13 +344,13 @@ public sealed class CensusService(
     /// part. For everyone else it is not there, apart from one's own line.
     /// </summary>
     /// <param name="node">Null: the census's own.</param>
-    public async Task<CensusPlace?> Place(Actor by, string id, string? node, CancellationToken cancellation) =>
+    public async Task<CensusPlace?> Place(Actor actor, string id, string? node, CancellationToken cancellation) =>
         await Find(id, cancellation) is { } census
         && (string.IsNullOrEmpty(node) || RequestId.IsValid(node))
         && await organisation.Node(string.IsNullOrEmpty(node) ? census.Node : node, cancellation) is { } row
         && row.Path.StartsWith(census.Path, StringComparison.Ordinal)
-        && Rights.AuthorizeOfficer(by, row.Path) is null
-            ? new CensusPlace(census, row, Rights.AuthorizeOfficer(by, census.Path) is null)
+        && Rights.AuthorizeOfficer(actor, row.Path) is null
+            ? new CensusPlace(census, row, Rights.AuthorizeOfficer(actor, census.Path) is null)
             : null;
 
     public async Task<Census?> Find(string? id, CancellationToken cancellation = default) =>

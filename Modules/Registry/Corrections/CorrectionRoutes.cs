@@ -31,13 +31,13 @@ public sealed class CorrectionRoutes : IRoutes
         api.MapLazyGet("/corrections", Desk).Shows(Shown.Request, CorrectionActions.Look);
         api.MapLazyPost(
             "/corrections/{id}/decide",
-            async (string id, DecideCorrection request, Acting by, CorrectionService corrections) =>
-                Done(await corrections.Decide(by, id, request))
+            async (string id, DecideCorrection request, Acting acting, CorrectionService corrections) =>
+                Done(await corrections.Decide(acting, id, request))
         );
     }
 
     private static async Task<Answer<CorrectionsView>> Desk(
-        Acting by,
+        Acting acting,
         CorrectionService corrections,
         Showing showing,
         TimeProvider clock,
@@ -45,7 +45,7 @@ public sealed class CorrectionRoutes : IRoutes
         CancellationToken cancellation = default
     )
     {
-        var paths = DataRights.Files(by);
+        var paths = DataRights.Files(acting);
         if (paths.Count == 0)
         {
             return RightRefusals.DataRolls;
@@ -64,12 +64,12 @@ public sealed class CorrectionRoutes : IRoutes
         {
             lines.AddRange(
                 (await corrections.Below(path, open: !closed, cancellation))
-                    .Where(one => CorrectionService.Shows(by, one))
+                    .Where(one => CorrectionService.Shows(acting, one))
                     .Select(one =>
                         one with
                         {
                             Overdue = one.State == CorrectionState.Open && one.DueAt < now,
-                            May = CorrectionService.Validate(by, one).LeavesOpen(),
+                            May = CorrectionService.Validate(acting, one).LeavesOpen(),
                         }
                     )
             );

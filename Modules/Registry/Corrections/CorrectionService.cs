@@ -228,15 +228,15 @@ public sealed class CorrectionService(
                 .Then(Touch(found.Field, found.About))
                 .Must(Close(id, CorrectionState.Withdrawn, "", member, now)));
 
-    public Task<CommandOutcome> Decide(Actor by, string id, DecideCorrection request) =>
-        commands.RunFor(by.Member, request.RequestId, $"decide {id} {request.Apply}", async now =>
+    public Task<CommandOutcome> Decide(Actor actor, string id, DecideCorrection request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"decide {id} {request.Apply}", async now =>
         {
             if (await Find(id) is not { } found)
             {
                 return Rulebook.NotFound;
             }
 
-            if (Validate(by, found) is { } refusal)
+            if (Validate(actor, found) is { } refusal)
             {
                 // To whom it is not shown it is not there.
                 return refusal == RightRefusals.DataRolls ? Rulebook.NotFound : refusal;
@@ -279,7 +279,7 @@ public sealed class CorrectionService(
                 return RosterChangeRefusals.DayOrder;
             }
 
-            if (request.Apply && await IsAnOfficersPhone(by, found))
+            if (request.Apply && await IsAnOfficersPhone(actor, found))
             {
                 return CorrectionRefusals.Phone;
             }
@@ -294,14 +294,14 @@ public sealed class CorrectionService(
                     await DeskOf(found)
                 )
                 .Then(Touch(found.Field, found.About))
-                .Must(Close(id, state, request.Answer?.Trim() ?? "", by.Member, now));
+                .Must(Close(id, state, request.Answer?.Trim() ?? "", actor.Member, now));
             if (found.Field == CorrectionField.Attendance)
             {
                 changes.May(new Word(found.MemberId, Urgency.Soon, now).Line);
                 return request.Apply
                     ? changes.Then(
                         await marks.Correct(
-                            by,
+                            actor,
                             id,
                             found.About,
                             found.MemberId,
@@ -337,7 +337,7 @@ public sealed class CorrectionService(
                             column,
                             found.Was,
                             found.Wanted,
-                            EnteredBy(found.Field, by.Member, now)
+                            EnteredBy(found.Field, actor.Member, now)
                         )
                     )
                 : await organisation.Standing(found.MemberId, default) is { } standing
@@ -355,7 +355,7 @@ public sealed class CorrectionService(
                             now,
                             "correction",
                             id,
-                            by.Member
+                            actor.Member
                         )
                     )
                 : Rulebook.NotFound;
@@ -365,16 +365,16 @@ public sealed class CorrectionService(
     /// A phone that two people have signs in neither, so giving it to a second could shut out somebody whom this
     /// officer may not reset.
     /// </summary>
-    private async Task<bool> IsAnOfficersPhone(Actor by, Correction correction) =>
+    private async Task<bool> IsAnOfficersPhone(Actor actor, Correction correction) =>
         correction.Field == CorrectionField.Phone
         && (
             await organisation.Actors(
                 await database.Query<string>(
-                    $"select id from member where phone = {correction.Wanted} and id <> {by.Member}"
+                    $"select id from member where phone = {correction.Wanted} and id <> {actor.Member}"
                 ),
                 default
             )
-        ).Values.Any(other => other.Offices.Length > 0 && AccountRules.AuthorizeCode(by, other) is not null);
+        ).Values.Any(other => other.Offices.Length > 0 && AccountRules.AuthorizeCode(actor, other) is not null);
 
     /// <summary>A company account can get in by these two, so the hub remembers who entered them.</summary>
     private static Sql EnteredBy(CorrectionField field, string officer, DateTimeOffset now) =>
@@ -391,16 +391,16 @@ public sealed class CorrectionService(
         && Rights.NeedsVote(standing.Category, Enum.Parse<Category>(correction.Wanted));
 
     /// <summary>Null: the officer may decide it.</summary>
-    public static Refusal? Validate(Actor by, Correction correction) =>
-        (CorrectionValue.IsStanding(correction.Field) ? Flow.StandingCorrection : Flow.Correction).Check(by, it =>
+    public static Refusal? Validate(Actor actor, Correction correction) =>
+        (CorrectionValue.IsStanding(correction.Field) ? Flow.StandingCorrection : Flow.Correction).Check(actor, it =>
             Rule(it, correction)
         );
 
-    private static Refusal? Rule(Actor by, Correction correction) =>
-        DataRights.AuthorizeCorrection(by, correction.MemberId, correction.Kind, correction.Path, IsAbove(correction))
-        ?? (Approval.Bars(by, correction.Barred.Split(' ')) ? CorrectionRefusals.Entered : null)
-        ?? (correction.About.Length > 0 && Names(correction.Reason, by) ? CorrectionRefusals.Named : null)
-        ?? (correction.DecidedIn is { } path ? DataRights.AuthorizeStanding(by, NodeKind.Committee, path) : null);
+    private static Refusal? Rule(Actor actor, Correction correction) =>
+        DataRights.AuthorizeCorrection(actor, correction.MemberId, correction.Kind, correction.Path, IsAbove(correction))
+        ?? (Approval.Bars(actor, correction.Barred.Split(' ')) ? CorrectionRefusals.Entered : null)
+        ?? (correction.About.Length > 0 && Names(correction.Reason, actor) ? CorrectionRefusals.Named : null)
+        ?? (correction.DecidedIn is { } path ? DataRights.AuthorizeStanding(actor, NodeKind.Committee, path) : null);
 
     private static bool Names(string reason, Actor officer) =>
         Appellation.AnyIn(
@@ -411,15 +411,15 @@ public sealed class CorrectionService(
     /// <summary>
     /// A dispute that was taken up is shown only to those who may decide it, and none to somebody whom it names.
     /// </summary>
-    public static bool Shows(Actor by, Correction correction) =>
-        Validate(by, correction) is not { GoesOutside: false } refusal
+    public static bool Shows(Actor actor, Correction correction) =>
+        Validate(actor, correction) is not { GoesOutside: false } refusal
         || (correction.Level == 0 && refusal != CorrectionRefusals.Named);
 
     /// <summary>
     /// An open one that the officer may decide, so that they can see what it is about; null: there is none for them.
     /// </summary>
-    public async Task<Correction?> Deciding(Actor by, string id) =>
-        await Find(id) is { State: CorrectionState.Open } found && Validate(by, found).LeavesOpen() ? found : null;
+    public async Task<Correction?> Deciding(Actor actor, string id) =>
+        await Find(id) is { State: CorrectionState.Open } found && Validate(actor, found).LeavesOpen() ? found : null;
 
     /// <summary>The member's own, newest first.</summary>
     public async Task<IReadOnlyList<Correction>> OfMember(string member, CancellationToken cancellation = default) =>
@@ -567,8 +567,8 @@ public sealed class CorrectionService(
             _ => $"relation",
         };
 
-    private static Sql Close(string id, CorrectionState state, string answer, string by, DateTimeOffset now) =>
-        $"update correction set state = {state}, answer = {answer}, decided_by = {by}, decided_at = {now} where id = {id} and state = 'Open'";
+    private static Sql Close(string id, CorrectionState state, string answer, string actorId, DateTimeOffset now) =>
+        $"update correction set state = {state}, answer = {answer}, decided_by = {actorId}, decided_at = {now} where id = {id} and state = 'Open'";
 
     private async Task<string?> DeskOf(Correction correction) =>
         correction.Level > 0 ? await Above(NodePaths.Upwards(correction.DecidedIn ?? correction.Path)[0]) : null;

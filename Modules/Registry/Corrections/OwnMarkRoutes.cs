@@ -15,7 +15,7 @@ public sealed class OwnMarkRoutes : IRoutes
 
     private static async Task<Answer<OwnMarkView>> Mark(
         string id,
-        Acting by,
+        Acting acting,
         GatheringDoor door,
         OwnMarks marks,
         CatchUps catchUps,
@@ -23,7 +23,7 @@ public sealed class OwnMarkRoutes : IRoutes
         OpenDisputes disputes
     )
     {
-        if (await door.OpenOwnLine(id, by) is not { } entrance)
+        if (await door.OpenOwnLine(id, acting) is not { } entrance)
         {
             return Rulebook.NotFound;
         }

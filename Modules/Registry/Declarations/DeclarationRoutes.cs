@@ -34,13 +34,13 @@ public sealed class DeclarationRoutes : IRoutes
         api.MapLazyGet("/declarations", Waiting).Shows(Shown.Request, DeclarationActions.Look, "waiting");
         api.MapLazyPost(
             "/declarations/{id}/accept",
-            async (string id, AcceptDeclaration request, Acting by, DeclarationService declarations) =>
-                Answers.Done(await declarations.Accept(by, id, request))
+            async (string id, AcceptDeclaration request, Acting acting, DeclarationService declarations) =>
+                Answers.Done(await declarations.Accept(acting, id, request))
         );
         api.MapLazyPost(
             "/declarations/{id}/answer",
-            async (string id, AnswerDeclaration request, Acting by, DeclarationService declarations) =>
-                Answers.Done(await declarations.Answer(by, id, request))
+            async (string id, AnswerDeclaration request, Acting acting, DeclarationService declarations) =>
+                Answers.Done(await declarations.Answer(acting, id, request))
         );
     }
 
@@ -93,18 +93,18 @@ public sealed class DeclarationRoutes : IRoutes
     }
 
     private static async Task<Answer<DeclarationListView>> Waiting(
-        Acting by,
+        Acting acting,
         DeclarationService declarations,
         Showing showing,
         CancellationToken cancellation
     )
     {
-        if (DeskScope.PathsOf(by) is not { Length: > 0 } paths)
+        if (DeskScope.PathsOf(acting) is not { Length: > 0 } paths)
         {
             return RightRefusals.PersonnelOnly;
         }
 
-        showing.LookAt([by.Actor.Node]);
+        showing.LookAt([acting.Actor.Node]);
 
         var lines = await DeskScope.Read(paths, path => declarations.Waiting(path, cancellation));
         return new DeclarationListView([

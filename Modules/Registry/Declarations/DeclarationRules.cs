@@ -11,10 +11,10 @@ public static class DeclarationRules
     private static readonly DateOnly First = new(1921, 7, 1);
 
     /// <summary>What was said with texts cleaned, or the rule that refuses.</summary>
-    /// <param name="by">
+    /// <param name="actor">
     /// A member who declares: their name, category and when they joined are on record. Null for a new person.
     /// </param>
-    public static (Refusal? Refusal, Declaration Said) Check(string id, Actor? by, Declare request, DateOnly today)
+    public static (Refusal? Refusal, Declaration Said) Check(string id, Actor? actor, Declare request, DateOnly today)
     {
         DateOnly? joined = DateOnly.TryParseExact(
             request.Joined,
@@ -27,9 +27,9 @@ public static class DeclarationRules
             : null;
         var said = new Declaration(
             id,
-            by?.Member,
-            PlainText.Clean(by?.Name ?? request.Name),
-            by?.Category ?? request.Category,
+            actor?.Member,
+            PlainText.Clean(actor?.Name ?? request.Name),
+            actor?.Category ?? request.Category,
             joined,
             request.Region is { Length: > 0 } region ? region : null,
             PlainText.Clean(request.Place),
@@ -46,9 +46,9 @@ public static class DeclarationRules
                 ? DeclarationRefusals.Text
             : said.Phone is { } phone && !IsPlainPhone(phone) ? DeclarationRefusals.Phone
             : !Enum.IsDefined(said.Category) || (said.Region is not null && !IsRegion(said.Region)) ? Rulebook.Invalid
-            : by is null && Rights.IsPartyMember(said.Category) && joined is null ? DeclarationRefusals.Joined
+            : actor is null && Rights.IsPartyMember(said.Category) && joined is null ? DeclarationRefusals.Joined
             : joined < First || joined > today ? DeclarationRefusals.Joined
-            : by is not null ? ValidateMember(by.Category, by.Relation)
+            : actor is not null ? ValidateMember(actor.Category, actor.Relation)
             : null;
         return (refusal, said);
     }
@@ -69,15 +69,15 @@ public static class DeclarationRules
         Rights.IsPartyMember(category) && relation == Relation.Registered ? DeclarationRefusals.Registered : null;
 
     /// <summary>Null: the officer may settle the declaration.</summary>
-    public static Refusal? AuthorizeSettle(Actor by, Declaration? declaration) =>
-        declaration?.NodePath is not { } desk || Rights.AuthorizePersonnel(by, desk) is not null ? Rulebook.NotFound
+    public static Refusal? AuthorizeSettle(Actor actor, Declaration? declaration) =>
+        declaration?.NodePath is not { } desk || Rights.AuthorizePersonnel(actor, desk) is not null ? Rulebook.NotFound
         : declaration.State != DeclarationState.Waiting ? DeclarationRefusals.Settled
         : null;
 
     /// <summary>Null: the officer may take the person into this branch, in this standing.</summary>
-    public static Refusal? ValidateAccept(Actor by, AcceptDeclaration request, Declaration declaration, NodeRow? branch) =>
+    public static Refusal? ValidateAccept(Actor actor, AcceptDeclaration request, Declaration declaration, NodeRow? branch) =>
         branch is null
-        || Rights.AuthorizePersonnel(by, branch.Path) is not null
+        || Rights.AuthorizePersonnel(actor, branch.Path) is not null
         || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group)
             ? DeclarationRefusals.Branch
         : !Enum.IsDefined(request.Category) || !Enum.IsDefined(request.Relation) ? Rulebook.Invalid

@@ -131,12 +131,12 @@ public sealed class DeclarationService(
     /// <param name="id">
     /// Comes of the receipt that the person holds, so that a lost answer can be asked for again.
     /// </param>
-    /// <param name="by">Null for a new person.</param>
+    /// <param name="actor">Null for a new person.</param>
     /// <param name="credential">Hash of the code that will open a new person's account.</param>
-    public async Task<Refusal?> Declare(string id, Actor? by, Declare request, string? credential)
+    public async Task<Refusal?> Declare(string id, Actor? actor, Declare request, string? credential)
     {
         var now = clock.Now();
-        var (refusal, said) = DeclarationRules.Check(id, by, request, calendar.DateOf(now));
+        var (refusal, said) = DeclarationRules.Check(id, actor, request, calendar.DateOf(now));
         if (refusal is not null)
         {
             return refusal;
@@ -150,9 +150,9 @@ public sealed class DeclarationService(
         }
 
         if (
-            by is not null
+            actor is not null
             && await database.First<long>(
-                $"select count(*) from declaration where member = {by.Member} and state = 'Waiting'"
+                $"select count(*) from declaration where member = {actor.Member} and state = 'Waiting'"
             ) > 0
         )
         {
@@ -169,7 +169,7 @@ public sealed class DeclarationService(
         }
 
         if (
-            by is null
+            actor is null
             && await database.First<long>(
                 $"select count(*) from declaration where node = {node} and state = 'Waiting' and member is null"
             ) >= MaxWaiting
@@ -191,12 +191,12 @@ public sealed class DeclarationService(
                 )
                 .Audit(DeclarationActions.Made, id, node)
                 .TellPage(node, NoticeKinds.Declarations, node),
-            by?.Member ?? ""
+            actor?.Member ?? ""
         );
     }
 
-    public Task<Refusal?> Accept(Actor by, string id, AcceptDeclaration request) =>
-        commands.Run(by.Member, request.RequestId, $"{id}/accept/{request.Branch}", async now =>
+    public Task<Refusal?> Accept(Actor actor, string id, AcceptDeclaration request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id}/accept/{request.Branch}", async now =>
         {
             if (!RequestId.IsValid(request.Branch))
             {
@@ -207,8 +207,8 @@ public sealed class DeclarationService(
             var branch = await organisation.Node(request.Branch!, default);
             if (
                 (
-                    DeclarationRules.AuthorizeSettle(by, declaration)
-                    ?? DeclarationRules.ValidateAccept(by, request, declaration!, branch)
+                    DeclarationRules.AuthorizeSettle(actor, declaration)
+                    ?? DeclarationRules.ValidateAccept(actor, request, declaration!, branch)
                 ) is
                 { } refusal
             )
@@ -218,13 +218,13 @@ public sealed class DeclarationService(
 
             if (declaration!.Member is not { } member)
             {
-                return await Begin(by, declaration, request, branch!, now);
+                return await Begin(actor, declaration, request, branch!, now);
             }
 
             return
                 await organisation.Standing(member, default) is { } standing
                 && DeclarationRules.ValidateMember(standing.Category, standing.Relation) is null
-                ? Settle(by, declaration, DeclarationState.Accepted, "", now, member, branch!.Id)
+                ? Settle(actor, declaration, DeclarationState.Accepted, "", now, member, branch!.Id)
                     .Write(
                         new StandingChange(
                             member,
@@ -235,20 +235,20 @@ public sealed class DeclarationService(
                             now,
                             "declared",
                             id,
-                            by.Member
+                            actor.Member
                         )
                     )
                 : DeclarationRefusals.Registered;
         });
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerDeclaration request) =>
-        commands.Run(by.Member, request.RequestId, $"{id}/answer", async now =>
+    public Task<Refusal?> Answer(Actor actor, string id, AnswerDeclaration request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id}/answer", async now =>
         {
             var declaration = await Find(id);
             var text = Texts.Required(() => request.Text);
-            return DeclarationRules.AuthorizeSettle(by, declaration) is { } refusal ? refusal
+            return DeclarationRules.AuthorizeSettle(actor, declaration) is { } refusal ? refusal
                 : text is null ? DeclarationRefusals.Answer
-                : Settle(by, declaration!, DeclarationState.Answered, text, now, null, null);
+                : Settle(actor, declaration!, DeclarationState.Answered, text, now, null, null);
         });
 
     /// <summary>What became of a new person's declaration; null where there is none.</summary>
@@ -363,7 +363,7 @@ public sealed class DeclarationService(
         );
 
     private static Changes Settle(
-        Actor by,
+        Actor actor,
         Declaration declaration,
         DeclarationState state,
         string answer,
@@ -375,7 +375,7 @@ public sealed class DeclarationService(
         var changes = new Changes()
             .Must(
                 $"""
-                update declaration set state = {state}, answer = {answer}, decided_by = {by.Member}, decided_at = {now},
+                update declaration set state = {state}, answer = {answer}, decided_by = {actor.Member}, decided_at = {now},
                     accepted = {accepted}, branch = {branch}
                 where id = {declaration.Id} and state = 'Waiting'
                 """
@@ -391,7 +391,7 @@ public sealed class DeclarationService(
 
     // A person comes onto a roster for the first time, with a number that was never used.
     private async Task<Changes> Begin(
-        Actor by,
+        Actor actor,
         Declaration declaration,
         AcceptDeclaration request,
         NodeRow branch,
@@ -411,7 +411,7 @@ public sealed class DeclarationService(
         )[0];
         // The same id however often it is tried: a second acceptance collides instead of making a second person.
         var member = "m-" + declaration.Id["d-".Length..];
-        return Settle(by, declaration, DeclarationState.Accepted, "", now, member, branch.Id)
+        return Settle(actor, declaration, DeclarationState.Accepted, "", now, member, branch.Id)
             .Then(
                 MemberRows.Add(
                     new NewMember(
@@ -426,7 +426,7 @@ public sealed class DeclarationService(
                     ),
                     "declared",
                     declaration.Id,
-                    by.Member,
+                    actor.Member,
                     now
                 )
             )

@@ -47,13 +47,13 @@ public sealed class AdmissionReviews(
         );
     }
 
-    public Task<Refusal?> Introduce(Actor by, string member, NameIntroducers request) =>
-        Change(by, member, request.RequestId, DevelopmentActions.Introducers, async (_, _) =>
+    public Task<Refusal?> Introduce(Actor actor, string member, NameIntroducers request) =>
+        Change(actor, member, request.RequestId, DevelopmentActions.Introducers, async (_, _) =>
         {
             if (
                 request.Introducers is not [{ } first, { } second]
                 || (await organisation.Actors([first, second], default)).Values.Count(one =>
-                    one.Category == Category.Full && Rights.AuthorizePersonnel(by, one.Path) is null
+                    one.Category == Category.Full && Rights.AuthorizePersonnel(actor, one.Path) is null
                 ) != 2
             )
             {
@@ -70,10 +70,10 @@ public sealed class AdmissionReviews(
             );
         });
 
-    public Task<Refusal?> Record(Actor by, string member, RecordReview request) =>
-        Change(by, member, request.RequestId, DevelopmentActions.Review, async (person, now) =>
+    public Task<Refusal?> Record(Actor actor, string member, RecordReview request) =>
+        Change(actor, member, request.RequestId, DevelopmentActions.Review, async (person, now) =>
         {
-            if (PhonePermissions.AuthorizeAbove(by, await organisation.Node(person.Branch.Id, default)) is { } refusal)
+            if (PhonePermissions.AuthorizeAbove(actor, await organisation.Node(person.Branch.Id, default)) is { } refusal)
             {
                 return refusal;
             }
@@ -89,7 +89,7 @@ public sealed class AdmissionReviews(
 
             return Texts.Required(() => request.Evidence) is not { } evidence
                 ? DevelopmentRefusals.Evidence
-                : (await admissions.TellBranch(person, Flow.Review, isGranted: true, by.Member, now)).Must(
+                : (await admissions.TellBranch(person, Flow.Review, isGranted: true, actor.Member, now)).Must(
                     $"""
                     insert into admission_review (member, reviewed_on, evidence)
                         values ({member}, {request.Day}, {evidence})
@@ -133,7 +133,7 @@ public sealed class AdmissionReviews(
         return candidates.Select(it => new OpenRequest(
             new Approval(Flow.Review, DevelopmentRefusals.Self)
             {
-                Officer = by => DataRights.AuthorizeStanding(by, it.Kind, it.Path),
+                Officer = actor => DataRights.AuthorizeStanding(actor, it.Kind, it.Path),
             },
             new Matter(
                 MatterKind.Review,
@@ -149,16 +149,16 @@ public sealed class AdmissionReviews(
     }
 
     private Task<Refusal?> Change(
-        Actor by,
+        Actor actor,
         string member,
         string? request,
         string action,
         Func<Actor, DateTimeOffset, Task<Changes>> decide
-    ) => commands.Run(by.Member, request, $"{member}/{action}", async now =>
+    ) => commands.Run(actor.Member, request, $"{member}/{action}", async now =>
         {
             if (
                 await organisation.Actor(member, default) is not { } person
-                || Rights.AuthorizePersonnel(by, person.Path) is not null
+                || Rights.AuthorizePersonnel(actor, person.Path) is not null
             )
             {
                 return Rulebook.NotFound;

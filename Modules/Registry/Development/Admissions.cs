@@ -106,10 +106,10 @@ public sealed class Admissions(
         Nearest(path, await Committees([path], day));
 
     /// <summary>Whether the officer keeps the files of the approving committee, or of the root if that committee is outside Hub.</summary>
-    public async Task<bool> SpeaksForApprover(Actor by, string path, DateOnly day)
+    public async Task<bool> SpeaksForApprover(Actor actor, string path, DateOnly day)
     {
         var node = (await Approver(path, day))?.Id ?? Steps(path)[0];
-        return Rights.AuthorizePersonnel(by with { Offices = [.. by.Offices.Where(office => office.Node == node)] }, path)
+        return Rights.AuthorizePersonnel(actor with { Offices = [.. actor.Offices.Where(office => office.Node == node)] }, path)
             is null;
     }
 
@@ -126,13 +126,13 @@ public sealed class Admissions(
             : WaitsFor.Nobody(Flow.Admission);
 
     /// <summary>Tells those who keep the files of the person's branch.</summary>
-    internal async Task<Changes> TellBranch(Actor person, Flow flow, bool isGranted, string by, DateTimeOffset now)
+    internal async Task<Changes> TellBranch(Actor person, Flow flow, bool isGranted, string actorId, DateTimeOffset now)
     {
         var branch = person.Branch.Id;
         var name = await database.First<string>($"select name from node where id = {branch}");
         return new FlowNotice(flow, isGranted, name!, $"/org/development?node={branch}").Send(
             (await offices.Keepers([branch], now, default)).Select(static it => it.Member),
-            by,
+            actorId,
             now
         );
     }

@@ -13,41 +13,41 @@ public sealed class DevelopmentRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/nodes/{id}/development", Board).Shows(Shown.Development, DevelopmentActions.Look, "board");
-        api.MapLazyGet("/nodes/{id}/admissions", async (string id, Acting by, AwaitedPeople people) =>
-                Answers.Found(await people.Below(by, id))
+        api.MapLazyGet("/nodes/{id}/admissions", async (string id, Acting acting, AwaitedPeople people) =>
+                Answers.Found(await people.Below(acting, id))
             )
             .Shows(Shown.Admission, DevelopmentActions.Look, "awaited");
-        api.MapLazyGet("/nodes/{id}/admission-authority", async (string id, Acting by, OutsideApprovals approvals) =>
-            Answers.Found(await approvals.Authority(by, id))
+        api.MapLazyGet("/nodes/{id}/admission-authority", async (string id, Acting acting, OutsideApprovals approvals) =>
+            Answers.Found(await approvals.Authority(acting, id))
         );
         api.MapLazyPost(
             "/nodes/{id}/admission-authority",
-            async (string id, StateAuthority request, Acting by, OutsideApprovals approvals) =>
-                Answers.Done(await approvals.State(by, id, request))
+            async (string id, StateAuthority request, Acting acting, OutsideApprovals approvals) =>
+                Answers.Done(await approvals.State(acting, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/approval",
-            async (string id, RecordApproval request, Acting by, OutsideApprovals approvals) =>
-                Answers.Done(await approvals.Record(by, id, request))
+            async (string id, RecordApproval request, Acting acting, OutsideApprovals approvals) =>
+                Answers.Done(await approvals.Record(acting, id, request))
         );
         api.MapLazyGet("/members/{id}/development", File).Shows(Shown.Development, DevelopmentActions.Look, "file");
         api.MapLazyPost(
             "/members/{id}/development",
-            async (string id, TakeStep request, Acting by, DevelopmentService development) =>
-                Answers.Done(await development.Take(by, id, request))
+            async (string id, TakeStep request, Acting acting, DevelopmentService development) =>
+                Answers.Done(await development.Take(acting, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/introducers",
-            async (string id, NameIntroducers request, Acting by, AdmissionReviews reviews) =>
-                Answers.Done(await reviews.Introduce(by, id, request))
+            async (string id, NameIntroducers request, Acting acting, AdmissionReviews reviews) =>
+                Answers.Done(await reviews.Introduce(acting, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/review",
-            async (string id, RecordReview request, Acting by, AdmissionReviews reviews) =>
-                Answers.Done(await reviews.Record(by, id, request))
+            async (string id, RecordReview request, Acting acting, AdmissionReviews reviews) =>
+                Answers.Done(await reviews.Record(acting, id, request))
         );
-        api.MapLazyGet("/me/development", async (Acting by, DevelopmentFiles files, CancellationToken cancellation) =>
-                Answers.Ok(await files.Read(by, by, cancellation))
+        api.MapLazyGet("/me/development", async (Acting acting, DevelopmentFiles files, CancellationToken cancellation) =>
+                Answers.Ok(await files.Read(acting, acting, cancellation))
             )
             .Shows(Shown.Office);
     }
@@ -88,7 +88,7 @@ public sealed class DevelopmentRoutes : IRoutes
 
     private static async Task<Answer<DevelopmentFileView>> File(
         string id,
-        Acting by,
+        Acting acting,
         IOrganisationStore organisation,
         DevelopmentFiles files,
         NameRule names,
@@ -98,14 +98,14 @@ public sealed class DevelopmentRoutes : IRoutes
     {
         if (
             await organisation.Actor(id, cancellation) is not { } person
-            || Rights.AuthorizePersonnel(by, person.Path) is not null
-            || !(await names.Shows(by, id) || await awaited.WaitsFor(by, person))
+            || Rights.AuthorizePersonnel(acting, person.Path) is not null
+            || !(await names.Shows(acting, id) || await awaited.WaitsFor(acting, person))
         )
         {
             return Rulebook.NotFound;
         }
 
-        return await files.Read(by, person, cancellation);
+        return await files.Read(acting, person, cancellation);
     }
 }
 

@@ -179,19 +179,19 @@ public sealed class DevelopmentService(
     /// <summary>Steps that may be taken within this time are brought to mind.</summary>
     private const int DaysAhead = 30;
 
-    public Task<Refusal?> Take(Actor by, string member, TakeStep request) =>
-        commands.Run(by.Member, request.RequestId, $"{member}/{request.Step}/{request.Day:yyyy-MM-dd}", async now =>
+    public Task<Refusal?> Take(Actor actor, string member, TakeStep request) =>
+        commands.Run(actor.Member, request.RequestId, $"{member}/{request.Step}/{request.Day:yyyy-MM-dd}", async now =>
         {
             if (
                 await organisation.Actor(member, default) is not { } person
                 || await organisation.Node(person.Node, default) is not { } node
-                || Rights.AuthorizePersonnel(by, person.Path) is not null
+                || Rights.AuthorizePersonnel(actor, person.Path) is not null
             )
             {
                 return Rulebook.NotFound;
             }
 
-            if (Approval.Bars(by, member))
+            if (Approval.Bars(actor, member))
             {
                 return DevelopmentRefusals.Self;
             }
@@ -202,7 +202,7 @@ public sealed class DevelopmentService(
                 Reason = PlainText.Clean(request.Reason),
             };
             var file = await File(member, person.Category);
-            var changes = await Apply(person, step, by.Member, now);
+            var changes = await Apply(person, step, actor.Member, now);
             if (changes.Refusal is not null)
             {
                 return changes;
@@ -214,7 +214,7 @@ public sealed class DevelopmentService(
                 )
             )!;
             var known = calendar.DateOf(dates.CreatedAt);
-            if (DataRights.AuthorizeStanding(by, node.Kind, node.Path) is not null)
+            if (DataRights.AuthorizeStanding(actor, node.Kind, node.Path) is not null)
             {
                 return DevelopmentRules.ValidateBranch(file, step, known) ?? changes;
             }
@@ -222,13 +222,13 @@ public sealed class DevelopmentService(
             return DevelopmentRules.ValidateJoined(file, step, dates.JoinedOn)
                 ?? (
                     DevelopmentRules.NeedsVote(file, step.Step)
-                        ? changes.Then(await History(by, person, file, step, known, now))
+                        ? changes.Then(await History(actor, person, file, step, known, now))
                         : changes
                 );
         });
 
     /// <summary>The step with its change of standing. Callers check who may take it.</summary>
-    internal async Task<Changes> Apply(Actor person, TakeStep step, string by, DateTimeOffset now)
+    internal async Task<Changes> Apply(Actor person, TakeStep step, string actorId, DateTimeOffset now)
     {
         var (member, standing) = (person.Member, (await organisation.Standing(person.Member, default))!);
         var policy = await policies.On(step.Day);
@@ -246,7 +246,7 @@ public sealed class DevelopmentService(
 
         var changes = Notify(person)
             .TouchDuties(person.Node, step.Day.Year)
-            .Write(new DevelopmentTaken(next, step, by, now))
+            .Write(new DevelopmentTaken(next, step, actorId, now))
             .Audit(DevelopmentActions.Step, member, $"{step.Step} version {next.Version}");
         // A new member is registered with the branch that admitted them.
         var relation = next.Stage == Category.Probationary ? Relation.Registered : standing.Relation;
@@ -264,7 +264,7 @@ public sealed class DevelopmentService(
                         now,
                         "development",
                         $"{member}/{next.Version}",
-                        by
+                        actorId
                     )
                 );
     }
@@ -278,7 +278,7 @@ public sealed class DevelopmentService(
             );
 
     private async Task<Changes> History(
-        Actor by,
+        Actor actor,
         Actor person,
         DevelopmentFile file,
         TakeStep step,
@@ -287,7 +287,7 @@ public sealed class DevelopmentService(
     )
     {
         var today = calendar.DateOf(now);
-        if (!await admissions.SpeaksForApprover(by, person.Path, today))
+        if (!await admissions.SpeaksForApprover(actor, person.Path, today))
         {
             return DevelopmentRefusals.AdmissionApprover;
         }

@@ -34,15 +34,15 @@ public sealed class OutsideApprovals(
 ) : IFeature, IWithdrawable
 {
     /// <summary>Null unless it is a 党委 whose own files the reader keeps.</summary>
-    public async Task<AuthorityView?> Authority(Actor by, string node) =>
-        DeskScope.NodesOf(by).Contains(node) && await organisation.Node(node, default) is { Kind: NodeKind.Committee }
+    public async Task<AuthorityView?> Authority(Actor actor, string node) =>
+        DeskScope.NodesOf(actor).Contains(node) && await organisation.Node(node, default) is { Kind: NodeKind.Committee }
             ? new AuthorityView(
                 await database.First<bool?>($"select approves from admission_authority where node = {node}")
             )
             : null;
 
-    public Task<Refusal?> State(Actor by, string node, StateAuthority request) =>
-        commands.Run(by.Member, request.RequestId, $"authority {node}", async _ => await Authority(by, node) is null
+    public Task<Refusal?> State(Actor actor, string node, StateAuthority request) =>
+        commands.Run(actor.Member, request.RequestId, $"authority {node}", async _ => await Authority(actor, node) is null
                 ? Rulebook.NotFound
             : request.Approves is not { } approves ? Rulebook.Invalid
             : new Changes()
@@ -56,12 +56,12 @@ public sealed class OutsideApprovals(
                 .TellPage(node, NoticeKinds.Development, node)
                 .TellDesk(node));
 
-    public Task<Refusal?> Record(Actor by, string member, RecordApproval request) =>
-        commands.Run(by.Member, request.RequestId, $"approval {member}", async now =>
+    public Task<Refusal?> Record(Actor actor, string member, RecordApproval request) =>
+        commands.Run(actor.Member, request.RequestId, $"approval {member}", async now =>
         {
             if (
                 await organisation.Actor(member, default) is not { } person
-                || Rights.AuthorizePersonnel(by, person.Path) is not null
+                || Rights.AuthorizePersonnel(actor, person.Path) is not null
             )
             {
                 return Rulebook.NotFound;
@@ -73,7 +73,7 @@ public sealed class OutsideApprovals(
                 return DevelopmentRefusals.AdmissionInHub;
             }
 
-            if (!Rights.KeepsRoot(by) || Approval.Bars(by, member))
+            if (!Rights.KeepsRoot(actor) || Approval.Bars(actor, member))
             {
                 return DevelopmentRefusals.AdmissionApprover;
             }
@@ -112,13 +112,13 @@ public sealed class OutsideApprovals(
                     where id = {found.Id} and state = 'Waiting'
                     """
                 )
-                .Then(OutsideDecision.Record(Flow.Admission, day, reference, by.Member, now))
+                .Then(OutsideDecision.Record(Flow.Admission, day, reference, actor.Member, now))
                 .Audit(DevelopmentActions.Approval, member, $"{found.Step} {isApproved}")
                 .May(new Word(member, Urgency.Soon, now).Line)
-                .Then(await admissions.TellBranch(person, Flow.Admission, isApproved, by.Member, now))
+                .Then(await admissions.TellBranch(person, Flow.Admission, isApproved, actor.Member, now))
                 .Then(
                     isApproved
-                        ? await development.Apply(person, step, by.Member, now)
+                        ? await development.Apply(person, step, actor.Member, now)
                         : DevelopmentService.Notify(person)
                 );
         });

@@ -11,7 +11,7 @@ public sealed class InvitationNoticeSource(Invitations invitations) : IFeature, 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var invitation =
-            request.By.Relation == Relation.Registered
+            request.Actor.Relation == Relation.Registered
                 ? null
                 : await invitations.Open(request.Member, request.Now, cancellation);
         return invitation is { Answer: null } && invitation.At > request.Since

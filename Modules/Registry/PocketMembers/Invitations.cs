@@ -50,13 +50,13 @@ public sealed class Invitations(
 {
     internal const string Notice = "transfer";
 
-    public Task<Refusal?> Invite(Actor by, string member, InviteMember request) =>
-        commands.Run(by.Member, request.RequestId, $"{member}/invite", async now =>
+    public Task<Refusal?> Invite(Actor actor, string member, InviteMember request) =>
+        commands.Run(actor.Member, request.RequestId, $"{member}/invite", async now =>
         {
             if (
                 await organisation.Actor(member, default) is not { } it
-                || !TransferRights.Covers(by, it.Path)
-                || !await names.Shows(by, member)
+                || !TransferRights.Covers(actor, it.Path)
+                || !await names.Shows(actor, member)
             )
             {
                 return Rulebook.NotFound;
@@ -65,14 +65,14 @@ public sealed class Invitations(
             var target = await organisation.Node(request.Target ?? it.Branch.Id, default);
             return !Rights.IsPartyMember(it.Category) || !PocketService.Relations.Contains(it.Relation)
                     ? TransferRefusals.Pocket
-                : target is null || !TreeRules.TakesMembers(target.Kind) || !TransferRights.Covers(by, target.Path)
+                : target is null || !TreeRules.TakesMembers(target.Kind) || !TransferRights.Covers(actor, target.Path)
                     ? TransferRefusals.Target
                 : await cases.RunningOf(member) is not null ? TransferRefusals.Running
                 : await cases.WasSoughtLately(member, now) ? TransferRefusals.PocketSoon
                 : new Changes()
                     .Must(
                         PocketService.Sought(
-                            by,
+                            actor,
                             request.RequestId!,
                             OutreachWay.Invitation,
                             "",
@@ -88,34 +88,34 @@ public sealed class Invitations(
                     .Tell(member, Notice, member);
         });
 
-    public async Task<Refusal?> Answer(Actor by, string transfer, AnswerInvitation request, DateTimeOffset now)
+    public async Task<Refusal?> Answer(Actor actor, string transfer, AnswerInvitation request, DateTimeOffset now)
     {
         if (request.Answer == InvitationAnswer.Accept)
         {
             // A second tap finds the case that the first one opened.
-            return (await Open(by.Member, now) is { } open && open.Transfer == transfer ? open.Target : null)
+            return (await Open(actor.Member, now) is { } open && open.Transfer == transfer ? open.Target : null)
                     is { } target
                     ? await transfers.Begin(
-                        by,
+                        actor,
                         new BeginTransfer(request.RequestId, transfer, target, "", TransferReason.Work, "", true, null)
                     )
-                : (await cases.Find(transfer))?.Member == by.Member
-                    ? await commands.DoneBefore(by.Member, request.RequestId)
+                : (await cases.Find(transfer))?.Member == actor.Member
+                    ? await commands.DoneBefore(actor.Member, request.RequestId)
                 : Rulebook.NotFound;
         }
 
-        return await commands.Run(by.Member, request.RequestId, $"{transfer}/{request.Answer}", async at =>
+        return await commands.Run(actor.Member, request.RequestId, $"{transfer}/{request.Answer}", async at =>
         {
             var place = request.Answer == InvitationAnswer.Elsewhere ? Texts.Optional(() => request.Place) : "";
-            return await Open(by.Member, at) is not { } it || it.Transfer != transfer ? Rulebook.NotFound
+            return await Open(actor.Member, at) is not { } it || it.Transfer != transfer ? Rulebook.NotFound
                 : request.Answer is not { } answer || !Enum.IsDefined(answer) ? Rulebook.Invalid
                 : place is null ? TransferRefusals.Text
                 : new Changes()
                     .Must(
                         $"update outreach set answer = {answer}, answered_at = {at}, note = {place} where id = {it.Id} and (answer is null or answer = 'Later')"
                     )
-                    .Audit(PocketActions.Answer, by.Member, $"{answer}")
-                    .Tell(by.Member, Notice, transfer)
+                    .Audit(PocketActions.Answer, actor.Member, $"{answer}")
+                    .Tell(actor.Member, Notice, transfer)
                     .Tell(it.MadeBy, Notice, transfer);
         });
     }

@@ -43,13 +43,13 @@ public sealed class Namesakes(
     IEnumerable<Tally> ITallies.Ready(DateOnly today) => [Any];
 
     /// <summary>Holds for both of a pair, so it takes an officer who keeps the files of one of them.</summary>
-    public Task<Refusal?> TellApart(Actor by, string member, TellApart request) =>
-        commands.Run(by.Member, request.RequestId, $"{member}/apart", async now =>
+    public Task<Refusal?> TellApart(Actor actor, string member, TellApart request) =>
+        commands.Run(actor.Member, request.RequestId, $"{member}/apart", async now =>
         {
             if (
                 await organisation.Actor(member, default) is not { } it
-                || Rights.AuthorizePersonnel(by, it.Path) is not null
-                || member == by.Member
+                || Rights.AuthorizePersonnel(actor, it.Path) is not null
+                || member == actor.Member
             )
             {
                 return Rulebook.NotFound;
@@ -63,7 +63,7 @@ public sealed class Namesakes(
                 .Insert(
                     $"namesake (member, other, decided_by, at)",
                     others.SelectMany(other => new[] { (One: member, Other: other), (One: other, Other: member) }),
-                    pair => $"{pair.One}, {pair.Other}, {by.Member}, {now}",
+                    pair => $"{pair.One}, {pair.Other}, {actor.Member}, {now}",
                     $"on conflict do nothing"
                 );
         });

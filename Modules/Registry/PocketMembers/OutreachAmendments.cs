@@ -19,13 +19,13 @@ public sealed class OutreachAmendments(
     NameRule names
 ) : IFeature
 {
-    public Task<Refusal?> Withdraw(Actor by, string member, WithdrawOutreach request) =>
-        commands.Run(by.Member, request.RequestId, $"{member}/withdraw-outreach {request.At}", async now =>
+    public Task<Refusal?> Withdraw(Actor actor, string member, WithdrawOutreach request) =>
+        commands.Run(actor.Member, request.RequestId, $"{member}/withdraw-outreach {request.At}", async now =>
         {
             if (
                 await organisation.Actor(member, default) is not { } it
-                || !TransferRights.Covers(by, it.Path)
-                || !await names.Shows(by, member)
+                || !TransferRights.Covers(actor, it.Path)
+                || !await names.Shows(actor, member)
             )
             {
                 return Rulebook.NotFound;
@@ -43,7 +43,7 @@ public sealed class OutreachAmendments(
                 """
             );
             return found is not var (id, way, path, isOpen) ? AmendmentRefusals.Nothing
-                : !TransferRights.Covers(by, path) ? RightRefusals.PersonnelOnly
+                : !TransferRights.Covers(actor, path) ? RightRefusals.PersonnelOnly
                 : !isOpen ? TransferRefusals.OutreachAnswered
                 : new Changes()
                     .Must($"delete from outreach where id = {id} and {unanswered}")
@@ -51,7 +51,7 @@ public sealed class OutreachAmendments(
                     .Audit(PocketActions.Withdraw, member, way)
                     .Then(
                         new DecisionRecord(AmendmentKind.Outreach, member) { Word = way, Members = [member] }.By(
-                            by,
+                            actor,
                             request.Reason,
                             now
                         )

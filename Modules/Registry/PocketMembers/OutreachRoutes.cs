@@ -16,19 +16,19 @@ public sealed class OutreachRoutes : IRoutes
     {
         api.MapLazyPost(
             "/members/{id}/invitation",
-            async (string id, InviteMember request, Acting by, Invitations invitations) =>
-                Answers.Done(await invitations.Invite(by, id, request))
+            async (string id, InviteMember request, Acting acting, Invitations invitations) =>
+                Answers.Done(await invitations.Invite(acting, id, request))
         );
         api.MapLazyPost(
             "/me/invitations/{id}",
-            async (string id, AnswerInvitation request, Acting by, Invitations invitations, TimeProvider clock) =>
-                Answers.Done(await invitations.Answer(by, id, request, clock.Now()))
+            async (string id, AnswerInvitation request, Acting acting, Invitations invitations, TimeProvider clock) =>
+                Answers.Done(await invitations.Answer(acting, id, request, clock.Now()))
         );
         api.MapLazyGet("/transfers/pocket/sought", Sought).Shows(Shown.Roster, TransferActions.PocketLook);
         api.MapLazyGet(
                 "/transfers/pocket/grids",
                 (
-                    Acting by,
+                    Acting acting,
                     CoverageDoor door,
                     FoundAgain found,
                     string? node,
@@ -36,7 +36,7 @@ public sealed class OutreachRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     door.List(
-                        by,
+                        acting,
                         node,
                         async top =>
                         {
@@ -51,18 +51,18 @@ public sealed class OutreachRoutes : IRoutes
             )
             .Shows(Shown.Office);
         api.MapLazyGet("/transfers/pocket/namesakes", Namesakes).Shows(Shown.Roster, TransferActions.PocketLook);
-        api.MapLazyPost("/members/{id}/apart", async (string id, TellApart request, Acting by, Namesakes namesakes) =>
-            Answers.Done(await namesakes.TellApart(by, id, request))
+        api.MapLazyPost("/members/{id}/apart", async (string id, TellApart request, Acting acting, Namesakes namesakes) =>
+            Answers.Done(await namesakes.TellApart(acting, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/outreach/withdraw",
-            async (string id, WithdrawOutreach request, Acting by, OutreachAmendments amendments) =>
-                Answers.Done(await amendments.Withdraw(by, id, request))
+            async (string id, WithdrawOutreach request, Acting acting, OutreachAmendments amendments) =>
+                Answers.Done(await amendments.Withdraw(acting, id, request))
         );
     }
 
     private static Task<Answer<SoughtMembersView>> Sought(
-        Acting by,
+        Acting acting,
         CoverageDoor door,
         FoundAgain found,
         string? node,
@@ -70,7 +70,7 @@ public sealed class OutreachRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         door.List(
-            by,
+            acting,
             node,
             async top =>
             {
@@ -84,7 +84,7 @@ public sealed class OutreachRoutes : IRoutes
         );
 
     private static Task<Answer<NamesakesView>> Namesakes(
-        Acting by,
+        Acting acting,
         CoverageDoor door,
         Namesakes namesakes,
         string? node,
@@ -92,7 +92,7 @@ public sealed class OutreachRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         door.List(
-            by,
+            acting,
             node,
             async top =>
             {
@@ -100,7 +100,7 @@ public sealed class OutreachRoutes : IRoutes
                 return new NamesakesView(
                     [
                         .. lines.Select(it =>
-                            Rights.AuthorizePersonnel(by, it.OtherPath) is not null ? it with { OtherNodeName = null } : it
+                            Rights.AuthorizePersonnel(acting, it.OtherPath) is not null ? it with { OtherNodeName = null } : it
                         ),
                     ],
                     ListMark.Next(lines, static it => new ListMark(it.Path, it.Member!))

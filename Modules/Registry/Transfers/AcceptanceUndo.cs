@@ -22,15 +22,15 @@ public sealed class AcceptanceUndo(
 {
     private const int MaxDays = 30;
 
-    public Task<Refusal?> Undo(Actor by, string id, UndoAcceptance request) =>
-        commands.Run(by.Member, request.RequestId, $"{id}/{nameof(UndoAcceptance)}", async now =>
+    public Task<Refusal?> Undo(Actor actor, string id, UndoAcceptance request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id}/{nameof(UndoAcceptance)}", async now =>
         {
-            if (await queries.Open(by, id, default) is not { } it)
+            if (await queries.Open(actor, id, default) is not { } it)
             {
                 return Rulebook.NotFound;
             }
 
-            if (Validate(by, it, now) is { } refusal)
+            if (Validate(actor, it, now) is { } refusal)
             {
                 return refusal;
             }
@@ -41,22 +41,22 @@ public sealed class AcceptanceUndo(
             }
 
             var moves = await Moves(id);
-            return await Obstacle(by, id, moves)
+            return await Obstacle(actor, id, moves)
                 ?? (await transfers.Rules(it, now))
-                    .Retract(by, reason)
-                    .Then(await MoveBack(by, it, moves, now))
+                    .Retract(actor, reason)
+                    .Then(await MoveBack(actor, it, moves, now))
                     .Then(
                         new DecisionRecord(RemedyKind.Acceptance, id)
                         {
                             Members = [.. moves.Select(static move => move.Member)],
-                        }.Store(by, reason, now)
+                        }.Store(actor, reason, now)
                     );
         });
 
     /// <summary>The receipt for somebody who left the hub is entered by the committee that issued the letter.</summary>
-    internal static Refusal? Validate(Actor by, Transfer it, DateTimeOffset now) =>
-        Approval.Bars(by, it.Member) ? TransferRefusals.Self
-        : !TransferRights.Holds(by, it.Target ?? it.SourceOffice) ? TransferRefusals.Hands
+    internal static Refusal? Validate(Actor actor, Transfer it, DateTimeOffset now) =>
+        Approval.Bars(actor, it.Member) ? TransferRefusals.Self
+        : !TransferRights.Holds(actor, it.Target ?? it.SourceOffice) ? TransferRefusals.Hands
         : it.AcceptedAt is not { } accepted ? TransferRefusals.State
         : accepted.AddDays(MaxDays) < now ? TransferRefusals.UndoLate
         : null;
@@ -75,14 +75,14 @@ public sealed class AcceptanceUndo(
             """
         );
 
-    private async Task<Refusal?> Obstacle(Actor by, string id, IReadOnlyList<Move> moves) =>
-        Approval.Bars(by, moves.Select(static it => it.Member)) ? TransferRefusals.Self
+    private async Task<Refusal?> Obstacle(Actor actor, string id, IReadOnlyList<Move> moves) =>
+        Approval.Bars(actor, moves.Select(static it => it.Member)) ? TransferRefusals.Self
         : await database.First<string>($"select partner from signed_letter where transfer = {id}") is not null
             ? TransferRefusals.UndoSigned
         : moves.All(static it => it.IsUnchanged) ? null
         : TransferRefusals.UndoMoved;
 
-    private async Task<Changes> MoveBack(Actor by, Transfer it, IReadOnlyList<Move> moves, DateTimeOffset now)
+    private async Task<Changes> MoveBack(Actor actor, Transfer it, IReadOnlyList<Move> moves, DateTimeOffset now)
     {
         var changes = new Changes();
         foreach (var move in moves)
@@ -98,7 +98,7 @@ public sealed class AcceptanceUndo(
                         now,
                         "transfer",
                         $"{it.Id}/undone",
-                        by.Member
+                        actor.Member
                     ),
                     OfficeService.Leave(move.Member, move.Node, move.FromNode, now),
                     new CardsFollow(move.Member, move.FromNode, now)

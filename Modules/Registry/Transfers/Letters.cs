@@ -107,8 +107,8 @@ public sealed class Letters(
     }
 
     /// <summary>A letter has one addressee, so that two installations can't both take the member in.</summary>
-    public Task<Refusal?> Address(Actor by, string id, AddressLetter request) =>
-        commands.Run(by.Member, request.RequestId, $"{id}/letter", async _ => await queries.Open(by, id, default)
+    public Task<Refusal?> Address(Actor actor, string id, AddressLetter request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id}/letter", async _ => await queries.Open(actor, id, default)
                 is not { } it
                 ? Rulebook.NotFound
             : !it.Mine ? TransferRefusals.Hands
@@ -119,15 +119,15 @@ public sealed class Letters(
                 .May($"delete from signed_letter where transfer = {id} and partner not in (select id from partner)")
                 .Must($"insert into signed_letter (transfer, partner, theirs) values ({id}, {request.Partner}, '')"));
 
-    public async Task<(Refusal? Refusal, LetterRead? Read)> Read(Actor by, string? text)
+    public async Task<(Refusal? Refusal, LetterRead? Read)> Read(Actor actor, string? text)
     {
-        var (refusal, from, message) = await Verify(by, text);
+        var (refusal, from, message) = await Verify(actor, text);
         if (refusal is not null)
         {
             return (refusal, null);
         }
 
-        var it = await queries.Open(by, CaseOf(from, message), default);
+        var it = await queries.Open(actor, CaseOf(from, message), default);
         return message.Letter is null && it is null
             ? (Rulebook.NotFound, null)
             : (null, new LetterRead(from.Name, message.Letter, message.Receipt, it?.Id, it?.MemberName));
@@ -136,9 +136,9 @@ public sealed class Letters(
     /// <summary>
     /// Opens the case of a letter, or ends that of a receipt. Answers the case's id; a second time changes nothing.
     /// </summary>
-    public async Task<CommandOutcome> Take(Actor by, TakeLetter request)
+    public async Task<CommandOutcome> Take(Actor actor, TakeLetter request)
     {
-        var (refusal, from, message) = await Verify(by, request.Text);
+        var (refusal, from, message) = await Verify(actor, request.Text);
         if (refusal is not null)
         {
             return new(refusal, "");
@@ -148,23 +148,23 @@ public sealed class Letters(
         return new(
             message switch
             {
-                { Letter: { } letter } => await commands.Run(by.Member, request.RequestId, $"{id}/arrive", now =>
-                    Arrive(by, id, from, message.Case, letter, request.Target, now)
+                { Letter: { } letter } => await commands.Run(actor.Member, request.RequestId, $"{id}/arrive", now =>
+                    Arrive(actor, id, from, message.Case, letter, request.Target, now)
                 ),
                 { Receipt: { Accepted: true, Day: var day } }
                     when await queries.Find(id) is { State: > TransferState.Filed } => await commands.Run(
-                    by.Member,
+                    actor.Member,
                     request.RequestId,
                     $"{id}/late",
-                    now => Overrule(by, id, day, now)
+                    now => Overrule(actor, id, day, now)
                 ),
                 { Receipt.Accepted: true } => await transfers.Do(
-                    by,
+                    actor,
                     id,
                     new AdvanceTransfer(request.RequestId, TransferState.InTransit, null, null)
                 ),
                 _ => await transfers.Do(
-                    by,
+                    actor,
                     id,
                     new ReturnTransfer(request.RequestId, message.Receipt!.Why ?? $"{from.Name}未接收")
                 ),
@@ -195,7 +195,7 @@ public sealed class Letters(
     private Task<(string Partner, string Theirs)?> Addressed(string id) =>
         database.First<(string, string)?>($"select partner, theirs from signed_letter where transfer = {id}");
 
-    private async Task<Changes> Overrule(Actor by, string id, DateOnly accepted, DateTimeOffset now) =>
+    private async Task<Changes> Overrule(Actor actor, string id, DateOnly accepted, DateTimeOffset now) =>
         await queries.Find(id) is not { State: > TransferState.Filed } it ? new Changes()
         : await queries.RunningOf(it.Member!) is not null ? TransferRefusals.Running
         // Whoever has left already, or has come back on a later day, is not sent away by an old receipt.
@@ -210,7 +210,7 @@ public sealed class Letters(
         )
             is null
             ? TransferRefusals.Closed
-        : (await transfers.Rules(it, now)).AcceptLate(by);
+        : (await transfers.Rules(it, now)).AcceptLate(actor);
 
     private async Task<TransferLetter> LetterOf(Transfer it)
     {
@@ -234,9 +234,9 @@ public sealed class Letters(
         );
     }
 
-    private async Task<(Refusal? Refusal, Partner From, LetterMessage Message)> Verify(Actor by, string? text)
+    private async Task<(Refusal? Refusal, Partner From, LetterMessage Message)> Verify(Actor actor, string? text)
     {
-        if (TransferRights.NodesOf(by).Length == 0)
+        if (TransferRights.NodesOf(actor).Length == 0)
         {
             return (RightRefusals.OfficerOnly, null!, null!);
         }
@@ -270,7 +270,7 @@ public sealed class Letters(
         );
 
     private async Task<Changes> Arrive(
-        Actor by,
+        Actor actor,
         string id,
         Partner from,
         string theirs,
@@ -281,7 +281,7 @@ public sealed class Letters(
     {
         if (await queries.Find(id) is not null)
         {
-            return await queries.Open(by, id, default) is null ? TransferRefusals.LetterUsed : new Changes();
+            return await queries.Open(actor, id, default) is null ? TransferRefusals.LetterUsed : new Changes();
         }
 
         var (target, name) = (await queries.Line(branch), PlainText.Clean(letter.Name));
@@ -296,8 +296,8 @@ public sealed class Letters(
         var refusal =
             letter.Until < calendar.DateOf(clock.Now()) ? TransferRefusals.LetterExpired
             : !TransferService.TakesIn(target, branch) ? TransferRefusals.Target
-            : !TransferRights.SendsUnits(by, target) ? TransferRefusals.LetterCommittee
-            : Approval.Bars(by, same?.Id) ? TransferRefusals.Self
+            : !TransferRights.SendsUnits(actor, target) ? TransferRefusals.LetterCommittee
+            : Approval.Bars(actor, same?.Id) ? TransferRefusals.Self
             : same?.Relation == Relation.Registered ? TransferRefusals.LetterRegistered
             : same is var (held, _, _) && await queries.RunningOf(held) is not null ? TransferRefusals.Running
             : null;
@@ -323,10 +323,10 @@ public sealed class Letters(
             LetterNumber = PlainText.Clean(letter.Number),
             LetterUntil = calendar.At(letter.Until, TimeOnly.MinValue),
         };
-        return (same is null ? await Newcomer(by, it, letter, isNumberFree: known.Count == 0, now) : new Changes())
+        return (same is null ? await Newcomer(actor, it, letter, isNumberFree: known.Count == 0, now) : new Changes())
             .Then(
                 (await transfers.Rules(it, now)).Open(
-                    by,
+                    actor,
                     [member],
                     TransferState.Submitted,
                     TransferState.InTransit,
@@ -340,7 +340,7 @@ public sealed class Letters(
 
     /// <summary>Until a branch accepts them they stand outside the tree, where nobody counts them.</summary>
     private async Task<Changes> Newcomer(
-        Actor by,
+        Actor actor,
         Transfer it,
         TransferLetter letter,
         bool isNumberFree,
@@ -351,7 +351,7 @@ public sealed class Letters(
         // Each installation counts its own serials, so the number may be somebody else's here.
         var number = isNumberFree ? letter.Member : (await numbers.MintAsync(Part(0, 6), Part(6, 4), Part(10, 2)))[0];
         return new Changes()
-            .Write(new OutsideFounded(now, by.Member))
+            .Write(new OutsideFounded(now, actor.Member))
             .May(NumberMint.Used(number))
             .Then(
                 MemberRows.Add(
@@ -367,7 +367,7 @@ public sealed class Letters(
                     ),
                     "transfer",
                     it.Id,
-                    by.Member,
+                    actor.Member,
                     now
                 )
             );

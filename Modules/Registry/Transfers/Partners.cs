@@ -61,7 +61,7 @@ public sealed class Partners(
         );
     }
 
-    public async Task<Refusal?> Add(Operator by, AddPartner request)
+    public async Task<Refusal?> Add(Operator caller, AddPartner request)
     {
         if (
             Decode<OwnCard>(request.Card?.Trim()) is not { Name: not null, Key: not null } card
@@ -87,12 +87,12 @@ public sealed class Partners(
                     on conflict (id) do update set name = excluded.name, url = excluded.url
                     """
                 ),
-            by.Id
+            caller.Id
         );
     }
 
-    public Task<Refusal?> Remove(Operator by, string id) =>
-        commands.Run(new Changes().May($"delete from partner where id = {id}").Audit(PartnerActions.Remove, id), by.Id);
+    public Task<Refusal?> Remove(Operator caller, string id) =>
+        commands.Run(new Changes().May($"delete from partner where id = {id}").Audit(PartnerActions.Remove, id), caller.Id);
 
     /// <summary>A link that opens the message at the partner. It follows the #, so no server's log gets it.</summary>
     public async Task<string> Sign(Partner to, LetterMessage message)

@@ -17,13 +17,13 @@ public sealed class PocketRoutes : IRoutes
     {
         api.MapLazyGet("/transfers/pocket", Read).Shows(Shown.Roster, TransferActions.PocketLook);
         api.MapLazyGet("/transfers/pocket/people", People).Shows(Shown.Roster, TransferActions.PocketLook);
-        api.MapLazyPost("/members/{id}/outreach", async (string id, ReachOut request, Acting by, PocketService pockets) =>
-            Answers.Done(await pockets.Seek(by, id, request))
+        api.MapLazyPost("/members/{id}/outreach", async (string id, ReachOut request, Acting acting, PocketService pockets) =>
+            Answers.Done(await pockets.Seek(acting, id, request))
         );
     }
 
     private static async Task<Answer<PocketView>> Read(
-        Acting by,
+        Acting acting,
         PocketDoor door,
         PocketService pockets,
         TimeProvider clock,
@@ -31,7 +31,7 @@ public sealed class PocketRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var (top, refusal) = await door.Open(by, node, "", cancellation);
+        var (top, refusal) = await door.Open(acting, node, "", cancellation);
         if (top is null)
         {
             return refusal!;
@@ -39,7 +39,7 @@ public sealed class PocketRoutes : IRoutes
 
         var now = clock.Now();
         var figures = await pockets.Figures(top.Path, cancellation);
-        var people = await pockets.People(by, top.Path, null, null, now, cancellation: cancellation);
+        var people = await pockets.People(acting, top.Path, null, null, now, cancellation: cancellation);
         return new PocketView(
             top.Id,
             top.Name,
@@ -58,7 +58,7 @@ public sealed class PocketRoutes : IRoutes
                     figures.Elsewhere.GetValueOrDefault(relation)
                 )),
             ],
-            await pockets.Letters(by, top.Path, now, cancellation),
+            await pockets.Letters(acting, top.Path, now, cancellation),
             people.Lines,
             people.Next,
             figures.FoundAgain
@@ -66,7 +66,7 @@ public sealed class PocketRoutes : IRoutes
     }
 
     private static async Task<Answer<PocketPage>> People(
-        Acting by,
+        Acting acting,
         PocketDoor door,
         PocketService pockets,
         TimeProvider clock,
@@ -86,10 +86,10 @@ public sealed class PocketRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        var (top, refusal) = await door.Open(by, node, $"{wanted}", cancellation);
+        var (top, refusal) = await door.Open(acting, node, $"{wanted}", cancellation);
         return top is null
             ? refusal!
-            : await pockets.People(by, top.Path, wanted, after, clock.Now(), cancellation: cancellation);
+            : await pockets.People(acting, top.Path, wanted, after, clock.Now(), cancellation: cancellation);
     }
 }
 
@@ -98,20 +98,20 @@ public sealed class PocketDoor(IOrganisationStore organisation, Showing showing)
 {
     /// <param name="node">Null: the highest on which the officer may act.</param>
     public async Task<(NodeRow? Top, Refusal? Refusal)> Open(
-        Actor by,
+        Actor actor,
         string? node,
         string detail,
         CancellationToken cancellation
     )
     {
-        if (by.Offices.Where(TransferRights.Holds).MinBy(static office => office.Path.Length) is not { } highest)
+        if (actor.Offices.Where(TransferRights.Holds).MinBy(static office => office.Path.Length) is not { } highest)
         {
             return (null, RightRefusals.OfficerOnly);
         }
 
         return
             await organisation.Node(node ?? highest.Node, cancellation) is not { } top
-            || !TransferRights.Covers(by, top.Path)
+            || !TransferRights.Covers(actor, top.Path)
             ? (null, Rulebook.NotFound)
             : (showing.Look(top, top.Id, detail), null);
     }

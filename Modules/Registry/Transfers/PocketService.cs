@@ -125,14 +125,14 @@ public sealed class PocketService(
     private const int LongAwayDays = 180;
 
     /// <summary>Somebody on the list was sought, and there is no case to note it on.</summary>
-    public Task<Refusal?> Seek(Actor by, string member, ReachOut request) =>
-        commands.Run(by.Member, request.RequestId, $"{member}/outreach", async now =>
+    public Task<Refusal?> Seek(Actor actor, string member, ReachOut request) =>
+        commands.Run(actor.Member, request.RequestId, $"{member}/outreach", async now =>
         {
             if (
                 await organisation.Standing(member, default) is not { } standing
                 || await organisation.Node(standing.Node, default) is not { } node
-                || !TransferRights.Covers(by, node.Path)
-                || !await names.Shows(by, member)
+                || !TransferRights.Covers(actor, node.Path)
+                || !await names.Shows(actor, member)
             )
             {
                 return Rulebook.NotFound;
@@ -145,13 +145,13 @@ public sealed class PocketService(
                     ? TransferRefusals.Pocket
                 : await transfers.WasSoughtLately(member, now) ? TransferRefusals.PocketSoon
                 : new Changes()
-                    .Must(Sought(by, request.RequestId!, way, note, null, member, node.Id, now))
+                    .Must(Sought(actor, request.RequestId!, way, note, null, member, node.Id, now))
                     .Audit(TransferActions.Sought, member, $"{standing.Relation}");
         });
 
     /// <param name="transfer">Null where no case is open.</param>
     public static Sql Sought(
-        Actor by,
+        Actor actor,
         string request,
         OutreachWay way,
         string note,
@@ -164,7 +164,7 @@ public sealed class PocketService(
         $"""
             insert into outreach (id, transfer, member, node, way, note, made_by, made_by_name, at, counts_until,
                 target)
-            select {by.Member + "/" + request}, {transfer}, {member}, {node}, {way}, {note}, {by.Member}, {by.Name},
+            select {actor.Member + "/" + request}, {transfer}, {member}, {node}, {way}, {note}, {actor.Member}, {actor.Name},
                 {at}, {at.AddMonths(TransferLimits.FoundWithinMonths)}, {target}
             where not exists ({SoughtLately(member, at)})
             """;

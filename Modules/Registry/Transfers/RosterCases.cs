@@ -46,7 +46,7 @@ public sealed class RosterCases(HubDatabase database, TransferQueries queries, T
                 return TransferRefusals.Running;
             }
 
-            changes.Then((await transfers.Rules(transfer, step.Now)).Drop(step.By));
+            changes.Then((await transfers.Rules(transfer, step.Now)).Drop(step.Actor));
         }
 
         var guests = await database.Query<string>(

@@ -9,11 +9,11 @@ public sealed class TransferDossiers : IFeature, ISensitiveData
 
     public Sql Count(string member) => $"select count(*) from transfer_paper where {Dossiers(member)}";
 
-    public Task<Changes> Forget(Actor by) =>
+    public Task<Changes> Forget(Actor actor) =>
         Task.FromResult(
             new Changes()
-                .May(MediaStore.Remove(Dossiers(by.Member)))
-                .May($"delete from transfer_paper where {Dossiers(by.Member)}")
+                .May(MediaStore.Remove(Dossiers(actor.Member)))
+                .May($"delete from transfer_paper where {Dossiers(actor.Member)}")
         );
 
     private static Sql Dossiers(string member) => $"transfer in (select id from transfer where member = {member})";

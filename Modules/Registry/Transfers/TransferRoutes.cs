@@ -15,26 +15,26 @@ public sealed class TransferRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/transfers", async (Acting by, OwnTransfers own, CancellationToken cancellation) =>
-                Answers.Ok(await own.Read(by, cancellation))
+        api.MapLazyGet("/transfers", async (Acting acting, OwnTransfers own, CancellationToken cancellation) =>
+                Answers.Ok(await own.Read(acting, cancellation))
             )
             .Shows(Shown.Request);
         api.MapLazyPost(
                 "/transfers",
                 async (
                     BeginTransfer request,
-                    Acting by,
+                    Acting acting,
                     TransferService transfers,
                     TransferQueries queries,
                     CancellationToken cancellation
-                ) => await transfers.Begin(by, request) ?? await Opened(request.Id!, by, queries, cancellation)
+                ) => await transfers.Begin(acting, request) ?? await Opened(request.Id!, acting, queries, cancellation)
             )
             .Shows(Shown.Request)
             .Creates();
         api.MapLazyPost(
             "/members/{id}/transfer",
-            async (string id, BeginTransfer request, Acting by, TransferService transfers) =>
-                Answers.Done(await transfers.BeginFor(by, id, request))
+            async (string id, BeginTransfer request, Acting acting, TransferService transfers) =>
+                Answers.Done(await transfers.BeginFor(acting, id, request))
         );
         api.MapLazyGet("/transfers/targets", Targets);
         api.MapLazyGet("/transfers/desk", Desk).Shows(Shown.Request);
@@ -43,11 +43,11 @@ public sealed class TransferRoutes : IRoutes
                 "/transfers/units",
                 async (
                     BeginUnit request,
-                    Acting by,
+                    Acting acting,
                     TransferService transfers,
                     TransferQueries queries,
                     CancellationToken cancellation
-                ) => await transfers.BeginUnit(by, request) ?? await Opened(request.Id!, by, queries, cancellation)
+                ) => await transfers.BeginUnit(acting, request) ?? await Opened(request.Id!, acting, queries, cancellation)
             )
             .Shows(Shown.Request)
             .Creates();
@@ -66,8 +66,8 @@ public sealed class TransferRoutes : IRoutes
             .Shows(Shown.Request);
         api.MapLazyPost(
             "/transfers/{id}/undo",
-            async (string id, UndoAcceptance request, Acting by, AcceptanceUndo acceptance) =>
-                Answers.Done(await acceptance.Undo(by, id, request))
+            async (string id, UndoAcceptance request, Acting acting, AcceptanceUndo acceptance) =>
+                Answers.Done(await acceptance.Undo(acting, id, request))
         );
         api.MapLazyPost("/transfers/{id}/papers/check", ([AsParameters] CaseCall on, CheckPaper request) => on.Do(request))
             .Shows(Shown.Request);
@@ -77,14 +77,14 @@ public sealed class TransferRoutes : IRoutes
 
     private static async Task<Answer<Transfer>> Opened(
         string id,
-        Actor by,
+        Actor actor,
         TransferQueries transfers,
         CancellationToken cancellation
-    ) => await transfers.Open(by, id, cancellation) is { } it ? Answers.Created(it) : Rulebook.NotFound;
+    ) => await transfers.Open(actor, id, cancellation) is { } it ? Answers.Created(it) : Rulebook.NotFound;
 
     /// <summary>Branches by name; without a text those beside the member's own.</summary>
     private static async Task<Answer<IReadOnlyList<TransferTarget>>> Targets(
-        Acting by,
+        Acting acting,
         TransferQueries transfers,
         string? q,
         CancellationToken cancellation
@@ -95,28 +95,28 @@ public sealed class TransferRoutes : IRoutes
             ? Rulebook.Invalid
             : Answers.Ok(
                 text.Length == 0
-                    ? await transfers.Near(by.Actor.Branch.Id, MaxTargets, cancellation)
+                    ? await transfers.Near(acting.Actor.Branch.Id, MaxTargets, cancellation)
                     : await transfers.Targets(text, MaxTargets, cancellation)
             );
     }
 
     /// <summary>What the officer has to decide, or all cases of the officer's nodes.</summary>
     private static async Task<Answer<DeskTransfersView>> Desk(
-        Acting by,
+        Acting acting,
         TransferQueries transfers,
         bool all = false,
         CancellationToken cancellation = default
     ) =>
-        TransferRights.NodesOf(by) is { Length: > 0 } nodes
+        TransferRights.NodesOf(acting) is { Length: > 0 } nodes
             ? new DeskTransfersView(
                 all
-                    ? await transfers.Involved(by, nodes, cancellation)
-                    : await transfers.Waiting(by, nodes, cancellation)
+                    ? await transfers.Involved(acting, nodes, cancellation)
+                    : await transfers.Waiting(acting, nodes, cancellation)
             )
             : RightRefusals.OfficerOnly;
 
     private static async Task<Answer<UnitPreviewView>> Unit(
-        Acting by,
+        Acting acting,
         TransferQueries transfers,
         IOrganisationStore organisation,
         string? source,
@@ -124,14 +124,14 @@ public sealed class TransferRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (TransferRights.NodesOf(by).Length == 0)
+        if (TransferRights.NodesOf(acting).Length == 0)
         {
             return RightRefusals.OfficerOnly;
         }
 
         if (
             await organisation.Node(source ?? "", cancellation) is not { } from
-            || !TransferRights.Covers(by, from.Path)
+            || !TransferRights.Covers(acting, from.Path)
             || await organisation.Node(target ?? "", cancellation) is not { } to
         )
         {
@@ -154,22 +154,22 @@ public sealed class TransferRoutes : IRoutes
 
     private static async Task<Answer<TransferPageView>> Page(
         string id,
-        Acting by,
+        Acting acting,
         TransferQueries transfers,
         CancellationToken cancellation
     ) =>
-        await transfers.Open(by, id, cancellation) is { } it
+        await transfers.Open(acting, id, cancellation) is { } it
             ? await TransferPageView.Of(it, transfers, cancellation)
             : Rulebook.NotFound;
 
     /// <summary>Whom a unit's case moves: a named list for its organisers, each look on record.</summary>
     private static async Task<Answer<MovedView>> Members(
         string id,
-        Acting by,
+        Acting acting,
         TransferQueries transfers,
         CancellationToken cancellation
     ) =>
-        await transfers.Open(by, id, cancellation) is not { } it ? Rulebook.NotFound
+        await transfers.Open(acting, id, cancellation) is not { } it ? Rulebook.NotFound
         : it.As is TransferSide.Member or TransferSide.Above ? RightRefusals.OfficerOnly
         : new MovedView(await transfers.Names(id, cancellation));
 

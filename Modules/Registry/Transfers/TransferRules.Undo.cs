@@ -5,7 +5,7 @@ namespace Modules.Registry;
 internal sealed partial class TransferRules
 {
     /// <summary>The acceptance is taken back: the case ends as withdrawn, and whoever was told of it is told again.</summary>
-    public Changes Retract(Actor by, string reason)
+    public Changes Retract(Actor actor, string reason)
     {
         var withdrawn = it with
         {
@@ -16,7 +16,7 @@ internal sealed partial class TransferRules
             DuesFrom = null,
             Why = reason,
         };
-        var changes = Save(withdrawn, by, ("undone", TransferState.Withdrawn, "", reason));
+        var changes = Save(withdrawn, actor, ("undone", TransferState.Withdrawn, "", reason));
         var body = JsonSerializer.Serialize(new { @case = it.Id, undoneAt = now.ToUnixTimeMilliseconds() });
         foreach (var (to, addressee) in Addressees())
         {

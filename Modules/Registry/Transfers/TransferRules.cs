@@ -31,41 +31,41 @@ internal sealed partial class TransferRules(
     /// <summary>Also before the clock has had its turn.</summary>
     private bool HasExpired => TransferPath.IsRunning(it.State) && it.ExpiresAt <= now;
 
-    public Changes Decide(Actor by, TransferCommand command) =>
+    public Changes Decide(Actor actor, TransferCommand command) =>
         command switch
         {
-            SendTransfer when HasExpired && by.Member == it.Member => TransferRefusals.Closed,
-            SendTransfer => Send(by),
+            SendTransfer when HasExpired && actor.Member == it.Member => TransferRefusals.Closed,
+            SendTransfer => Send(actor),
             AdvanceTransfer { From: { } from } advance => Advance(
-                by,
+                actor,
                 from,
                 (advance.Letter ?? "").Trim(),
                 advance.Days ?? TransferLimits.LetterDays
             ),
-            ReturnTransfer back => Return(by, Texts.Required(() => back.Why)),
-            WithdrawTransfer => Withdraw(by),
+            ReturnTransfer back => Return(actor, Texts.Required(() => back.Why)),
+            WithdrawTransfer => Withdraw(actor),
             PutPaper { Slot: { } slot, Media: { } media } put when Enum.IsDefined(slot) => Put(
-                by,
-                new TransferPaper(slot, media, put.Sha256, now, by.Member)
+                actor,
+                new TransferPaper(slot, media, put.Sha256, now, actor.Member)
             ),
             CheckPaper { Slot: { } slot, Accepted: { } accepted } check => Check(
-                by,
+                actor,
                 slot,
                 accepted,
                 PlainText.Clean(check.Why)
             ),
-            ReachOut { Way: { } way } reach => Reach(by, way, Texts.Optional(() => reach.Note), reach.RequestId!),
+            ReachOut { Way: { } way } reach => Reach(actor, way, Texts.Optional(() => reach.Note), reach.RequestId!),
             _ => Rulebook.Invalid,
         };
 
     /// <summary>Opens the case and passes these states at once: none for a draft.</summary>
-    public Changes Open(Actor by, IEnumerable<string> members, params TransferState[] states)
+    public Changes Open(Actor actor, IEnumerable<string> members, params TransferState[] states)
     {
         var place =
             it.Kind == TransferKind.Unit
-                ? map.Source.FirstOrDefault(node => TransferRights.Holds(by, node.Id))?.Name
+                ? map.Source.FirstOrDefault(node => TransferRights.Holds(actor, node.Id))?.Name
                 : null;
-        var changes = Pass(it with { ExpiresAt = NewExpiry }, by, place ?? "", states);
+        var changes = Pass(it with { ExpiresAt = NewExpiry }, actor, place ?? "", states);
         foreach (var member in members)
         {
             // A member whom another running case holds takes everything with it.
@@ -125,13 +125,13 @@ internal sealed partial class TransferRules(
     /// The case was given up here, but its letter has been accepted elsewhere. Nobody is registered twice, so the
     /// member leaves.
     /// </summary>
-    public Changes AcceptLate(Actor by) =>
-        Approval.Bars(by, it.Member) ? TransferRefusals.Self
-        : map.DeskOf(TransferTurn.SourceCommittee, it.Member) is not { } desk || !TransferRights.Holds(by, desk.Id)
+    public Changes AcceptLate(Actor actor) =>
+        Approval.Bars(actor, it.Member) ? TransferRefusals.Self
+        : map.DeskOf(TransferTurn.SourceCommittee, it.Member) is not { } desk || !TransferRights.Holds(actor, desk.Id)
             ? TransferRefusals.Hands
         : new Changes()
             .Must($"update transfer_member set running = 1 where transfer = {it.Id}")
-            .Then(Accept(it with { ClosedAt = null, Why = null }, by, desk.Name));
+            .Then(Accept(it with { ClosedAt = null, Why = null }, actor, desk.Name));
 
     /// <summary>Its return was annulled on appeal: it waits again in the state in which it was returned.</summary>
     public Changes Resume(Actor reviewer, TransferState state) =>
@@ -140,7 +140,7 @@ internal sealed partial class TransferRules(
             .Then(Pass(it with { ClosedAt = null, Why = null, ExpiresAt = NewExpiry }, reviewer, "", state));
 
     /// <summary>The member has been taken off the roster, so there is nobody left to move.</summary>
-    public Changes Drop(Actor by) => End(TransferState.Withdrawn, "withdrawn", by, "", "");
+    public Changes Drop(Actor actor) => End(TransferState.Withdrawn, "withdrawn", actor, "", "");
 
     /// <summary>Both addressees have receipted.</summary>
     public Changes File() =>
@@ -155,13 +155,13 @@ internal sealed partial class TransferRules(
             ("filed", TransferState.Filed, "", "")
         );
 
-    private Changes Send(Actor by) =>
-        by.Member != it.Member ? TransferRefusals.Owner
-        : it.State == TransferState.Draft ? Pass(it, by, "", TransferPath.Yes(it.Kind, it.State, paper: false))
+    private Changes Send(Actor actor) =>
+        actor.Member != it.Member ? TransferRefusals.Owner
+        : it.State == TransferState.Draft ? Pass(it, actor, "", TransferPath.Yes(it.Kind, it.State, paper: false))
         : TransferPath.IsPast(TransferState.Draft, it.State) ? new Changes()
         : TransferRefusals.Closed;
 
-    private Changes Advance(Actor by, TransferState from, string letter, int validity)
+    private Changes Advance(Actor actor, TransferState from, string letter, int validity)
     {
         if (TransferPath.IsPast(from, it.State))
         {
@@ -173,8 +173,8 @@ internal sealed partial class TransferRules(
         var refusal =
             TransferPath.IsClosed(it.State) || HasExpired ? TransferRefusals.Closed
             : from != it.State ? TransferRefusals.State
-            : AuthorizeHands(by)
-                ?? (Approval.Bars(by, map.Agreed) && map.HasAnother(it.Desk, it.Member) ? TransferRefusals.Twice : null)
+            : AuthorizeHands(actor)
+                ?? (Approval.Bars(actor, map.Agreed) && map.HasAnother(it.Desk, it.Member) ? TransferRefusals.Twice : null)
                 ?? (
                     letter.Length > TransferLimits.LetterLength
                     || letter.Any(char.IsControl)
@@ -197,43 +197,43 @@ internal sealed partial class TransferRules(
                     LetterUntil = issues ? now.AddDays(validity) : it.LetterUntil,
                 }
                 : it;
-        var place = it.Above is not null && !TransferRights.Holds(by, it.Desk) ? it.AboveName! : it.DeskName ?? "";
+        var place = it.Above is not null && !TransferRights.Holds(actor, it.Desk) ? it.AboveName! : it.DeskName ?? "";
         var yes = TransferPath.Yes(it.Kind, it.State, letter.Length > 0);
-        return yes[^1] == TransferState.TargetBranchAccepted ? Accept(next, by, place) : Pass(next, by, place, yes);
+        return yes[^1] == TransferState.TargetBranchAccepted ? Accept(next, actor, place) : Pass(next, actor, place, yes);
     }
 
-    private Changes Return(Actor by, string? why) =>
+    private Changes Return(Actor actor, string? why) =>
         it.State == TransferState.Returned ? new Changes()
         : !TransferPath.IsRunning(it.State) || HasExpired ? TransferRefusals.Closed
-        : AuthorizeHands(by) is { } hands ? hands
+        : AuthorizeHands(actor) is { } hands ? hands
         : why is null ? TransferRefusals.Reason
-        : End(TransferState.Returned, "returned", by, it.DeskName ?? "", why);
+        : End(TransferState.Returned, "returned", actor, it.DeskName ?? "", why);
 
-    private Changes Withdraw(Actor by)
+    private Changes Withdraw(Actor actor)
     {
         // A unit's case belongs to the committee of its source, and to the officer above who opened it.
         var own = it.Member is { } member
-            ? member == by.Member
-            : TransferRights.Holds(by, it.SourceOffice) || TransferRights.Opened(by, it, map.Source);
+            ? member == actor.Member
+            : TransferRights.Holds(actor, it.SourceOffice) || TransferRights.Opened(actor, it, map.Source);
         return !own ? TransferRefusals.Owner
             : it.State == TransferState.Withdrawn ? new Changes()
             : !TransferPath.IsRunning(it.State) ? TransferRefusals.Closed
-            : End(TransferState.Withdrawn, "withdrawn", by, "", "");
+            : End(TransferState.Withdrawn, "withdrawn", actor, "", "");
     }
 
-    private Changes Put(Actor by, TransferPaper paper) =>
+    private Changes Put(Actor actor, TransferPaper paper) =>
         !TransferPath.IsRunning(it.State) ? TransferRefusals.Closed
-        : by.Member != it.Member && !TransferRights.Holds(by, it.Source) && AuthorizeHands(by) is not null
+        : actor.Member != it.Member && !TransferRights.Holds(actor, it.Source) && AuthorizeHands(actor) is not null
             ? TransferRefusals.Hands
         : papers.Any(held => held.Slot == paper.Slot && held.Accepted == true) ? TransferRefusals.Paper
-        : Place(paper, by, "paper", $"{paper.Slot}");
+        : Place(paper, actor, "paper", $"{paper.Slot}");
 
-    private Changes Check(Actor by, PaperSlot slot, bool accepted, string why)
+    private Changes Check(Actor actor, PaperSlot slot, bool accepted, string why)
     {
         var paper = papers.FirstOrDefault(p => p.Slot == slot);
         var sits = new[] { it.Source, it.SourceOffice, it.Target, it.TargetOffice, it.Desk, it.Above };
-        return Approval.Bars(by, it.Member) ? TransferRefusals.Self
-            : !sits.Any(node => TransferRights.Holds(by, node)) ? TransferRefusals.Hands
+        return Approval.Bars(actor, it.Member) ? TransferRefusals.Self
+            : !sits.Any(node => TransferRights.Holds(actor, node)) ? TransferRefusals.Hands
             : paper is null ? TransferRefusals.Paper
             : TransferPath.IsClosed(it.State) ? TransferRefusals.Closed
             : !accepted && PlainText.CodePoints(why) is 0 or > TransferLimits.NoteCodePoints ? TransferRefusals.Reason
@@ -242,19 +242,19 @@ internal sealed partial class TransferRules(
                 paper with
                 {
                     Accepted = accepted,
-                    CheckedBy = by.Member,
-                    CheckedName = by.Name,
+                    CheckedBy = actor.Member,
+                    CheckedName = actor.Name,
                     CheckedAt = now,
                     Why = accepted ? null : why,
                 },
-                by,
+                actor,
                 accepted ? "verified" : "rejected",
                 accepted ? $"{slot}" : why
             );
     }
 
-    private Changes Place(TransferPaper paper, Actor by, string action, string note) =>
-        Save(it, by, (action, it.State, "", note))
+    private Changes Place(TransferPaper paper, Actor actor, string action, string note) =>
+        Save(it, actor, (action, it.State, "", note))
             .Must(
                 $"""
                 insert into transfer_paper (transfer, slot, media, sha256, at, put_by, accepted, checked_by,
@@ -270,27 +270,27 @@ internal sealed partial class TransferRules(
                 """
             );
 
-    private Changes Reach(Actor by, OutreachWay way, string? note, string request)
+    private Changes Reach(Actor actor, OutreachWay way, string? note, string request)
     {
         var pocket =
             it is { IssuedAt: not null, ReceivedAt: null, State: TransferState.InTransit or TransferState.Expired };
         return !Enum.IsDefined(way) || way == OutreachWay.Invitation || note is null ? TransferRefusals.Text
-            : !TransferRights.Holds(by, it.Source) && !TransferRights.Holds(by, it.SourceOffice)
+            : !TransferRights.Holds(actor, it.Source) && !TransferRights.Holds(actor, it.SourceOffice)
                 ? TransferRefusals.Hands
             : !pocket || it.Member is null ? TransferRefusals.Pocket
-            : Save(it, by, ("sought", it.State, "", note))
-                .Must(PocketService.Sought(by, request, way, note, it.Id, it.Member, it.Source!, now));
+            : Save(it, actor, ("sought", it.State, "", note))
+                .Must(PocketService.Sought(actor, request, way, note, it.Id, it.Member, it.Source!, now));
     }
 
-    private Refusal? AuthorizeHands(Actor by) => Flow.Transfer.Check(by, HandsRule);
+    private Refusal? AuthorizeHands(Actor actor) => Flow.Transfer.Check(actor, HandsRule);
 
-    private Refusal? HandsRule(Actor by) =>
-        Approval.Bars(by, it.Member) ? TransferRefusals.Self
-        : TransferRights.Holds(by, it.Desk) || TransferRights.Holds(by, it.Above) ? null
+    private Refusal? HandsRule(Actor actor) =>
+        Approval.Bars(actor, it.Member) ? TransferRefusals.Self
+        : TransferRights.Holds(actor, it.Desk) || TransferRights.Holds(actor, it.Above) ? null
         : TransferRefusals.Hands;
 
     /// <summary>Passes the states, each a step of its own, and starts the clock of the one in which it rests.</summary>
-    private Changes Pass(Transfer next, Actor by, string place, params TransferState[] states)
+    private Changes Pass(Transfer next, Actor actor, string place, params TransferState[] states)
     {
         foreach (var state in states)
         {
@@ -310,7 +310,7 @@ internal sealed partial class TransferRules(
             };
         }
 
-        var desk = map.AgreedBy(states.Contains(TransferState.SourceBranchOk) ? by.Member : null)
+        var desk = map.AgreedBy(states.Contains(TransferState.SourceBranchOk) ? actor.Member : null)
             .DeskOf(next.Turn, it.Member);
         return Save(
             next with
@@ -323,12 +323,12 @@ internal sealed partial class TransferRules(
                 Deadline = desk is null ? null : days.EndOf(now, options.StepDays),
                 AlarmAt = desk is null ? null : days.EndOf(now, options.StepDays - options.RemindDays),
             },
-            by,
+            actor,
             [.. states.Select(state => ("passed", state, place, ""))]
         );
     }
 
-    private Changes End(TransferState state, string action, Actor? by, string place, string why) =>
+    private Changes End(TransferState state, string action, Actor? actor, string place, string why) =>
         Release(
             Save(
                 it with
@@ -345,7 +345,7 @@ internal sealed partial class TransferRules(
                     AlarmAt = null,
                     ExpiresAt = null,
                 },
-                by,
+                actor,
                 (action, state, place, why)
             )
         );
@@ -355,7 +355,7 @@ internal sealed partial class TransferRules(
         changes.Must($"update transfer_member set running = 0 where transfer = {it.Id} and running = 1");
 
     /// <summary>Roster, rights, dues and filing change here, together with the step itself.</summary>
-    private Changes Accept(Transfer next, Actor by, string place)
+    private Changes Accept(Transfer next, Actor actor, string place)
     {
         if (
             standings.Count != it.Count
@@ -373,10 +373,10 @@ internal sealed partial class TransferRules(
         // The month of the acceptance is still the source's.
         var first = calendar.DateOf(now).AddMonths(1).ToString("yyyy-MM", CultureInfo.InvariantCulture);
         var target = map.OwnGroup ?? it.Target ?? OutsideFounded.Node;
-        var changes = Pass(next with { DuesFrom = first }, by, place, TransferState.TargetBranchAccepted);
+        var changes = Pass(next with { DuesFrom = first }, actor, place, TransferState.TargetBranchAccepted);
         if (it.Target is null)
         {
-            changes.Write(new OutsideFounded(now, by.Member));
+            changes.Write(new OutsideFounded(now, actor.Member));
         }
 
         foreach (var standing in standings)
@@ -397,7 +397,7 @@ internal sealed partial class TransferRules(
                         now,
                         "transfer",
                         it.Id,
-                        by.Member
+                        actor.Member
                     )
                 );
             }
@@ -458,7 +458,7 @@ internal sealed partial class TransferRules(
     /// </summary>
     private Changes Save(
         Transfer next,
-        Actor? by,
+        Actor? actor,
         params (string Action, TransferState State, string Place, string Note)[] steps
     )
     {
@@ -505,7 +505,7 @@ internal sealed partial class TransferRules(
             changes.Must(
                 $"""
                 insert into transfer_step (transfer, seq, at, action, state, actor, actor_name, place, note)
-                values ({it.Id}, {seq}, {now}, {action}, {state}, {by?.Member}, {by?.Name ?? ""}, {place}, {note})
+                values ({it.Id}, {seq}, {now}, {action}, {state}, {actor?.Member}, {actor?.Name ?? ""}, {place}, {note})
                 """
             );
             if (next.IsSent)
@@ -516,7 +516,7 @@ internal sealed partial class TransferRules(
 
         if (
             it.Member is { } member
-            && by?.Member != member
+            && actor?.Member != member
             && (
                 TransferPath.IsRunning(it.State) != TransferPath.IsRunning(next.State)
                 || steps.Any(static step => step.Action == "rejected")

@@ -30,7 +30,7 @@ public sealed class TransferService(
     public Job Job { get; } = new("transfers", "组织关系转接的催办和报备", "Follow up and file transfers");
 
     /// <summary>Opens a member's own case. Idempotent by id and by request.</summary>
-    public Task<Refusal?> Begin(Actor by, BeginTransfer request) => Begin(by, by, request);
+    public Task<Refusal?> Begin(Actor actor, BeginTransfer request) => Begin(actor, actor, request);
 
     /// <summary>
     /// An officer prepares a member's case. The member is notified, and sends it off or withdraws it.
@@ -47,8 +47,8 @@ public sealed class TransferService(
             ? await Begin(officer, person, request with { Submit = true, Contact = null })
             : Rulebook.NotFound;
 
-    /// <param name="by">Whose case it is.</param>
-    private Task<Refusal?> Begin(Actor opener, Actor by, BeginTransfer request) =>
+    /// <param name="actor">Whose case it is.</param>
+    private Task<Refusal?> Begin(Actor opener, Actor actor, BeginTransfer request) =>
         commands.Run(opener.Member, request.RequestId, $"{request.Id}/{nameof(BeginTransfer)}", async now =>
         {
             if (
@@ -63,7 +63,7 @@ public sealed class TransferService(
 
             if (await queries.Find(request.Id!) is { } held)
             {
-                return held.Member != by.Member ? Rulebook.NotFound
+                return held.Member != actor.Member ? Rulebook.NotFound
                     : held.Target == request.Target
                         ? Changes.MadeBefore(held.Reason != reason || held.Note != PlainText.Clean(request.Note))
                     : Rulebook.Conflict;
@@ -88,14 +88,14 @@ public sealed class TransferService(
             }
 
             if (
-                await organisation.Standing(by.Member, default) is not { } standing
+                await organisation.Standing(actor.Member, default) is not { } standing
                 || !Rights.IsPartyMember(standing.Category)
             )
             {
                 return TransferRefusals.Member;
             }
 
-            if (await queries.RunningOf(by.Member) is { } running)
+            if (await queries.RunningOf(actor.Member) is { } running)
             {
                 // A second tap may have opened this very case meanwhile.
                 return running == request.Id ? Changes.MadeBefore() : TransferRefusals.Running;
@@ -123,8 +123,8 @@ public sealed class TransferService(
                     request.Target is null ? TransferKind.Out
                     : here ? TransferKind.Inside
                     : TransferKind.In,
-                Member = by.Member,
-                MemberName = by.Name,
+                Member = actor.Member,
+                MemberName = actor.Name,
                 Source = branch,
                 SourceName = here ? source[0].Name : place,
                 SourceOffice = OfficeOf(source),
@@ -138,12 +138,12 @@ public sealed class TransferService(
             };
             var changes = (await Rules(it, now)).Open(
                 opener,
-                [by.Member],
+                [actor.Member],
                 request.Submit == false ? [] : TransferPath.Yes(it.Kind, TransferState.Draft, paper: false)
             );
-            if (opener.Member != by.Member)
+            if (opener.Member != actor.Member)
             {
-                changes.May(Word.Reply(by.Member, it.Id, now));
+                changes.May(Word.Reply(actor.Member, it.Id, now));
             }
 
             foreach (var (field, text) in contact)
@@ -157,8 +157,8 @@ public sealed class TransferService(
     /// <summary>
     /// Opens the case of a whole unit: what comes before the target's acceptance is this one click of its committee.
     /// </summary>
-    public Task<Refusal?> BeginUnit(Actor by, BeginUnit request) =>
-        commands.Run(by.Member, request.RequestId, $"{request.Id}/{nameof(BeginUnit)}", async now =>
+    public Task<Refusal?> BeginUnit(Actor actor, BeginUnit request) =>
+        commands.Run(actor.Member, request.RequestId, $"{request.Id}/{nameof(BeginUnit)}", async now =>
         {
             if (!IsTransferId(request.Id) || !RequestId.IsValid(request.Source) || !RequestId.IsValid(request.Target))
             {
@@ -174,14 +174,14 @@ public sealed class TransferService(
 
             var note = Texts.Optional(() => request.Note);
             var (source, target) = (await queries.Line(request.Source), await queries.Line(request.Target));
-            if (source.Count == 0 || source[0].Id != request.Source || !TransferRights.Covers(by, source[0].Path))
+            if (source.Count == 0 || source[0].Id != request.Source || !TransferRights.Covers(actor, source[0].Path))
             {
                 return Rulebook.NotFound;
             }
 
             var roster = await queries.Roster(request.Source!);
             var refusal =
-                !TransferRights.SendsUnits(by, source) ? TransferRefusals.Hands
+                !TransferRights.SendsUnits(actor, source) ? TransferRefusals.Hands
                 : note is null ? TransferRefusals.Text
                 : !TakesIn(target, request.Target) || request.Target == request.Source ? TransferRefusals.Target
                 : roster.Count is 0 or > TransferLimits.MaxUnit ? TransferRefusals.Unit
@@ -205,11 +205,11 @@ public sealed class TransferService(
                 Reason = TransferReason.Other,
                 Note = note!,
                 OpenedAt = now,
-                OpenedBy = by.Member,
+                OpenedBy = actor.Member,
                 Count = roster.Count,
             };
             return (await Rules(it, now)).Open(
-                by,
+                actor,
                 roster.Select(static s => s.Member),
                 TransferState.Submitted,
                 TransferState.SourceBranchOk,
@@ -219,15 +219,15 @@ public sealed class TransferService(
             );
         });
 
-    public Task<Refusal?> Do(Actor by, string id, TransferCommand request) =>
-        commands.Run(by.Member, request.RequestId, $"{id}/{request.GetType().Name}", async now =>
+    public Task<Refusal?> Do(Actor actor, string id, TransferCommand request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id}/{request.GetType().Name}", async now =>
         {
             if (await queries.Find(id) is not { } it)
             {
                 return Rulebook.NotFound;
             }
 
-            var changes = (await Rules(it, now)).Decide(by, request);
+            var changes = (await Rules(it, now)).Decide(actor, request);
             if (
                 request is AdvanceTransfer { From: TransferState.InTransit }
                 && it is { Kind: TransferKind.Out, State: TransferState.InTransit }
@@ -238,7 +238,7 @@ public sealed class TransferService(
             }
 
             return request is WithdrawTransfer
-                && by.Member == it.Member
+                && actor.Member == it.Member
                 && TransferPath.IsRunning(it.State)
                 && await queries.HasLeft(id)
                     ? TransferRefusals.LetterOut

@@ -104,7 +104,7 @@ internal sealed record ActivityRow(
     public bool Runs(DateTimeOffset now) =>
         State is not (ActivityState.Declined or ActivityState.Cancelled) && now < EndsAt;
 
-    public bool IsOrganiser(Actor by) => Hosts.Organises(by, Path);
+    public bool IsOrganiser(Actor actor) => Hosts.Organises(actor, Path);
 
     /// <summary>
     /// Puts all changes of one activity in a row. Those that the state allows side by side, such as sign-ups, need no

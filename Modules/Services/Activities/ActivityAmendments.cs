@@ -7,15 +7,15 @@ namespace Modules.Services;
 public sealed class ActivityAmendments(CommandRunner commands, HubDatabase database, ActivityStore store, Hosts hosts)
     : IFeature
 {
-    public Task<Refusal?> Restore(Actor by, string id, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"restore {id}", async now =>
+    public Task<Refusal?> Restore(Actor actor, string id, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"restore {id}", async now =>
         {
-            if (await store.Visible(by, id) is not { } row)
+            if (await store.Visible(actor, id) is not { } row)
             {
                 return Rulebook.NotFound;
             }
 
-            if (await CheckRestore(by, row, now) is { } refusal)
+            if (await CheckRestore(actor, row, now) is { } refusal)
             {
                 return refusal;
             }
@@ -32,15 +32,15 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
                 .Then(await TellHosts(id))
                 .Then(
                     Record(AmendmentKind.ActivityRestored, AmendmentKind.ActivityCancelled, row)
-                        .By(by, request.Reason, now)
+                        .By(actor, request.Reason, now)
                 );
         });
 
     /// <summary>The marks and the order of the bids stay, and the organisers award it again.</summary>
-    public Task<Refusal?> WithdrawAward(Actor by, string id, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw-award {id}", async now =>
+    public Task<Refusal?> WithdrawAward(Actor actor, string id, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw-award {id}", async now =>
         {
-            if (await store.Organised(by, id) is not { } row)
+            if (await store.Organised(actor, id) is not { } row)
             {
                 return Rulebook.NotFound;
             }
@@ -59,17 +59,17 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
                 .May($"delete from activity_host where activity = {id}")
                 .Audit(ActivityActions.WithdrawAward, row.Node, id)
                 .Then(await TellHosts(id))
-                .Then(record.By(by, request.Reason, now));
+                .Then(record.By(actor, request.Reason, now));
         });
 
-    internal async Task<AmendmentKind[]> OpenTo(Actor by, ActivityRow row, DateTimeOffset now)
+    internal async Task<AmendmentKind[]> OpenTo(Actor actor, ActivityRow row, DateTimeOffset now)
     {
         if (row.State == ActivityState.Cancelled)
         {
-            return await CheckRestore(by, row, now) is null ? [AmendmentKind.ActivityRestored] : [];
+            return await CheckRestore(actor, row, now) is null ? [AmendmentKind.ActivityRestored] : [];
         }
 
-        return row.IsOrganiser(by) && await CheckWithdrawAward(row, now) is null ? [AmendmentKind.AwardWithdrawn] : [];
+        return row.IsOrganiser(actor) && await CheckWithdrawAward(row, now) is null ? [AmendmentKind.AwardWithdrawn] : [];
     }
 
     private static DecisionRecord Record(AmendmentKind kind, AmendmentKind earlier, ActivityRow row) =>
@@ -82,9 +82,9 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
 
     private static Sql Rooms(string id) => $"select id from gathering where activity = {id}";
 
-    private async Task<Refusal?> CheckRestore(Actor by, ActivityRow row, DateTimeOffset now)
+    private async Task<Refusal?> CheckRestore(Actor actor, ActivityRow row, DateTimeOffset now)
     {
-        if (!row.IsOrganiser(by) && !await HasCancelledAsHost(by, row))
+        if (!row.IsOrganiser(actor) && !await HasCancelledAsHost(actor, row))
         {
             return Rulebook.NotFound;
         }
@@ -95,7 +95,7 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
         }
 
         // Nobody revives a proposal that somebody else has withdrawn.
-        if (row.Way is null && row.Proposer != by.Member)
+        if (row.Way is null && row.Proposer != actor.Member)
         {
             return ActivityRefusals.Over;
         }
@@ -109,10 +109,10 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
     }
 
     // A host does not overrule the organisers.
-    private async Task<bool> HasCancelledAsHost(Actor by, ActivityRow row) =>
-        await store.HostedBy(by, row with { State = ActivityState.Open }) is not null
+    private async Task<bool> HasCancelledAsHost(Actor actor, ActivityRow row) =>
+        await store.HostedBy(actor, row with { State = ActivityState.Open }) is not null
         && await database.First<string>($"select actor {Amendments.Standing(AmendmentKind.ActivityCancelled, row.Id)}")
-            == by.Member;
+            == actor.Member;
 
     private async Task<Refusal?> CheckWithdrawAward(ActivityRow row, DateTimeOffset now)
     {

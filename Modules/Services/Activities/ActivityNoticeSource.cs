@@ -11,13 +11,13 @@ public sealed class ActivityNoticeSource(ActivityNotices activityNotices, Activi
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow(
             $"activity_notice where member = {request.Member} and at > {request.Since}",
-            $"{ActivityQueries.NewEnterprises(request.By, request.Now)}"
+            $"{ActivityQueries.NewEnterprises(request.Actor, request.Now)}"
         );
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var news = await activityNotices.Of(request.Member, request.Since, cancellation);
-        var offers = (await activities.Offers(request.By))
+        var offers = (await activities.Offers(request.Actor))
             .Where(offer => offer.At > request.Since)
             .DistinctBy(static offer => offer.Activity)
             .Select(static offer => new ActivityNotice(

@@ -39,18 +39,18 @@ public sealed class ActivityPlaces(
     ActivityNotices notices
 ) : IFeature
 {
-    public Task<Refusal?> Join(Actor by, string id, JoinActivity request) =>
-        commands.Run(by.Member, request.RequestId, $"join {id} {request.Option}", async now =>
+    public Task<Refusal?> Join(Actor actor, string id, JoinActivity request) =>
+        commands.Run(actor.Member, request.RequestId, $"join {id} {request.Option}", async now =>
         {
-            if (await store.Visible(by, id) is not { } row)
+            if (await store.Visible(actor, id) is not { } row)
             {
                 return Rulebook.NotFound;
             }
 
-            var own = await Of(by.Member, id);
+            var own = await Of(actor.Member, id);
             var refusal =
                 row.State != ActivityState.Open ? ActivityRefusals.NotOpen
-                : row.MembersOnly && !Rights.IsPartyMember(by.Category) ? ActivityRefusals.MembersOnly
+                : row.MembersOnly && !Rights.IsPartyMember(actor.Category) ? ActivityRefusals.MembersOnly
                 : (await Options(id)).FirstOrDefault(it => it.Nth == request.Option) is not { } option
                     ? ActivityRefusals.Options
                 : option.EndsAt <= now ? ActivityRefusals.Over
@@ -60,12 +60,12 @@ public sealed class ActivityPlaces(
                 : row.Lock()
                     .Must($"update activity set version = version where id = {id} and revision = {row.Revision}")
                     .Then(
-                        own is null || own.Option == request.Option ? new Changes() : await Drop(row, by.Member, own, now)
+                        own is null || own.Option == request.Option ? new Changes() : await Drop(row, actor.Member, own, now)
                     )
                     .May(
                         $"""
                         insert into activity_place (activity, member, choice, nth, placed, at)
-                        values ({id}, {by.Member}, {request.Option}, (select coalesce(max(nth), 0) + 1 from activity_place
+                        values ({id}, {actor.Member}, {request.Option}, (select coalesce(max(nth), 0) + 1 from activity_place
                             where activity = {id}),
                             case when {Free(id, request.Option)} > 0 then 1 else 0 end, {now})
                         on conflict do nothing
@@ -73,18 +73,18 @@ public sealed class ActivityPlaces(
                     );
         });
 
-    public Task<Refusal?> Leave(Actor by, string id, ActivityRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"leave {id}", async now => await store.Visible(by, id) is not { } row
+    public Task<Refusal?> Leave(Actor actor, string id, ActivityRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"leave {id}", async now => await store.Visible(actor, id) is not { } row
                 ? Rulebook.NotFound
-            : await Of(by.Member, id) is not { } own ? new Changes()
+            : await Of(actor.Member, id) is not { } own ? new Changes()
             : !row.Runs(now) || (await Options(id))[own.Option].EndsAt <= now ? ActivityRefusals.Over
-            : row.Lock().Then(await Drop(row, by.Member, own, now)));
+            : row.Lock().Then(await Drop(row, actor.Member, own, now)));
 
     /// <summary>
     /// For the hosts alone, who share it. People who sign up are told that they give them their name.
     /// </summary>
-    public async Task<SignUpList?> Roster(Actor by, string id) =>
-        await store.Visible(by, id) is { } row && await store.HostedBy(by, row) is { } host
+    public async Task<SignUpList?> Roster(Actor actor, string id) =>
+        await store.Visible(actor, id) is { } row && await store.HostedBy(actor, row) is { } host
             ? new SignUpList(
                 host,
                 await database.Query<SignedUpPerson>(

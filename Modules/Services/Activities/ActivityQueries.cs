@@ -96,61 +96,61 @@ public sealed class ActivityQueries(
     private const int LineShown = 5;
     private static readonly TimeSpan New = TimeSpan.FromDays(180);
 
-    public async Task<ActivitiesView> List(Actor by)
+    public async Task<ActivitiesView> List(Actor actor)
     {
         var now = clock.Now();
-        Sql own = $"({ActivityStore.Involves(by)} or {ActivityStore.IsFor(by)})";
+        Sql own = $"({ActivityStore.Involves(actor)} or {ActivityStore.IsFor(actor)})";
         return new ActivitiesView(
-            await Briefs(by, await store.Read($"a.ends_at > {now} and {own}")),
+            await Briefs(actor, await store.Read($"a.ends_at > {now} and {own}")),
             await Briefs(
-                by,
+                actor,
                 await store.Read(
                     $"a.ends_at <= {now} and a.ends_at > {now.AddYears(-1)} and a.state = {ActivityState.Open} and {own}",
                     latestFirst: true,
                     Hosts.Found
                 )
             ),
-            await Offers(by),
-            await hosts.Over(by)
+            await Offers(actor),
+            await hosts.Over(actor)
         );
     }
 
-    public async Task<ActivityPage?> View(Actor by, string id)
+    public async Task<ActivityPage?> View(Actor actor, string id)
     {
-        if (await store.Visible(by, id) is not { } row)
+        if (await store.Visible(actor, id) is not { } row)
         {
             return null;
         }
 
-        var (all, organises) = (await store.HostsOf(id), row.IsOrganiser(by));
+        var (all, organises) = (await store.HostsOf(id), row.IsOrganiser(actor));
         var may = new ActivityRights(
             organises,
-            await activities.Manages(by, row),
-            !row.MembersOnly || Rights.IsPartyMember(by.Category),
-            await store.HostedBy(by, row),
-            row.State == ActivityState.Seeking ? await hosts.Below(by, row.Node) : [],
-            [.. all.Select(static it => it.Node).Where(unit => Hosts.ActsFor(by, unit))]
+            await activities.Manages(actor, row),
+            !row.MembersOnly || Rights.IsPartyMember(actor.Category),
+            await store.HostedBy(actor, row),
+            row.State == ActivityState.Seeking ? await hosts.Below(actor, row.Node) : [],
+            [.. all.Select(static it => it.Node).Where(unit => Hosts.ActsFor(actor, unit))]
         );
         var room = await database.First<string>(
             $"""
-            select g.id from gathering g join member m on m.id = {by.Member}
+            select g.id from gathering g join member m on m.id = {actor.Member}
             where g.activity = {id} and g.state = 'Open'
                 and ({may.Host is not null} = 1 or m.id in ({ActivityRoster.Placed($"g.activity", $"g.opens_at")}))
             """
         );
         return new ActivityPage(
-            (await Briefs(by, [row]))[0],
+            (await Briefs(actor, [row]))[0],
             row.About,
             row.Place,
             row.Reason,
             row.Revision,
             row.DueAt,
             // Whoever proposes gives their name to the organisation that they ask, not to those above it.
-            Hosts.ActsFor(by, row.Node)
+            Hosts.ActsFor(actor, row.Node)
                 ? await database.First<string>($"select name from member where id = {row.Proposer}")
                 : null,
             await places.Options(id),
-            await places.Of(by.Member, id),
+            await places.Of(actor.Member, id),
             [
                 .. all.Where(it =>
                     organises
@@ -161,13 +161,13 @@ public sealed class ActivityQueries(
             organises && row.State == ActivityState.Proposed
                 ? [.. (await hosting.Line(row.Node, row.Path, clock.Now())).Take(LineShown)]
                 : [],
-            row.Way == HostingWay.Bid ? (await Contest.Read(database, id)).View(by, row) : null,
+            row.Way == HostingWay.Bid ? (await Contest.Read(database, id)).View(actor, row) : null,
             room,
             may
         )
         {
             Amendments = await amendments.Of(id),
-            MayAmend = await waysBack.OpenTo(by, row, clock.Now()),
+            MayAmend = await waysBack.OpenTo(actor, row, clock.Now()),
         };
     }
 
@@ -175,17 +175,17 @@ public sealed class ActivityQueries(
     /// Worked out when they are read, so an offer follows a cancellation. Once one has begun, the enterprise has had
     /// its turn.
     /// </summary>
-    public async Task<ActivityOffer[]> Offers(Actor by)
+    public async Task<ActivityOffer[]> Offers(Actor actor)
     {
         var (now, offers) = (clock.Now(), new List<ActivityOffer>());
         var enterprises = await database.Query<(string Name, DateTimeOffset At)>(
-            $"select name, registered_at from {NewEnterprises(by, now)} order by registered_at desc, id limit {LineShown}"
+            $"select name, registered_at from {NewEnterprises(actor, now)} order by registered_at desc, id limit {LineShown}"
         );
         var rows =
             enterprises.Count == 0
                 ? []
                 : await store.Read(
-                    $"a.kind in ('Sharing', 'Visit') and a.state = {ActivityState.Open} and a.starts_at > {enterprises[^1].At} and {ActivityStore.IsFor(by)}"
+                    $"a.kind in ('Sharing', 'Visit') and a.state = {ActivityState.Open} and a.starts_at > {enterprises[^1].At} and {ActivityStore.IsFor(actor)}"
                 );
         foreach (var (name, at) in enterprises)
         {
@@ -208,12 +208,12 @@ public sealed class ActivityQueries(
     }
 
     /// <summary>The table and its condition.</summary>
-    internal static Sql NewEnterprises(Actor by, DateTimeOffset now) =>
+    internal static Sql NewEnterprises(Actor actor, DateTimeOffset now) =>
         $"""
             enterprise where id in (
-                select id from enterprise where holder = {by.Member}
-                union all select enterprise from enterprise_member where member = {by.Member} and ended_at is null
-                union all select id from enterprise where node in {Hosts.UnitsOf(by)})
+                select id from enterprise where holder = {actor.Member}
+                union all select enterprise from enterprise_member where member = {actor.Member} and ended_at is null
+                union all select id from enterprise where node in {Hosts.UnitsOf(actor)})
             and state = 'Active' and registered_at > {now - New}
             """;
 
@@ -256,7 +256,7 @@ public sealed class ActivityQueries(
         });
     }
 
-    private async Task<ActivityBrief[]> Briefs(Actor by, IReadOnlyList<ActivityRow> rows)
+    private async Task<ActivityBrief[]> Briefs(Actor actor, IReadOnlyList<ActivityRow> rows)
     {
         string[] ids = [.. rows.Select(static it => it.Id)];
         var names = (
@@ -272,7 +272,7 @@ public sealed class ActivityQueries(
                 $"""
                 select a.id, (select cast(sum(places) as bigint) from activity_option where activity = a.id),
                     (select count(*) from activity_place where activity = a.id and placed = 1),
-                    (select placed from activity_place where activity = a.id and member = {by.Member})
+                    (select placed from activity_place where activity = a.id and member = {actor.Member})
                 from activity a where a.id in {ids}
                 """
             )

@@ -19,11 +19,11 @@ public sealed class ActivityRooms(
 ) : IFeature
 {
     /// <summary>Answers the gathering's id. While one is open, that is the one.</summary>
-    public async Task<CommandOutcome> Open(Actor by, string id)
+    public async Task<CommandOutcome> Open(Actor actor, string id)
     {
         if (
-            await store.Visible(by, id) is not { } row
-            || await store.HostedBy(by, row) is not { } host
+            await store.Visible(actor, id) is not { } row
+            || await store.HostedBy(actor, row) is not { } host
             || await organisation.Node(host, default) is not { } node
         )
         {
@@ -54,7 +54,7 @@ public sealed class ActivityRooms(
                     )
                     .AsSpan(0, 16)
             );
-        var charter = summoning.Charter(by, node, GatheringType.Flash) with
+        var charter = summoning.Charter(actor, node, GatheringType.Flash) with
         {
             Id = room,
             Activity = id,
@@ -65,7 +65,7 @@ public sealed class ActivityRooms(
         var length = TimeSpan.FromTicks(
             Math.Clamp((option.EndsAt - now).Ticks, RoomLimits.DefaultLength.Ticks, RoomLimits.LongestLength.Ticks)
         );
-        var answer = await grains.GetGrain<IGatheringGrain>(room).Summon(by, charter, length);
+        var answer = await grains.GetGrain<IGatheringGrain>(room).Summon(actor, charter, length);
         return new CommandOutcome(answer.Refusal == Rulebook.Conflict ? null : answer.Refusal, room);
     }
 

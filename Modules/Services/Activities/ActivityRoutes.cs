@@ -14,82 +14,82 @@ public sealed class ActivityRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/activities", async (Acting by, ActivityQueries activities) =>
-            Answers.Ok(await activities.List(by))
+        api.MapLazyGet("/activities", async (Acting acting, ActivityQueries activities) =>
+            Answers.Ok(await activities.List(acting))
         );
-        api.MapLazyPost("/activities", async (ProposeActivity request, Acting by, ActivityService activities) =>
-                Made(await activities.Propose(by, request))
+        api.MapLazyPost("/activities", async (ProposeActivity request, Acting acting, ActivityService activities) =>
+                Made(await activities.Propose(acting, request))
             )
             .Creates();
-        api.MapLazyGet("/activities/units", async (string? q, Acting by, Hosts hosts) =>
-            Answers.Ok(new HostUnitsView(await hosts.Find(by, q)))
+        api.MapLazyGet("/activities/units", async (string? q, Acting acting, Hosts hosts) =>
+            Answers.Ok(new HostUnitsView(await hosts.Find(acting, q)))
         );
 
         var one = api.MapGroup("/activities/{id}");
-        api.MapLazyGet("/activities/{id}", async (string id, Acting by, ActivityQueries activities) =>
-                Answers.Found(await activities.View(by, id))
+        api.MapLazyGet("/activities/{id}", async (string id, Acting acting, ActivityQueries activities) =>
+                Answers.Found(await activities.View(acting, id))
             )
             .Shows(Shown.Published);
         api.MapLazyPost(
             "/activities/{id}",
-            async (string id, ChangeActivity request, Acting by, ActivityService activities) =>
-                Answers.Done(await activities.Change(by, id, request))
+            async (string id, ChangeActivity request, Acting acting, ActivityService activities) =>
+                Answers.Done(await activities.Change(acting, id, request))
         );
-        one.MapLazyPost("/cancel", async (string id, ReasonedRequest request, Acting by, ActivityService activities) =>
-            Answers.Done(await activities.Cancel(by, id, request))
+        one.MapLazyPost("/cancel", async (string id, ReasonedRequest request, Acting acting, ActivityService activities) =>
+            Answers.Done(await activities.Cancel(acting, id, request))
         );
-        one.MapLazyPost("/restore", async (string id, TakeStepBack request, Acting by, ActivityAmendments amendments) =>
-            Answers.Done(await amendments.Restore(by, id, request))
+        one.MapLazyPost("/restore", async (string id, TakeStepBack request, Acting acting, ActivityAmendments amendments) =>
+            Answers.Done(await amendments.Restore(acting, id, request))
         );
         one.MapLazyPost(
             "/withdraw-award",
-            async (string id, TakeStepBack request, Acting by, ActivityAmendments amendments) =>
-                Answers.Done(await amendments.WithdrawAward(by, id, request))
+            async (string id, TakeStepBack request, Acting acting, ActivityAmendments amendments) =>
+                Answers.Done(await amendments.WithdrawAward(acting, id, request))
         );
-        one.MapLazyPost("/join", async (string id, JoinActivity request, Acting by, ActivityPlaces places) =>
-            Answers.Done(await places.Join(by, id, request))
+        one.MapLazyPost("/join", async (string id, JoinActivity request, Acting acting, ActivityPlaces places) =>
+            Answers.Done(await places.Join(acting, id, request))
         );
-        one.MapLazyPost("/leave", async (string id, ActivityRequest request, Acting by, ActivityPlaces places) =>
-            Answers.Done(await places.Leave(by, id, request))
+        one.MapLazyPost("/leave", async (string id, ActivityRequest request, Acting acting, ActivityPlaces places) =>
+            Answers.Done(await places.Leave(acting, id, request))
         );
-        one.MapLazyGet("/roster", async (string id, Acting by, ActivityPlaces places, Showing showing) =>
-                Looked(await places.Roster(by, id), id, showing)
+        one.MapLazyGet("/roster", async (string id, Acting acting, ActivityPlaces places, Showing showing) =>
+                Looked(await places.Roster(acting, id), id, showing)
             )
             .Shows(Shown.SignUp, ActivityActions.Look);
-        one.MapLazyPost("/room", async (string id, Acting by, ActivityRooms rooms) => Made(await rooms.Open(by, id)))
+        one.MapLazyPost("/room", async (string id, Acting acting, ActivityRooms rooms) => Made(await rooms.Open(acting, id)))
             .Creates();
 
-        one.MapLazyPost("/seek", async (string id, SeekHost request, Acting by, HostSearch hosting) =>
-            Answers.Done(await hosting.Seek(by, id, request))
+        one.MapLazyPost("/seek", async (string id, SeekHost request, Acting acting, HostSearch hosting) =>
+            Answers.Done(await hosting.Seek(acting, id, request))
         );
-        one.MapLazyPost("/rethink", async (string id, ActivityRequest request, Acting by, HostSearch hosting) =>
-            Answers.Done(await hosting.Rethink(by, id, request))
+        one.MapLazyPost("/rethink", async (string id, ActivityRequest request, Acting acting, HostSearch hosting) =>
+            Answers.Done(await hosting.Rethink(acting, id, request))
         );
-        one.MapLazyPost("/host", async (string id, UnitRequest request, Acting by, HostSearch hosting) =>
-            Answers.Done(await hosting.Accept(by, id, request))
+        one.MapLazyPost("/host", async (string id, UnitRequest request, Acting acting, HostSearch hosting) =>
+            Answers.Done(await hosting.Accept(acting, id, request))
         );
-        one.MapLazyPost("/decline", async (string id, DeclineHosting request, Acting by, HostSearch hosting) =>
-            Answers.Done(await hosting.Decline(by, id, request))
+        one.MapLazyPost("/decline", async (string id, DeclineHosting request, Acting acting, HostSearch hosting) =>
+            Answers.Done(await hosting.Decline(acting, id, request))
         );
 
-        one.MapLazyPost("/bid", async (string id, PlaceBid request, Acting by, Bidding bidding) =>
-            Answers.Done(await bidding.Bid(by, id, request))
+        one.MapLazyPost("/bid", async (string id, PlaceBid request, Acting acting, Bidding bidding) =>
+            Answers.Done(await bidding.Bid(acting, id, request))
         );
-        one.MapLazyGet("/jurors", async (string id, string? q, Acting by, Jury jury) =>
-                Answers.Found(await jury.Choices(by, id, q) is { } people ? new JurorChoicesView(people) : null)
+        one.MapLazyGet("/jurors", async (string id, string? q, Acting acting, Jury jury) =>
+                Answers.Found(await jury.Choices(acting, id, q) is { } people ? new JurorChoicesView(people) : null)
             )
             .Shows(Shown.Office);
-        one.MapLazyPost("/jury", async (string id, NameJury request, Acting by, Jury jury) =>
-            Answers.Done(await jury.Name(by, id, request))
+        one.MapLazyPost("/jury", async (string id, NameJury request, Acting acting, Jury jury) =>
+            Answers.Done(await jury.Name(acting, id, request))
         );
-        one.MapLazyPost("/marks", async (string id, MarkBid request, Acting by, Jury jury) =>
-            Answers.Done(await jury.Mark(by, id, request))
+        one.MapLazyPost("/marks", async (string id, MarkBid request, Acting acting, Jury jury) =>
+            Answers.Done(await jury.Mark(acting, id, request))
         );
-        one.MapLazyPost("/count", async (string id, ActivityRequest request, Acting by, Jury jury) =>
-            Answers.Done(await jury.Count(by, id, request))
+        one.MapLazyPost("/count", async (string id, ActivityRequest request, Acting acting, Jury jury) =>
+            Answers.Done(await jury.Count(acting, id, request))
         );
-        one.MapLazyPost("/award", async (string id, AwardBid request, Acting by, Bidding bidding) =>
-            Answers.Done(await bidding.Award(by, id, request))
+        one.MapLazyPost("/award", async (string id, AwardBid request, Acting acting, Bidding bidding) =>
+            Answers.Done(await bidding.Award(acting, id, request))
         );
     }
 

@@ -22,19 +22,19 @@ public sealed class ActivityService(
     private const int MaxProposals = 5;
 
     /// <summary>Answers the activity's id.</summary>
-    public Task<CommandOutcome> Propose(Actor by, ProposeActivity request) =>
-        commands.RunFor(by.Member, request.RequestId, $"propose activity {request.Node}", async now =>
+    public Task<CommandOutcome> Propose(Actor actor, ProposeActivity request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"propose activity {request.Node}", async now =>
         {
             var organises =
                 await database.First<string>(
-                    $"select n.id from node n where n.id = {request.Node ?? ""} and n.dissolved_at is null and {Hosts.Organised(by)}"
+                    $"select n.id from node n where n.id = {request.Node ?? ""} and n.dissolved_at is null and {Hosts.Organised(actor)}"
                 )
                 is not null;
             var (plan, refusal) = ActivityRules.Check(request.Plan, now);
             Sql waiting =
-                $"select count(*) from activity where proposer = {by.Member} and state = {ActivityState.Proposed} and ends_at > {now}";
+                $"select count(*) from activity where proposer = {actor.Member} and state = {ActivityState.Proposed} and ends_at > {now}";
             refusal =
-                !organises && (await hosts.Over(by)).All(it => it.Id != request.Node)
+                !organises && (await hosts.Over(actor)).All(it => it.Id != request.Node)
                     ? Rulebook.NotFound
                     : refusal
                         ?? (
@@ -48,7 +48,7 @@ public sealed class ActivityService(
             }
 
             var id = Ids.New("ac-");
-            var changes = Insert(id, request.Node!, plan, by.Member, now)
+            var changes = Insert(id, request.Node!, plan, actor.Member, now)
                 .Answer(id)
                 .TellDesk(request.Node!)
                 .TellOpenPages(ActivityNotices.Activity, id);
@@ -64,10 +64,10 @@ public sealed class ActivityService(
                     );
         });
 
-    public Task<Refusal?> Change(Actor by, string id, ChangeActivity request) =>
-        commands.Run(by.Member, request.RequestId, $"change {id} {request.Revision}", async now =>
+    public Task<Refusal?> Change(Actor actor, string id, ChangeActivity request) =>
+        commands.Run(actor.Member, request.RequestId, $"change {id} {request.Revision}", async now =>
         {
-            if (await Managed(by, id) is not { } row)
+            if (await Managed(actor, id) is not { } row)
             {
                 return Rulebook.NotFound;
             }
@@ -120,16 +120,16 @@ public sealed class ActivityService(
         });
 
     /// <summary>Somebody else's proposal is declined; anything else is cancelled.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, ReasonedRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"cancel {id}", async now =>
+    public Task<Refusal?> Cancel(Actor actor, string id, ReasonedRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"cancel {id}", async now =>
         {
-            if (await Managed(by, id) is not { } row)
+            if (await Managed(actor, id) is not { } row)
             {
                 return Rulebook.NotFound;
             }
 
-            var declines = row.State == ActivityState.Proposed && row.Proposer != by.Member;
-            Sql involved = $"select id from member where id <> {by.Member} and id in ({Involved(id)})";
+            var declines = row.State == ActivityState.Proposed && row.Proposer != actor.Member;
+            Sql involved = $"select id from member where id <> {actor.Member} and id in ({Involved(id)})";
             return !row.Runs(now) ? ActivityRefusals.Over
                 : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
                 : row.Becomes(declines ? ActivityState.Declined : ActivityState.Cancelled)
@@ -139,7 +139,7 @@ public sealed class ActivityService(
                     .Then(
                         row.State == ActivityState.Proposed
                             ? new Changes()
-                            : new DecisionRecord(AmendmentKind.ActivityCancelled, id, row.Title).Store(by, reason, now)
+                            : new DecisionRecord(AmendmentKind.ActivityCancelled, id, row.Title).Store(actor, reason, now)
                     )
                     .Then(
                         await notices.Send(
@@ -226,14 +226,14 @@ public sealed class ActivityService(
             );
 
     /// <summary>Organisers and hosts change an activity, and so does its proposer until it is taken up.</summary>
-    internal async Task<bool> Manages(Actor by, ActivityRow row) =>
-        row.IsOrganiser(by)
+    internal async Task<bool> Manages(Actor actor, ActivityRow row) =>
+        row.IsOrganiser(actor)
         || (
             row is { State: ActivityState.Proposed, Version: var version }
             && version == row.Revision
-            && row.Proposer == by.Member
+            && row.Proposer == actor.Member
         )
-        || await store.HostedBy(by, row) is not null;
+        || await store.HostedBy(actor, row) is not null;
 
     /// <summary>The proposer, who has signed up, and the officers of hosts and bidders.</summary>
     internal static Sql Involved(string id) =>
@@ -242,8 +242,8 @@ public sealed class ActivityService(
     private static Sql Units(string id) =>
         $"select node from activity_host where activity = {id} and state <> {HostState.Declined} union select node from activity_bid where activity = {id}";
 
-    private async Task<ActivityRow?> Managed(Actor by, string id) =>
-        await store.Visible(by, id) is { } row && await Manages(by, row) ? row : null;
+    private async Task<ActivityRow?> Managed(Actor actor, string id) =>
+        await store.Visible(actor, id) is { } row && await Manages(actor, row) ? row : null;
 
     private static Changes InsertOptions(string id, ActivityPlan plan) =>
         new Changes().Insert(

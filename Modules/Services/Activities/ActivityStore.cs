@@ -7,13 +7,13 @@ namespace Modules.Services;
 public sealed class ActivityStore(HubDatabase database) : IFeature
 {
     /// <summary>Null where it is not there or not for this person.</summary>
-    internal async Task<ActivityRow?> Visible(Actor by, string id) =>
-        await Read($"a.id = {id} and ({Involves(by)} or {IsFor(by)} or {Hosts.Organised(by)})") is [var row]
+    internal async Task<ActivityRow?> Visible(Actor actor, string id) =>
+        await Read($"a.id = {id} and ({Involves(actor)} or {IsFor(actor)} or {Hosts.Organised(actor)})") is [var row]
             ? row
             : null;
 
-    internal async Task<ActivityRow?> Organised(Actor by, string id) =>
-        await Visible(by, id) is { } row && row.IsOrganiser(by) ? row : null;
+    internal async Task<ActivityRow?> Organised(Actor actor, string id) =>
+        await Visible(actor, id) is { } row && row.IsOrganiser(actor) ? row : null;
 
     internal Task<IReadOnlyList<ActivityRow>> Read(Sql which, bool latestFirst = false, int max = Paging.Max) =>
         database.Query<ActivityRow>(
@@ -33,33 +33,33 @@ public sealed class ActivityStore(HubDatabase database) : IFeature
         );
 
     /// <summary>The unit in whose name the person hosts it; null where there is none.</summary>
-    internal async Task<string?> HostedBy(Actor by, ActivityRow row) =>
+    internal async Task<string?> HostedBy(Actor actor, ActivityRow row) =>
         row.State == ActivityState.Open
             ? (await HostsOf(row.Id))
-                .FirstOrDefault(it => it.State == HostState.Agreed && Hosts.ActsFor(by, it.Node))
+                .FirstOrDefault(it => it.State == HostState.Agreed && Hosts.ActsFor(actor, it.Node))
                 ?.Node
             : null;
 
     /// <summary>The person has a part in the activity <c>a</c>.</summary>
-    internal static Sql Involves(Actor by) =>
+    internal static Sql Involves(Actor actor) =>
         $"""
-            (a.proposer = {by.Member} or a.node in {Hosts.UnitsOf(by)}
-                or exists (select 1 from activity_host h where h.activity = a.id and h.node in {Hosts.UnitsOf(by)})
-                or exists (select 1 from activity_bid b where b.activity = a.id and b.node in {Hosts.UnitsOf(by)})
-                or exists (select 1 from activity_juror j where j.activity = a.id and j.member = {by.Member})
-                or exists (select 1 from activity_place p where p.activity = a.id and p.member = {by.Member}))
+            (a.proposer = {actor.Member} or a.node in {Hosts.UnitsOf(actor)}
+                or exists (select 1 from activity_host h where h.activity = a.id and h.node in {Hosts.UnitsOf(actor)})
+                or exists (select 1 from activity_bid b where b.activity = a.id and b.node in {Hosts.UnitsOf(actor)})
+                or exists (select 1 from activity_juror j where j.activity = a.id and j.member = {actor.Member})
+                or exists (select 1 from activity_place p where p.activity = a.id and p.member = {actor.Member}))
             """;
 
     /// <summary>
     /// The activity <c>a</c> is shown where the person belongs. A joint one is shown once all hosts have agreed, and
     /// then to the people of each.
     /// </summary>
-    internal static Sql IsFor(Actor by) =>
+    internal static Sql IsFor(Actor actor) =>
         $"""
-            ((a.members_only = 0 or {Rights.IsPartyMember(by.Category) || Hosts.UnitsOf(by).Length > 0} = 1)
+            ((a.members_only = 0 or {Rights.IsPartyMember(actor.Category) || Hosts.UnitsOf(actor).Length > 0} = 1)
                 and (a.state in ('Judging', 'Judged', 'Open') or (a.state = 'Seeking' and a.way <> 'Joint'))
-                and (a.node in ({Hosts.Lines(by)}) or (a.state = 'Open' and a.id in (
-                    select activity from activity_host where state = 'Agreed' and node in ({Hosts.Lines(by)})))))
+                and (a.node in ({Hosts.Lines(actor)}) or (a.state = 'Open' and a.id in (
+                    select activity from activity_host where state = 'Agreed' and node in ({Hosts.Lines(actor)})))))
             """;
 
     internal static Sql Agreed(string id) =>

@@ -25,12 +25,12 @@ public sealed class Bidding(
     public Job Job { get; } = new("activity-bids", "活动竞办到期开标", "Open bids for activities");
 
     /// <summary>Neither the audit nor other people's pages learn of it: the organisers read both.</summary>
-    public Task<Refusal?> Bid(Actor by, string id, PlaceBid request) =>
-        commands.Run(by.Member, request.RequestId, $"bid {id} {request.Unit}", async now =>
+    public Task<Refusal?> Bid(Actor actor, string id, PlaceBid request) =>
+        commands.Run(actor.Member, request.RequestId, $"bid {id} {request.Unit}", async now =>
         {
             if (
-                await store.Visible(by, id) is not { } row
-                || (await hosts.Below(by, row.Node)).All(it => it.Id != request.Unit)
+                await store.Visible(actor, id) is not { } row
+                || (await hosts.Below(actor, row.Node)).All(it => it.Id != request.Unit)
             )
             {
                 return Rulebook.NotFound;
@@ -50,10 +50,10 @@ public sealed class Bidding(
                 );
         });
 
-    public Task<Refusal?> Award(Actor by, string id, AwardBid request) =>
-        commands.Run(by.Member, request.RequestId, $"award {id} {request.Unit}", async now =>
+    public Task<Refusal?> Award(Actor actor, string id, AwardBid request) =>
+        commands.Run(actor.Member, request.RequestId, $"award {id} {request.Unit}", async now =>
         {
-            if (await store.Organised(by, id) is not { } row)
+            if (await store.Organised(actor, id) is not { } row)
             {
                 return Rulebook.NotFound;
             }
@@ -70,9 +70,9 @@ public sealed class Bidding(
                 : row.Becomes(ActivityState.Open)
                     .Must($"update activity set reason = {reason} where id = {id}")
                     .Audit(ActivityActions.Award, row.Node, $"{id} {request.Unit}")
-                    .Then(new DecisionRecord(AmendmentKind.Award, id, row.Title).Store(by, reason, now))
+                    .Then(new DecisionRecord(AmendmentKind.Award, id, row.Title).Store(actor, reason, now))
                     .Then(HostSearch.Insert(id, request.Unit!, HostState.Agreed, now))
-                    .Then(await hosting.OpenIfAgreed(row, by, now))
+                    .Then(await hosting.OpenIfAgreed(row, actor, now))
                     .Then(
                         await notices.Send(
                             standing == 1 ? ActivityNews.Awarded : ActivityNews.AwardedOtherwise,

@@ -84,7 +84,7 @@ internal sealed record Contest(
 
     public string[] Complete => BidRules.Complete(Sitting, [.. Bids.Select(static it => it.Node)], Marks);
 
-    public ContestView View(Actor by, ActivityRow row)
+    public ContestView View(Actor actor, ActivityRow row)
     {
         var isCounted = Bids.Any(static it => it.Standing is not null);
         var isSealed = !isCounted && row.State != ActivityState.Judging;
@@ -93,7 +93,7 @@ internal sealed record Contest(
             : Sitting;
         return new ContestView(
             Criteria,
-            [.. Bids.Where(it => !isSealed || Hosts.ActsFor(by, it.Node)).Select(Show)],
+            [.. Bids.Where(it => !isSealed || Hosts.ActsFor(actor, it.Node)).Select(Show)],
             [
                 .. Jurors.Select(juror => new JurorView(
                     juror.Member,
@@ -102,7 +102,7 @@ internal sealed record Contest(
                     !counting.Contains(juror.Member)
                 )),
             ],
-            counting.Contains(by.Member)
+            counting.Contains(actor.Member)
         );
 
         BidView Show(Bid bid)
@@ -117,7 +117,7 @@ internal sealed record Contest(
                     ? [.. Criteria.Select((_, nth) => marks.Select(it => it.Marks[nth]).OrderDescending().ToArray())]
                     : null,
                 isShown ? (double)BidRules.Total(Criteria, marks) : null,
-                Marks.FirstOrDefault(it => it.Unit == bid.Node && it.Juror == by.Member)?.Marks,
+                Marks.FirstOrDefault(it => it.Unit == bid.Node && it.Juror == actor.Member)?.Marks,
                 bid.Standing,
                 bid.Lot
             );

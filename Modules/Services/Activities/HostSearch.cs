@@ -27,8 +27,8 @@ public sealed class HostSearch(
     private const int MinJoint = 2;
     private const int MaxJoint = 6;
 
-    public Task<Refusal?> Seek(Actor by, string id, SeekHost request) =>
-        commands.Run(by.Member, request.RequestId, $"seek {id} {request.Way}", async now => await store.Organised(by, id)
+    public Task<Refusal?> Seek(Actor actor, string id, SeekHost request) =>
+        commands.Run(actor.Member, request.RequestId, $"seek {id} {request.Way}", async now => await store.Organised(actor, id)
                 is not { } row
                 ? Rulebook.NotFound
             : !row.Runs(now) ? ActivityRefusals.Over
@@ -42,27 +42,27 @@ public sealed class HostSearch(
                     request.Way switch
                     {
                         HostingWay.Own => Insert(id, row.Node, HostState.Agreed, now)
-                            .Then(await OpenIfAgreed(row, by, now)),
+                            .Then(await OpenIfAgreed(row, actor, now)),
                         HostingWay.Rota => await InviteNext(row, [], now) ?? (Changes)ActivityRefusals.NoUnits,
-                        HostingWay.Joint => await InviteAll(row, by, request.Hosts ?? [], now),
+                        HostingWay.Joint => await InviteAll(row, actor, request.Hosts ?? [], now),
                         HostingWay.Bid => Bidding.Call(row, request, now),
                         _ => new Changes(),
                     }
                 ));
 
     /// <summary>The organisers give up a way that leads nowhere. Sealed bids are owed their deadline.</summary>
-    public Task<Refusal?> Rethink(Actor by, string id, ActivityRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"rethink {id}", async _ => await store.Organised(by, id)
+    public Task<Refusal?> Rethink(Actor actor, string id, ActivityRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"rethink {id}", async _ => await store.Organised(actor, id)
                 is not { } row
                 ? Rulebook.NotFound
             : row is not { State: ActivityState.Seeking, Way: not HostingWay.Bid } ? ActivityRefusals.Changed
             : Back(row).Audit(ActivityActions.Seek, row.Node, id));
 
     /// <summary>A unit claims the activity, or agrees where it was asked.</summary>
-    public Task<Refusal?> Accept(Actor by, string id, UnitRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"host {id} {request.Unit}", async now =>
+    public Task<Refusal?> Accept(Actor actor, string id, UnitRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"host {id} {request.Unit}", async now =>
         {
-            if (await store.Visible(by, id) is not { } row || request.Unit is not { } unit || !Hosts.ActsFor(by, unit))
+            if (await store.Visible(actor, id) is not { } row || request.Unit is not { } unit || !Hosts.ActsFor(actor, unit))
             {
                 return Rulebook.NotFound;
             }
@@ -79,9 +79,9 @@ public sealed class HostSearch(
                         .Must(
                             $"update activity_host set state = {HostState.Agreed} where activity = {id} and node = {unit} and state = {HostState.Asked}"
                         )
-                        .Then(await OpenIfAgreed(row, by, now))
-                : row.Way == HostingWay.Claim && (await hosts.Below(by, row.Node)).Any(it => it.Id == unit)
-                    ? changes.Then(Insert(id, unit, HostState.Agreed, now)).Then(await OpenIfAgreed(row, by, now))
+                        .Then(await OpenIfAgreed(row, actor, now))
+                : row.Way == HostingWay.Claim && (await hosts.Below(actor, row.Node)).Any(it => it.Id == unit)
+                    ? changes.Then(Insert(id, unit, HostState.Agreed, now)).Then(await OpenIfAgreed(row, actor, now))
                 : ActivityRefusals.NotAsked;
         });
 
@@ -89,14 +89,14 @@ public sealed class HostSearch(
     /// A unit declines or backs out; the organisers do so, under their own name, for one that does not answer. That is no turn, so on the rota it stays
     /// first in line, and the next one is asked. Otherwise the organisers choose again. People who have signed up keep their places.
     /// </summary>
-    public Task<Refusal?> Decline(Actor by, string id, DeclineHosting request) =>
-        commands.Run(by.Member, request.RequestId, $"decline {id} {request.Unit}", async now =>
+    public Task<Refusal?> Decline(Actor actor, string id, DeclineHosting request) =>
+        commands.Run(actor.Member, request.RequestId, $"decline {id} {request.Unit}", async now =>
         {
             var all = await store.HostsOf(id);
             if (
-                await store.Visible(by, id) is not { } row
+                await store.Visible(actor, id) is not { } row
                 || all.FirstOrDefault(it => it.Node == request.Unit) is not { } host
-                || !(Hosts.ActsFor(by, host.Node) || (host.State == HostState.Asked && row.IsOrganiser(by)))
+                || !(Hosts.ActsFor(actor, host.Node) || (host.State == HostState.Asked && row.IsOrganiser(actor)))
             )
             {
                 return Rulebook.NotFound;
@@ -124,7 +124,7 @@ public sealed class HostSearch(
                 .Must(
                     $"""
                     update activity_host set state = {HostState.Declined}, reason = {reason},
-                        entered_by = {(Hosts.ActsFor(by, host.Node) ? null : by.Member)}
+                        entered_by = {(Hosts.ActsFor(actor, host.Node) ? null : actor.Member)}
                     where activity = {id} and node = {host.Node} and state = {host.State}
                     """
                 )
@@ -175,10 +175,10 @@ public sealed class HostSearch(
     /// <summary>
     /// Whether the last host has agreed is seen inside the transaction, so several may agree at once.
     /// </summary>
-    internal async Task<Changes> OpenIfAgreed(ActivityRow row, Actor by, DateTimeOffset now)
+    internal async Task<Changes> OpenIfAgreed(ActivityRow row, Actor actor, DateTimeOffset now)
     {
         Sql proposer =
-            $"select proposer from activity where id = {row.Id} and state = {ActivityState.Open} and proposer <> {by.Member}";
+            $"select proposer from activity where id = {row.Id} and state = {ActivityState.Open} and proposer <> {actor.Member}";
         return new Changes()
             .May(
                 $"""
@@ -211,7 +211,7 @@ public sealed class HostSearch(
             .TellDesk(unit)
             .Then(await notices.Send(ActivityNews.Asked, row, Hosts.Officers($"{unit}"), now));
 
-    private async Task<Changes> InviteAll(ActivityRow row, Actor by, string[] units, DateTimeOffset now)
+    private async Task<Changes> InviteAll(ActivityRow row, Actor actor, string[] units, DateTimeOffset now)
     {
         if (units.Length is < MinJoint or > MaxJoint || !await hosts.Exist(units))
         {
@@ -222,10 +222,10 @@ public sealed class HostSearch(
         foreach (var unit in units)
         {
             changes.Then(
-                Hosts.ActsFor(by, unit) ? Insert(row.Id, unit, HostState.Agreed, now) : await Invite(row, unit, now)
+                Hosts.ActsFor(actor, unit) ? Insert(row.Id, unit, HostState.Agreed, now) : await Invite(row, unit, now)
             );
         }
 
-        return changes.Then(await OpenIfAgreed(row, by, now));
+        return changes.Then(await OpenIfAgreed(row, actor, now));
     }
 }

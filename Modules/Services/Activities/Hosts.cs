@@ -26,17 +26,17 @@ public sealed class Hosts(HubDatabase database) : IFeature
             """;
 
     /// <summary>Units by a part of their name. Without one, those that the person belongs to.</summary>
-    public Task<IReadOnlyList<HostUnit>> Find(Actor by, string? word) =>
+    public Task<IReadOnlyList<HostUnit>> Find(Actor actor, string? word) =>
         PlainText.Clean(word) is { Length: > 0 } typed
             ? database.Query<HostUnit>(
                 $"select n.id, n.name from node n where lower(n.name) like {Like.Holding(typed)} escape '!' and {IsStaffed} order by n.name, n.id limit {Found}"
             )
-            : Over(by);
+            : Over(actor);
 
     /// <summary>The person's own unit and those above it on both lines, the nearest first.</summary>
-    internal Task<IReadOnlyList<HostUnit>> Over(Actor by) =>
+    internal Task<IReadOnlyList<HostUnit>> Over(Actor actor) =>
         database.Query<HostUnit>(
-            $"select n.id, n.name from node n where n.id in ({Lines(by)}) and {IsStaffed} order by length(n.path) desc, n.id"
+            $"select n.id, n.name from node n where n.id in ({Lines(actor)}) and {IsStaffed} order by length(n.path) desc, n.id"
         );
 
     internal async Task<bool> Exist(params string[] units) =>
@@ -45,10 +45,10 @@ public sealed class Hosts(HubDatabase database) : IFeature
             == units.Length;
 
     /// <summary>The units that the person acts for and that are attached to the node on either line.</summary>
-    internal async Task<HostUnit[]> Below(Actor by, string node)
+    internal async Task<HostUnit[]> Below(Actor actor, string node)
     {
         var found = new List<HostUnit>();
-        foreach (var unit in UnitsOf(by).Where(it => it != node))
+        foreach (var unit in UnitsOf(actor).Where(it => it != node))
         {
             found.AddRange(
                 await database.Query<HostUnit>(
@@ -71,30 +71,30 @@ public sealed class Hosts(HubDatabase database) : IFeature
             """
         );
 
-    internal static string[] UnitsOf(Actor by) => [.. Posts(by).Select(static it => it.Node).Distinct()];
+    internal static string[] UnitsOf(Actor actor) => [.. Posts(actor).Select(static it => it.Node).Distinct()];
 
-    internal static bool ActsFor(Actor by, string? unit) => Posts(by).Any(it => it.Node == unit);
+    internal static bool ActsFor(Actor actor, string? unit) => Posts(actor).Any(it => it.Node == unit);
 
-    internal static bool Organises(Actor by, string path) =>
-        Posts(by).Any(it => path.StartsWith(it.Path, StringComparison.Ordinal));
+    internal static bool Organises(Actor actor, string path) =>
+        Posts(actor).Any(it => path.StartsWith(it.Path, StringComparison.Ordinal));
 
     /// <summary>The person acts for the node <c>n</c> or for one above it.</summary>
-    internal static Sql Organised(Actor by) =>
-        $"exists (select 1 from node above where above.id in {UnitsOf(by)} and substr(n.path, 1, length(above.path)) = above.path)";
+    internal static Sql Organised(Actor actor) =>
+        $"exists (select 1 from node above where above.id in {UnitsOf(actor)} and substr(n.path, 1, length(above.path)) = above.path)";
 
     internal static Sql Officers(Sql units) =>
         $"select member from office where node in ({units}) and role in {ActivityRoster.HostRoles} and ended_at is null";
 
     /// <summary>The nodes where the person takes part or holds a post, and all above them.</summary>
-    internal static Sql Lines(Actor by) =>
+    internal static Sql Lines(Actor actor) =>
         NodeLines.Of([
-            by.Node,
-            .. by
+            actor.Node,
+            .. actor
                 .Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat)
                 .Select(static it => it.Node),
-            .. by.Offices.Select(static it => it.Node),
+            .. actor.Offices.Select(static it => it.Node),
         ]);
 
-    private static IEnumerable<Office> Posts(Actor by) =>
-        by.Offices.Where(static it => Roles.Contains(it.Role) && !OutsideTree.IsOutside(it.Path));
+    private static IEnumerable<Office> Posts(Actor actor) =>
+        actor.Offices.Where(static it => Roles.Contains(it.Role) && !OutsideTree.IsOutside(it.Path));
 }

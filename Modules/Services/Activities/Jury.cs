@@ -22,8 +22,8 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
     : IFeature
 {
     /// <summary>People who hold a post: posts are public, so the search gives away nobody's membership.</summary>
-    public async Task<IReadOnlyList<JurorChoice>?> Choices(Actor by, string id, string? word) =>
-        await store.Organised(by, id) is not { State: ActivityState.Judging } row
+    public async Task<IReadOnlyList<JurorChoice>?> Choices(Actor actor, string id, string? word) =>
+        await store.Organised(actor, id) is not { State: ActivityState.Judging } row
             ? null
             : await database.Query<JurorChoice>(
                 $"""
@@ -37,10 +37,10 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                 """
             );
 
-    public Task<Refusal?> Name(Actor by, string id, NameJury request) =>
-        commands.Run(by.Member, request.RequestId, $"jury {id} {request.Until}", async now =>
+    public Task<Refusal?> Name(Actor actor, string id, NameJury request) =>
+        commands.Run(actor.Member, request.RequestId, $"jury {id} {request.Until}", async now =>
         {
-            if (await store.Organised(by, id) is not { } row)
+            if (await store.Organised(actor, id) is not { } row)
             {
                 return Rulebook.NotFound;
             }
@@ -73,33 +73,33 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                     );
         });
 
-    public Task<Refusal?> Mark(Actor by, string id, MarkBid request) =>
-        commands.Run(by.Member, request.RequestId, $"mark {id} {request.Unit}", async now =>
+    public Task<Refusal?> Mark(Actor actor, string id, MarkBid request) =>
+        commands.Run(actor.Member, request.RequestId, $"mark {id} {request.Unit}", async now =>
         {
             var contest = await Contest.Read(database, id);
-            return await store.Visible(by, id) is not { } row || !contest.Sitting.Contains(by.Member)
+            return await store.Visible(actor, id) is not { } row || !contest.Sitting.Contains(actor.Member)
                     ? Rulebook.NotFound
                 : row.State != ActivityState.Judging || row.DueAt <= now ? ActivityRefusals.BidClosed
                 : contest.Bids.All(it => it.Node != request.Unit) ? ActivityRefusals.BidUnknown
-                : contest.Marks.Any(it => it.Unit == request.Unit && it.Juror == by.Member) ? ActivityRefusals.BidMarked
+                : contest.Marks.Any(it => it.Unit == request.Unit && it.Juror == actor.Member) ? ActivityRefusals.BidMarked
                 : request.Marks?.Length != contest.Criteria.Count
                 || request.Marks.Any(static it => it is < 0 or > BidRules.MaxMark)
                     ? ActivityRefusals.BidMarkRange
                 : row.Lock()
                     .TellDesk(row.Node)
-                    .Tell(by.Member, NoticeKinds.Desk, row.Node)
+                    .Tell(actor.Member, NoticeKinds.Desk, row.Node)
                     .Must(
-                        $"insert into activity_mark (activity, node, member, marks, at) values ({id}, {request.Unit}, {by.Member}, {string.Join(' ', request.Marks)}, {now})"
+                        $"insert into activity_mark (activity, node, member, marks, at) values ({id}, {request.Unit}, {actor.Member}, {string.Join(' ', request.Marks)}, {now})"
                     );
         });
 
     /// <summary>
     /// Not before everybody has marked or the time is up, so that nobody can be left out for the marks they gave.
     /// </summary>
-    public Task<Refusal?> Count(Actor by, string id, ActivityRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"count {id}", async now =>
+    public Task<Refusal?> Count(Actor actor, string id, ActivityRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"count {id}", async now =>
         {
-            if (await store.Organised(by, id) is not { } row)
+            if (await store.Organised(actor, id) is not { } row)
             {
                 return Rulebook.NotFound;
             }

@@ -18,10 +18,10 @@ public sealed class AgencyDirectory(HubDatabase database, Pools pools) : IFeatur
                 .Distinct(),
         ];
 
-    public async Task<AgenciesView> For(Actor by, CancellationToken cancellation = default)
+    public async Task<AgenciesView> For(Actor actor, CancellationToken cancellation = default)
     {
         var keeps = await database.Query<AgencyUnit>(
-            $"select id, name from node where id in {KeptBy(by)} order by path",
+            $"select id, name from node where id in {KeptBy(actor)} order by path",
             cancellation
         );
         var attached = new List<(string To, AgencyUnit Unit)>();
@@ -36,8 +36,8 @@ public sealed class AgencyDirectory(HubDatabase database, Pools pools) : IFeatur
 
         // Whoever belongs nowhere in the tree is served by its root.
         var agencies = await Read(
-            $"(a.node in ({NodeLines.Of(by)}) or ({IsInTree(by.Path)} = 0 and n.parent is null))",
-            KeptBy(by),
+            $"(a.node in ({NodeLines.Of(actor)}) or ({IsInTree(actor.Path)} = 0 and n.parent is null))",
+            KeptBy(actor),
             cancellation
         );
         return new AgenciesView(

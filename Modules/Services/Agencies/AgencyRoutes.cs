@@ -14,30 +14,30 @@ public sealed class AgencyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/agencies", async (Acting by, AgencyDirectory directory, CancellationToken cancellation) =>
-            Answers.Ok(await directory.For(by, cancellation))
+        api.MapLazyGet("/agencies", async (Acting acting, AgencyDirectory directory, CancellationToken cancellation) =>
+            Answers.Ok(await directory.For(acting, cancellation))
         );
         api.MapLazyPost("/agencies", Add);
-        api.MapLazyPost("/agencies/{id}", async (string id, ChangeAgency request, Acting by, AgencyService agencies) =>
-            Answers.Done(await agencies.Change(by, id, request))
+        api.MapLazyPost("/agencies/{id}", async (string id, ChangeAgency request, Acting acting, AgencyService agencies) =>
+            Answers.Done(await agencies.Change(acting, id, request))
         );
         api.MapLazyPost(
             "/agencies/{id}/services",
-            async (string id, SetAgencyService request, Acting by, AgencyService agencies) =>
-                Answers.Done(await agencies.SetService(by, id, request))
+            async (string id, SetAgencyService request, Acting acting, AgencyService agencies) =>
+                Answers.Done(await agencies.SetService(acting, id, request))
         );
         api.MapLazyPost(
             "/agencies/{id}/contacts",
-            async (string id, SetAgencyContact request, Acting by, AgencyService agencies) =>
-                Answers.Done(await agencies.SetContact(by, id, request))
+            async (string id, SetAgencyContact request, Acting acting, AgencyService agencies) =>
+                Answers.Done(await agencies.SetContact(acting, id, request))
         );
         api.MapLazyPost(
             "/agencies/{id}/links",
-            async (string id, LinkContact request, Acting by, AgencyService agencies) =>
+            async (string id, LinkContact request, Acting acting, AgencyService agencies) =>
                 Answers.Done(
                     CaseCodes.SecretOf(request.Code) is var secret && secret is null && request.Code is not null
                         ? Rulebook.Invalid
-                        : await agencies.Link(by, id, request.RequestId, request.Contact, secret)
+                        : await agencies.Link(acting, id, request.RequestId, request.Contact, secret)
                 )
         );
         api.MapLazyPost(
@@ -52,9 +52,9 @@ public sealed class AgencyRoutes : IRoutes
             .AllowAnonymous();
     }
 
-    private static async Task<Answer<AddedAgency>> Add(AddAgency request, Acting by, AgencyService agencies)
+    private static async Task<Answer<AddedAgency>> Add(AddAgency request, Acting acting, AgencyService agencies)
     {
-        var outcome = await agencies.Add(by, request);
+        var outcome = await agencies.Add(acting, request);
         return outcome.Refusal ?? Answers.Ok(new AddedAgency(outcome.Result));
     }
 }

@@ -50,10 +50,10 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
     private const int MaxPapers = 20;
     private const int MaxDays = 365;
 
-    public Task<CommandOutcome> Add(Actor by, AddAgency request) =>
-        commands.RunFor(by.Member, request.RequestId, $"agency {request.Node}", async now =>
+    public Task<CommandOutcome> Add(Actor actor, AddAgency request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"agency {request.Node}", async now =>
         {
-            if (!AgencyDirectory.KeptBy(by).Contains(request.Node))
+            if (!AgencyDirectory.KeptBy(actor).Contains(request.Node))
             {
                 return AgencyRefusals.Keeper;
             }
@@ -79,8 +79,8 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                     );
         });
 
-    public Task<Refusal?> Change(Actor by, string id, ChangeAgency request) =>
-        Keep(by, id, request.RequestId, AgencyActions.Change, async (agency, now) => request.Removed
+    public Task<Refusal?> Change(Actor actor, string id, ChangeAgency request) =>
+        Keep(actor, id, request.RequestId, AgencyActions.Change, async (agency, now) => request.Removed
                 ? new Changes()
                     .Must($"update agency set removed_at = {now} where id = {id}")
                     .May($"delete from agency_contact where agency = {id}")
@@ -91,8 +91,8 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
             : AgencyRefusals.Values);
 
     /// <summary>A service that is removed stays readable in the cases that asked for it.</summary>
-    public Task<Refusal?> SetService(Actor by, string id, SetAgencyService request) =>
-        Keep(by, id, request.RequestId, AgencyActions.Change, async (agency, now) =>
+    public Task<Refusal?> SetService(Actor actor, string id, SetAgencyService request) =>
+        Keep(actor, id, request.RequestId, AgencyActions.Change, async (agency, now) =>
         {
             var service = Array.Find(agency.Services, it => it.Id == request.Id);
             if (request.Id is not null && service is null)
@@ -154,8 +154,8 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
         });
 
     /// <summary>A link is personal, so it ends when the contact gets another name.</summary>
-    public Task<Refusal?> SetContact(Actor by, string id, SetAgencyContact request) =>
-        Keep(by, id, request.RequestId, AgencyActions.Change, (agency, now) =>
+    public Task<Refusal?> SetContact(Actor actor, string id, SetAgencyContact request) =>
+        Keep(actor, id, request.RequestId, AgencyActions.Change, (agency, now) =>
         {
             var contact = Array.Find(agency.Contacts, it => it.Id == request.Id);
             return Task.FromResult(
@@ -186,8 +186,8 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
 
     /// <summary>Gives the contact a new link, which ends the one before.</summary>
     /// <param name="secret">What <see cref="CaseCaller.SecretOf"/> makes of its code; null revokes it.</param>
-    public Task<Refusal?> Link(Actor by, string id, string? request, string? contact, string? secret) =>
-        Keep(by, id, request, secret is null ? AgencyActions.Unlink : AgencyActions.Link, async (agency, now) =>
+    public Task<Refusal?> Link(Actor actor, string id, string? request, string? contact, string? secret) =>
+        Keep(actor, id, request, secret is null ? AgencyActions.Unlink : AgencyActions.Link, async (agency, now) =>
             !agency.Contacts.Any(it => it.Id == contact) ? Rulebook.NotFound
             : await database.First<string>(
                 $"select id from agency_contact where secret = {secret ?? ""} and id <> {contact}"
@@ -199,7 +199,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                 update agency_contact set secret = {secret},
                     linked_at = {(secret is null ? (DateTimeOffset?)null : now)},
                     link_until = {(secret is null ? (DateTimeOffset?)null : now + AgencyLinks.Life)},
-                    linked_by = {(secret is null ? null : by.Member)} where id = {contact}
+                    linked_by = {(secret is null ? null : actor.Member)} where id = {contact}
                 """
             )
         );
@@ -231,14 +231,14 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
             .May($"update service_request set node = {heir} where node = {node}");
 
     private Task<Refusal?> Keep(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string action,
         Func<AgencyView, DateTimeOffset, Task<Changes>> decide
     ) =>
-        commands.Run(by.Member, request, $"{action} {id}", async now =>
-            Array.Find((await directory.For(by)).Agencies, it => it.Id == id) switch
+        commands.Run(actor.Member, request, $"{action} {id}", async now =>
+            Array.Find((await directory.For(actor)).Agencies, it => it.Id == id) switch
             {
                 null => Rulebook.NotFound,
                 { MayKeep: false } => AgencyRefusals.Keeper,

@@ -61,18 +61,18 @@ public sealed record DutyPage(
 public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties, WorkingDays days, TimeProvider clock)
     : IFeature
 {
-    public async Task<AppointmentsView> List(Actor by)
+    public async Task<AppointmentsView> List(Actor actor)
     {
         var now = clock.Now();
         DutyDayRow[] rows =
         [
             .. (
                 await duties.Read(
-                    $"a.node in ({Hosts.Lines(by)}) and d.cancelled_at is null and d.starts_at > {now.AddDays(-1)} and d.ends_at > {now}"
+                    $"a.node in ({Hosts.Lines(actor)}) and d.cancelled_at is null and d.starts_at > {now.AddDays(-1)} and d.ends_at > {now}"
                 )
             ).Take(Paging.Max),
         ];
-        var (services, own) = (await Services([.. rows.Select(static it => it.Agency)]), await Of(by.Member, now));
+        var (services, own) = (await Services([.. rows.Select(static it => it.Agency)]), await Of(actor.Member, now));
         return new AppointmentsView(
             [.. rows.Select(it => Brief(it, services, now))],
             [.. own.Where(it => IsShown(it, now)).Select(View)],
@@ -80,9 +80,9 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
         );
     }
 
-    public async Task<DutyPage?> Day(Actor by, string id)
+    public async Task<DutyPage?> Day(Actor actor, string id)
     {
-        if (await Visible(by, id) is not { } row)
+        if (await Visible(actor, id) is not { } row)
         {
             return null;
         }
@@ -92,7 +92,7 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
             await database.Query<(DateTimeOffset At, string Member)>(
                 $"select starts_at, member from appointment where duty = {id} and {DutyDayRow.Holds}"
             )
-        ).ToDictionary(static it => it.At, it => it.Member == by.Member ? SlotState.Own : SlotState.Taken);
+        ).ToDictionary(static it => it.At, it => it.Member == actor.Member ? SlotState.Own : SlotState.Taken);
         return new DutyPage(
             Brief(row, services, now),
             [.. services[row.Agency]],
@@ -101,9 +101,9 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
                     .Slots.Where(it => it > now && row.CancelledAt is null)
                     .Select(it => new DutySlot(it, taken.GetValueOrDefault(it))),
             ],
-            [.. (await Of(by.Member, now)).Where(it => it.Duty == id && IsShown(it, now)).Select(View)],
+            [.. (await Of(actor.Member, now)).Where(it => it.Duty == id && IsShown(it, now)).Select(View)],
             await database.First<string>(
-                $"select member from appointment_wait where duty = {id} and member = {by.Member}"
+                $"select member from appointment_wait where duty = {id} and member = {actor.Member}"
             )
                 is not null,
             row.CancelledAt is null ? null : row.Reason
@@ -111,10 +111,10 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
     }
 
     /// <summary>Whoever has booked keeps sight of the day, wherever they move.</summary>
-    internal async Task<DutyDayRow?> Visible(Actor by, string id)
+    internal async Task<DutyDayRow?> Visible(Actor actor, string id)
     {
-        Sql booked = $"exists (select 1 from appointment where duty = d.id and member = {by.Member})";
-        return await duties.Read($"d.id = {id} and (a.node in ({Hosts.Lines(by)}) or {booked})") is [var row]
+        Sql booked = $"exists (select 1 from appointment where duty = d.id and member = {actor.Member})";
+        return await duties.Read($"d.id = {id} and (a.node in ({Hosts.Lines(actor)}) or {booked})") is [var row]
             ? row
             : null;
     }

@@ -12,39 +12,39 @@ public sealed class AppointmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/appointments", async (Acting by, AppointmentQueries appointments) =>
-                Answers.Ok(await appointments.List(by))
+        api.MapLazyGet("/appointments", async (Acting acting, AppointmentQueries appointments) =>
+                Answers.Ok(await appointments.List(acting))
             )
             .Shows(Shown.SignUp);
-        api.MapLazyGet("/duty-days/{id}", async (string id, Acting by, AppointmentQueries appointments) =>
-                Answers.Found(await appointments.Day(by, id))
+        api.MapLazyGet("/duty-days/{id}", async (string id, Acting acting, AppointmentQueries appointments) =>
+                Answers.Found(await appointments.Day(acting, id))
             )
             .Shows(Shown.SignUp);
         api.MapLazyPost(
                 "/duty-days/{id}/book",
-                async (string id, BookSlot request, Acting by, AppointmentService slots) =>
-                    ActivityRoutes.Made(await slots.Book(by, id, request))
+                async (string id, BookSlot request, Acting acting, AppointmentService slots) =>
+                    ActivityRoutes.Made(await slots.Book(acting, id, request))
             )
             .Creates();
         api.MapLazyPost(
             "/duty-days/{id}/wait",
-            async (string id, WaitForSlot request, Acting by, AppointmentService slots) =>
-                Answers.Done(await slots.Wait(by, id, request))
+            async (string id, WaitForSlot request, Acting acting, AppointmentService slots) =>
+                Answers.Done(await slots.Wait(acting, id, request))
         );
         api.MapLazyPost(
             "/appointments/{id}/cancel",
-            async (string id, ActivityRequest request, Acting by, AppointmentService slots) =>
-                Answers.Done(await slots.Cancel(by, id, request))
+            async (string id, ActivityRequest request, Acting acting, AppointmentService slots) =>
+                Answers.Done(await slots.Cancel(acting, id, request))
         );
         api.MapLazyPost(
             "/appointments/{id}/papers",
-            async (string id, TickPapers request, Acting by, AppointmentService slots) =>
-                Answers.Done(await slots.Tick(by, id, request))
+            async (string id, TickPapers request, Acting acting, AppointmentService slots) =>
+                Answers.Done(await slots.Tick(acting, id, request))
         );
         api.MapLazyPost(
             "/appointments/{id}/dispute",
-            async (string id, DisputeNoShow request, Acting by, NoShows noShows) =>
-                Answers.Done(await noShows.Dispute(by, id, request))
+            async (string id, DisputeNoShow request, Acting acting, NoShows noShows) =>
+                Answers.Done(await noShows.Dispute(acting, id, request))
         );
     }
 }

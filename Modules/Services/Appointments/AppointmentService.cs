@@ -29,24 +29,24 @@ public sealed class AppointmentService(
     private static readonly TimeSpan RingsEvery = TimeSpan.FromMinutes(10);
 
     /// <summary>Answers the appointment's id.</summary>
-    public async Task<CommandOutcome> Book(Actor by, string duty, BookSlot request) =>
+    public async Task<CommandOutcome> Book(Actor actor, string duty, BookSlot request) =>
         // Most taps of a rush end after this one read.
         await database.First<string>(
             $"""
             select a.node from appointment p join agency a on a.id = p.agency where p.duty = {duty}
-                and p.starts_at = {request.At} and p.{DutyDayRow.Holds} and p.member <> {by.Member}
+                and p.starts_at = {request.At} and p.{DutyDayRow.Holds} and p.member <> {actor.Member}
             """
         )
             is { } node
-        && by.Path.Contains($"/{node}/", StringComparison.Ordinal)
+        && actor.Path.Contains($"/{node}/", StringComparison.Ordinal)
             ? new CommandOutcome(AppointmentRefusals.SlotTaken, "")
-            : await Take(by, duty, request);
+            : await Take(actor, duty, request);
 
     /// <summary>Everybody who waits is told, and nothing is kept for them: the first tap wins.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, ActivityRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"cancel {id}", async now =>
+    public Task<Refusal?> Cancel(Actor actor, string id, ActivityRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"cancel {id}", async now =>
         {
-            if (await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row])
+            if (await appointments.Read($"p.id = {id} and p.member = {actor.Member}") is not [var row])
             {
                 return Rulebook.NotFound;
             }
@@ -58,7 +58,7 @@ public sealed class AppointmentService(
                     : AppointmentRefusals.Begun;
             }
 
-            Sql waiting = $"select member from appointment_wait where duty = {row.Duty} and member <> {by.Member}";
+            Sql waiting = $"select member from appointment_wait where duty = {row.Duty} and member <> {actor.Member}";
             var hasRung =
                 await database.First<string>(
                     $"""
@@ -81,23 +81,23 @@ public sealed class AppointmentService(
                 .Then(await notices.Send(notice, waiting, urgency: hasRung ? Urgency.Soon : Urgency.Alarm));
         });
 
-    public Task<Refusal?> Wait(Actor by, string duty, WaitForSlot request) =>
-        commands.Run(by.Member, request.RequestId, $"wait {duty} {request.Waits}", async now => await appointments.Visible(
-                by,
+    public Task<Refusal?> Wait(Actor actor, string duty, WaitForSlot request) =>
+        commands.Run(actor.Member, request.RequestId, $"wait {duty} {request.Waits}", async now => await appointments.Visible(
+                actor,
                 duty
             )
                 is not { } day
                 ? Rulebook.NotFound
             : !request.Waits
-                ? new Changes().May($"delete from appointment_wait where duty = {duty} and member = {by.Member}")
+                ? new Changes().May($"delete from appointment_wait where duty = {duty} and member = {actor.Member}")
             : !day.IsOpenAt(now) ? AppointmentRefusals.DutyOver
             : new Changes().May(
-                $"insert into appointment_wait (duty, member, at) values ({duty}, {by.Member}, {now}) on conflict do nothing"
+                $"insert into appointment_wait (duty, member, at) values ({duty}, {actor.Member}, {now}) on conflict do nothing"
             ));
 
-    public Task<Refusal?> Tick(Actor by, string id, TickPapers request) =>
-        commands.Run(by.Member, request.RequestId, $"tick {id}", async _ =>
-            await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row]
+    public Task<Refusal?> Tick(Actor actor, string id, TickPapers request) =>
+        commands.Run(actor.Member, request.RequestId, $"tick {id}", async _ =>
+            await appointments.Read($"p.id = {id} and p.member = {actor.Member}") is not [var row]
                 ? Rulebook.NotFound
                 : new Changes().Must(
                     $"update appointment set ticked = {string.Join('\n', row.PaperList.Intersect(request.Papers ?? []))} where id = {id}"
@@ -131,10 +131,10 @@ public sealed class AppointmentService(
             """
         );
 
-    private Task<CommandOutcome> Take(Actor by, string duty, BookSlot request) =>
-        commands.RunFor(by.Member, request.RequestId, $"book {duty} {request.At}", async now =>
+    private Task<CommandOutcome> Take(Actor actor, string duty, BookSlot request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"book {duty} {request.At}", async now =>
         {
-            if (await appointments.Visible(by, duty) is not { } day)
+            if (await appointments.Visible(actor, duty) is not { } day)
             {
                 return Rulebook.NotFound;
             }
@@ -151,10 +151,10 @@ public sealed class AppointmentService(
                 is var (had, holder)
             )
             {
-                return holder == by.Member ? new Changes().Answer(had) : AppointmentRefusals.SlotTaken;
+                return holder == actor.Member ? new Changes().Answer(had) : AppointmentRefusals.SlotTaken;
             }
 
-            var (id, own) = (Ids.New("ap-"), await appointments.Of(by.Member, now));
+            var (id, own) = (Ids.New("ap-"), await appointments.Of(actor.Member, now));
             var (time, max) = (
                 new TimeRange(request.At.Moment(), request.At.Moment().AddMinutes(day.SlotMinutes)),
                 Allowance.Of(appointments.LimitedUntil(own, now))
@@ -165,7 +165,7 @@ public sealed class AppointmentService(
                     .Select(static it => new TimeRange(it.StartsAt, it.EndsAt)),
             ];
             Sql others =
-                $"from appointment where member = {by.Member} and state = 'Booked' and ends_at > {now} and id <> {id}";
+                $"from appointment where member = {actor.Member} and state = 'Booked' and ends_at > {now} and id <> {id}";
 
             // The person's own tap may have been committed between the two reads.
             return own.FirstOrDefault(it =>
@@ -182,12 +182,12 @@ public sealed class AppointmentService(
                     ? AppointmentRefusals.Service
                 // The person is locked too, so that their taps on different days are counted one after the other.
                 : day.Lock()
-                    .Must($"update member set version = version where id = {by.Member}")
-                    .Then(Insert(id, duty, day.Agency, by.Member, request.Service, time, now))
+                    .Must($"update member set version = version where id = {actor.Member}")
+                    .Then(Insert(id, duty, day.Agency, actor.Member, request.Service, time, now))
                     .Must(
                         $"update appointment set at = at where id = {id} and (select count(*) {others}) < {max} and not exists (select 1 {others} and starts_at < {time.To} and ends_at > {time.From})"
                     )
-                    .May($"delete from appointment_wait where duty = {duty} and member = {by.Member}")
+                    .May($"delete from appointment_wait where duty = {duty} and member = {actor.Member}")
                     .Answer(id);
         });
 }

@@ -19,28 +19,28 @@ public sealed class DutyDayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/rotas", async (Acting by, RotaQueries duties) => Answers.Ok(await duties.Boards(by)))
+        api.MapLazyGet("/rotas", async (Acting acting, RotaQueries duties) => Answers.Ok(await duties.Boards(acting)))
             .Shows(Shown.Office);
-        api.MapLazyPost("/nodes/{id}/rota", async (string id, SetRota request, Acting by, DutyRota rota) =>
-            Answers.Done(await rota.Set(by, id, request))
+        api.MapLazyPost("/nodes/{id}/rota", async (string id, SetRota request, Acting acting, DutyRota rota) =>
+            Answers.Done(await rota.Set(acting, id, request))
         );
-        api.MapLazyPost("/duty-days", async (AddDutyDay request, Acting by, DutyDays days) =>
-            Answers.Done(await days.Add(DutyCaller.Of(by), request))
+        api.MapLazyPost("/duty-days", async (AddDutyDay request, Acting acting, DutyDays days) =>
+            Answers.Done(await days.Add(DutyCaller.Of(acting), request))
         );
-        api.MapLazyPost("/duty-days/{id}/cancel", async (string id, ReasonedRequest request, Acting by, DutyDays days) =>
-            Answers.Done(await days.Cancel(DutyCaller.Of(by), id, request))
+        api.MapLazyPost("/duty-days/{id}/cancel", async (string id, ReasonedRequest request, Acting acting, DutyDays days) =>
+            Answers.Done(await days.Cancel(DutyCaller.Of(acting), id, request))
         );
-        api.MapLazyPost("/duty-days/{id}/swap", async (string id, SwapDuty request, Acting by, DutyDays days) =>
-            Answers.Done(await days.Swap(DutyCaller.Of(by), id, request))
+        api.MapLazyPost("/duty-days/{id}/swap", async (string id, SwapDuty request, Acting acting, DutyDays days) =>
+            Answers.Done(await days.Swap(DutyCaller.Of(acting), id, request))
         );
-        api.MapLazyGet("/duty-days/{id}/visitors", async (string id, Acting by, NoShows noShows, Looks looks) =>
-                Answers.Found(await Visitors(DutyCaller.Of(by), id, noShows, looks))
+        api.MapLazyGet("/duty-days/{id}/visitors", async (string id, Acting acting, NoShows noShows, Looks looks) =>
+                Answers.Found(await Visitors(DutyCaller.Of(acting), id, noShows, looks))
             )
             .Shows(Shown.SignUp);
         api.MapLazyPost(
             "/appointments/{id}/no-show",
-            async (string id, EnterNoShow request, Acting by, NoShows noShows) =>
-                Answers.Done(await noShows.Enter(DutyCaller.Of(by), id, request))
+            async (string id, EnterNoShow request, Acting acting, NoShows noShows) =>
+                Answers.Done(await noShows.Enter(DutyCaller.Of(acting), id, request))
         );
 
         var linked = api.MapGroup("/agency-duty").AllowAnonymous();

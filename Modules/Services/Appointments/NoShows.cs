@@ -104,10 +104,10 @@ public sealed class NoShows(
             : await Record(by, row, request.Missed, now));
 
     /// <summary>有误, as a case at the directory's desk, because a correction would go to the person's branch.</summary>
-    public Task<Refusal?> Dispute(Actor by, string id, DisputeNoShow request) =>
-        commands.Run(by.Member, request.RequestId, $"dispute {id}", async now =>
+    public Task<Refusal?> Dispute(Actor actor, string id, DisputeNoShow request) =>
+        commands.Run(actor.Member, request.RequestId, $"dispute {id}", async now =>
         {
-            if (await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row])
+            if (await appointments.Read($"p.id = {id} and p.member = {actor.Member}") is not [var row])
             {
                 return Rulebook.NotFound;
             }
@@ -123,19 +123,19 @@ public sealed class NoShows(
                 $"""
                 select distinct o.member from office o join node n on n.id = o.node
                     join node desk on desk.id = {row.Node}
-                where o.ended_at is null and substr(desk.path, 1, length(n.path)) = n.path and o.member <> {by.Member}
-                    and (o.member = {row.MissedBy ?? ""} or {IsCloseTo($"{by.Member}", $"o.member")})
+                where o.ended_at is null and substr(desk.path, 1, length(n.path)) = n.path and o.member <> {actor.Member}
+                    and (o.member = {row.MissedBy ?? ""} or {IsCloseTo($"{actor.Member}", $"o.member")})
                 """
             );
             var filed = await cases.File(
-                CaseCaller.Of(by),
+                CaseCaller.Of(actor),
                 new NewCase(
                     CaseKind.NoShow,
                     row.Node,
                     DecidedWithin,
                     TitleOf(row),
                     request.Reason ?? "",
-                    [CaseParty.Of(by), .. barred.Select(CaseParty.Barred)]
+                    [CaseParty.Of(actor), .. barred.Select(CaseParty.Barred)]
                 ),
                 now,
                 file =>

@@ -72,18 +72,18 @@ internal sealed record ProjectRow(
 
     public bool IsHeld => State is ProjectState.Running or ProjectState.Asked or ProjectState.Overdue;
 
-    public bool IsHeldBy(Actor by) => IsHeld && Hosts.ActsFor(by, Unit);
+    public bool IsHeldBy(Actor actor) => IsHeld && Hosts.ActsFor(actor, Unit);
 
     /// <summary>Whoever could end it takes that back.</summary>
-    public bool MayReopen(Actor by) =>
+    public bool MayReopen(Actor actor) =>
         State == ProjectState.Done
-            ? Hosts.ActsFor(by, Unit)
-            : State == ProjectState.Withdrawn && Hosts.Organises(by, Path);
+            ? Hosts.ActsFor(actor, Unit)
+            : State == ProjectState.Withdrawn && Hosts.Organises(actor, Path);
 
     /// <summary>Who offered the project, or stands above the unit; never the unit's own officers.</summary>
-    public bool IsAbove(Actor by) =>
-        !Hosts.ActsFor(by, Unit)
-        && (Hosts.Organises(by, Path) || (UnitPath is not null && Hosts.Organises(by, UnitPath)));
+    public bool IsAbove(Actor actor) =>
+        !Hosts.ActsFor(actor, Unit)
+        && (Hosts.Organises(actor, Path) || (UnitPath is not null && Hosts.Organises(actor, UnitPath)));
 
     /// <summary>Every change is a line of the project's log, numbered by the version that it makes.</summary>
     public Changes Becomes(

@@ -24,10 +24,10 @@ public sealed class ProjectAmendments(
     HubCalendar calendar
 ) : IFeature
 {
-    public Task<Refusal?> Correct(Actor by, string id, CorrectProject request) =>
-        commands.Run(by.Member, request.RequestId, $"correct {id}", async now => await projects.Visible(by, id)
+    public Task<Refusal?> Correct(Actor actor, string id, CorrectProject request) =>
+        commands.Run(actor.Member, request.RequestId, $"correct {id}", async now => await projects.Visible(actor, id)
                 is not { } row
-            || !Hosts.ActsFor(by, row.Node)
+            || !Hosts.ActsFor(actor, row.Node)
                 ? Rulebook.NotFound
             : row.State == ProjectState.Withdrawn ? ProjectRefusals.Changed
             : Edits.Merge(
@@ -77,16 +77,16 @@ public sealed class ProjectAmendments(
                     {
                         Was = string.Join('\n', was).Trim(),
                         Node = row.Unit,
-                    }.By(by, request.Reason, now)
+                    }.By(actor, request.Reason, now)
                 ));
 
     /// <summary>One that was withdrawn is free to claim again. One that was reported done runs on with its unit.</summary>
-    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"reopen {id}", async now =>
+    public Task<Refusal?> Reopen(Actor actor, string id, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"reopen {id}", async now =>
         {
             if (
-                await projects.Visible(by, id) is not { } row
-                || !(Hosts.Organises(by, row.Path) || Hosts.ActsFor(by, row.Unit))
+                await projects.Visible(actor, id) is not { } row
+                || !(Hosts.Organises(actor, row.Path) || Hosts.ActsFor(actor, row.Unit))
             )
             {
                 return Rulebook.NotFound;
@@ -96,9 +96,9 @@ public sealed class ProjectAmendments(
                 $"select count(*) from node where id in ({row.Node}, {row.Unit ?? ""}) and dissolved_at is not null";
             var note = new DecisionRecord(AmendmentKind.ProjectReopened, id, row.Title) { Node = row.Node };
             return row.State is not (ProjectState.Done or ProjectState.Withdrawn) ? AmendmentRefusals.Nothing
-                : !row.MayReopen(by) ? ProjectRefusals.UnitOnly
+                : !row.MayReopen(actor) ? ProjectRefusals.UnitOnly
                 : await database.First<long>(ended) > 0 ? ProjectRefusals.NodeEnded
-                : note.By(by, request.Reason, now)
+                : note.By(actor, request.Reason, now)
                     .Audit(ProjectActions.Reopen, row.Unit ?? row.Node, id)
                     .Then(
                         row.State == ProjectState.Done

@@ -63,23 +63,23 @@ public sealed record ProjectView(
 [PartOf(OptionalPart.Activities)]
 public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments amendments) : IFeature, IDesk
 {
-    public async Task<ProjectsView> List(Actor by) =>
+    public async Task<ProjectsView> List(Actor actor) =>
         new(
             [
                 .. (
                     await Read(
-                        $"p.state <> {ProjectState.Withdrawn} and (p.node in ({Hosts.Lines(by)}) or p.unit in {Hosts.UnitsOf(by)})"
+                        $"p.state <> {ProjectState.Withdrawn} and (p.node in ({Hosts.Lines(actor)}) or p.unit in {Hosts.UnitsOf(actor)})"
                     )
-                ).Select(it => Brief(by, it)),
+                ).Select(it => Brief(actor, it)),
             ],
             await database.Query<HostUnit>(
-                $"select id, name from node where id in {Hosts.UnitsOf(by)} order by length(path), id"
+                $"select id, name from node where id in {Hosts.UnitsOf(actor)} order by length(path), id"
             )
         );
 
-    public async Task<ProjectView?> View(Actor by, string id)
+    public async Task<ProjectView?> View(Actor actor, string id)
     {
-        if (await Visible(by, id) is not { } row)
+        if (await Visible(actor, id) is not { } row)
         {
             return null;
         }
@@ -105,13 +105,13 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
             """
         );
         return new ProjectView(
-            Brief(by, row),
+            Brief(actor, row),
             row.About,
             row.Sites,
             row.Partners,
             row.Places,
             row.Taken,
-            await HasPlace(by.Member, id),
+            await HasPlace(actor.Member, id),
             await database.Query<ProjectStepView>(
                 $"select day, title, reported from project_step where project = {id} order by day"
             ),
@@ -128,13 +128,13 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
                 )),
             ],
             new ProjectRights(
-                row.State == ProjectState.Free ? await hosts.Below(by, row.Node) : [],
-                row.State == ProjectState.Overdue && row.IsAbove(by),
-                row.State is not (ProjectState.Done or ProjectState.Withdrawn) && Hosts.Organises(by, row.Path)
+                row.State == ProjectState.Free ? await hosts.Below(actor, row.Node) : [],
+                row.State == ProjectState.Overdue && row.IsAbove(actor),
+                row.State is not (ProjectState.Done or ProjectState.Withdrawn) && Hosts.Organises(actor, row.Path)
             )
             {
-                Corrects = row.State != ProjectState.Withdrawn && Hosts.ActsFor(by, row.Node),
-                Reopens = row.MayReopen(by),
+                Corrects = row.State != ProjectState.Withdrawn && Hosts.ActsFor(actor, row.Node),
+                Reopens = row.MayReopen(actor),
             }
         )
         {
@@ -143,8 +143,8 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
     }
 
     /// <summary>For the unit that has the project.</summary>
-    public async Task<SignUpList?> Roster(Actor by, string id) =>
-        await Visible(by, id) is { } row && row.IsHeldBy(by)
+    public async Task<SignUpList?> Roster(Actor actor, string id) =>
+        await Visible(actor, id) is { } row && row.IsHeldBy(actor)
             ? new SignUpList(
                 row.Unit!,
                 await database.Query<SignedUpPerson>(
@@ -158,10 +158,10 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
             )
             : null;
 
-    public async Task<bool> MayReport(Actor by, string id) => (await Visible(by, id))?.IsHeldBy(by) == true;
+    public async Task<bool> MayReport(Actor actor, string id) => (await Visible(actor, id))?.IsHeldBy(actor) == true;
 
-    public async Task<bool> Shows(Actor by, string id, string picture) =>
-        await Visible(by, id) is not null
+    public async Task<bool> Shows(Actor actor, string id, string picture) =>
+        await Visible(actor, id) is not null
         && await database.First<string>($"select media from project_picture where media = {picture} and project = {id}")
             is not null;
 
@@ -180,9 +180,9 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
                 To = $"/activities/projects/{it.Id}",
             });
 
-    internal async Task<ProjectRow?> Visible(Actor by, string id) =>
+    internal async Task<ProjectRow?> Visible(Actor actor, string id) =>
         await Read(
-            $"p.id = {id} and (p.node in ({Hosts.Lines(by)}) or {Hosts.Organised(by)} or p.unit in {Hosts.UnitsOf(by)} or u.parent in {Hosts.UnitsOf(by)})"
+            $"p.id = {id} and (p.node in ({Hosts.Lines(actor)}) or {Hosts.Organised(actor)} or p.unit in {Hosts.UnitsOf(actor)} or u.parent in {Hosts.UnitsOf(actor)})"
         )
             is [var row]
             ? row
@@ -204,6 +204,6 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
             """
         );
 
-    private static ProjectBrief Brief(Actor by, ProjectRow row) =>
-        new(row.Id, row.Title, row.NodeName, row.State, row.UnitName, row.IsLong, row.IsHeldBy(by));
+    private static ProjectBrief Brief(Actor actor, ProjectRow row) =>
+        new(row.Id, row.Title, row.NodeName, row.State, row.UnitName, row.IsLong, row.IsHeldBy(actor));
 }

@@ -18,68 +18,68 @@ public sealed class ProjectRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/projects", async (Acting by, ProjectQueries projects) => Answers.Ok(await projects.List(by)));
-        api.MapLazyPost("/projects", async (OfferProject request, Acting by, ProjectService projects) =>
-                ActivityRoutes.Made(await projects.Offer(by, request))
+        api.MapLazyGet("/projects", async (Acting acting, ProjectQueries projects) => Answers.Ok(await projects.List(acting)));
+        api.MapLazyPost("/projects", async (OfferProject request, Acting acting, ProjectService projects) =>
+                ActivityRoutes.Made(await projects.Offer(acting, request))
             )
             .Creates();
-        api.MapLazyGet("/projects/{id}", async (string id, Acting by, ProjectQueries projects) =>
-                Answers.Found(await projects.View(by, id))
+        api.MapLazyGet("/projects/{id}", async (string id, Acting acting, ProjectQueries projects) =>
+                Answers.Found(await projects.View(acting, id))
             )
             .Shows(Shown.SignUp);
 
         var one = api.MapGroup("/projects/{id}");
-        one.MapLazyPost("/claim", async (string id, UnitRequest request, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Claim(by, id, request))
+        one.MapLazyPost("/claim", async (string id, UnitRequest request, Acting acting, ProjectService projects) =>
+            Answers.Done(await projects.Claim(acting, id, request))
         );
-        one.MapLazyPost("/report", async (string id, ReportProgress request, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Report(by, id, request))
+        one.MapLazyPost("/report", async (string id, ReportProgress request, Acting acting, ProjectService projects) =>
+            Answers.Done(await projects.Report(acting, id, request))
         );
-        one.MapLazyPost("/return", async (string id, ReasonedRequest request, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Return(by, id, request))
+        one.MapLazyPost("/return", async (string id, ReasonedRequest request, Acting acting, ProjectService projects) =>
+            Answers.Done(await projects.Return(acting, id, request))
         );
-        one.MapLazyPost("/decide", async (string id, DecideProject request, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Decide(by, id, request))
+        one.MapLazyPost("/decide", async (string id, DecideProject request, Acting acting, ProjectService projects) =>
+            Answers.Done(await projects.Decide(acting, id, request))
         );
-        one.MapLazyPost("/withdraw", async (string id, ReasonedRequest request, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Withdraw(by, id, request))
+        one.MapLazyPost("/withdraw", async (string id, ReasonedRequest request, Acting acting, ProjectService projects) =>
+            Answers.Done(await projects.Withdraw(acting, id, request))
         );
-        one.MapLazyPost("/join", async (string id, JoinProject request, Acting by, ProjectService projects) =>
-            Answers.Done(await projects.Join(by, id, request))
+        one.MapLazyPost("/join", async (string id, JoinProject request, Acting acting, ProjectService projects) =>
+            Answers.Done(await projects.Join(acting, id, request))
         );
-        one.MapLazyGet("/roster", async (string id, Acting by, ProjectQueries projects, Showing showing) =>
-                ActivityRoutes.Looked(await projects.Roster(by, id), id, showing)
+        one.MapLazyGet("/roster", async (string id, Acting acting, ProjectQueries projects, Showing showing) =>
+                ActivityRoutes.Looked(await projects.Roster(acting, id), id, showing)
             )
             .Shows(Shown.SignUp, ProjectActions.Look);
         one.MapLazyPost("/pictures", Upload).Takes<Stream>(Bytes).Creates();
         one.MapLazyGet("/pictures/{picture}", Download).Produces<Stream>(contentType: Bytes);
         api.MapLazyPost(
             "/projects/{id}/correct",
-            async (string id, CorrectProject request, Acting by, ProjectAmendments amendments) =>
-                Answers.Done(await amendments.Correct(by, id, request))
+            async (string id, CorrectProject request, Acting acting, ProjectAmendments amendments) =>
+                Answers.Done(await amendments.Correct(acting, id, request))
         );
         api.MapLazyPost(
             "/projects/{id}/reopen",
-            async (string id, TakeStepBack request, Acting by, ProjectAmendments amendments) =>
-                Answers.Done(await amendments.Reopen(by, id, request))
+            async (string id, TakeStepBack request, Acting acting, ProjectAmendments amendments) =>
+                Answers.Done(await amendments.Reopen(acting, id, request))
         );
     }
 
     private static async Task<IResult> Download(
         string id,
         string picture,
-        Acting by,
+        Acting acting,
         ProjectQueries projects,
         MediaStore media,
         HttpContext context
     ) =>
-        await projects.Shows(by, id, picture) && await media.FindAsync(picture, context.RequestAborted) is { } row
+        await projects.Shows(acting, id, picture) && await media.FindAsync(picture, context.RequestAborted) is { } row
             ? await MediaRoutes.Serve(row, context, media, context.RequestAborted)
             : Answers.Refused(Rulebook.NotFound);
 
     private static async Task<Answer<ActivityIdView>> Upload(
         string id,
-        Acting by,
+        Acting acting,
         ProjectQueries projects,
         UploadAllowance allowance,
         Spool spool,
@@ -88,13 +88,13 @@ public sealed class ProjectRoutes : IRoutes
         HttpContext context
     )
     {
-        if (!await projects.MayReport(by, id))
+        if (!await projects.MayReport(acting, id))
         {
             return Rulebook.NotFound;
         }
 
         using var turn = await allowance.ReserveAsync(
-            by.Actor.Member,
+            acting.Actor.Member,
             context.Request.ContentLength ?? MediaStore.MaxBytes,
             ownLimit: false,
             context.RequestAborted
@@ -124,7 +124,7 @@ public sealed class ProjectRoutes : IRoutes
                     (
                         await media.SaveAsync(
                             new NewMedia(
-                                by.Actor.Member,
+                                acting.Actor.Member,
                                 id,
                                 MediaPurpose.Original,
                                 null,

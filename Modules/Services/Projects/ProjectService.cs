@@ -38,12 +38,12 @@ public sealed class ProjectService(
     private const int MaxPictures = 9;
 
     /// <summary>Answers the project's id.</summary>
-    public Task<CommandOutcome> Offer(Actor by, OfferProject request) =>
-        commands.RunFor(by.Member, request.RequestId, $"offer project {request.Node}", now =>
+    public Task<CommandOutcome> Offer(Actor actor, OfferProject request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"offer project {request.Node}", now =>
         {
             var (id, today) = (Ids.New("pj-"), calendar.DateOf(now));
             return Task.FromResult(
-                !Hosts.ActsFor(by, request.Node) ? Rulebook.NotFound
+                !Hosts.ActsFor(actor, request.Node) ? Rulebook.NotFound
                 : request.Plan is not { Steps: { } steps } plan
                 || Texts.Required(() => plan.Title) is not { } title
                 || Texts.Required(() => plan.About) is not { } about
@@ -76,12 +76,12 @@ public sealed class ProjectService(
             );
         });
 
-    public Task<Refusal?> Claim(Actor by, string id, UnitRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"claim {id} {request.Unit}", async now =>
+    public Task<Refusal?> Claim(Actor actor, string id, UnitRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"claim {id} {request.Unit}", async now =>
         {
             Sql open = $"select count(*) from project where unit = {request.Unit ?? ""} and state in {ProjectRow.Held}";
-            return await projects.Visible(by, id) is not { } row
-                || (await hosts.Below(by, row.Node)).All(it => it.Id != request.Unit)
+            return await projects.Visible(actor, id) is not { } row
+                || (await hosts.Below(actor, row.Node)).All(it => it.Id != request.Unit)
                     ? Rulebook.NotFound
                 : row.IsHeld && row.Unit == request.Unit ? new Changes()
                 : row.State != ProjectState.Free
@@ -96,10 +96,10 @@ public sealed class ProjectService(
                     .Audit(ProjectActions.Claim, request.Unit!, id);
         });
 
-    public Task<Refusal?> Report(Actor by, string id, ReportProgress request) =>
-        commands.Run(by.Member, request.RequestId, $"report {id}", async now =>
+    public Task<Refusal?> Report(Actor actor, string id, ReportProgress request) =>
+        commands.Run(actor.Member, request.RequestId, $"report {id}", async now =>
         {
-            if (await projects.Visible(by, id) is not { } row || !row.IsHeldBy(by))
+            if (await projects.Visible(actor, id) is not { } row || !row.IsHeldBy(actor))
             {
                 return Rulebook.NotFound;
             }
@@ -118,7 +118,7 @@ public sealed class ProjectService(
                 || pictures.Length
                     != await database.First<int>(
                         $"""
-                        select count(*) from media where id in {pictures} and owner = {by.Member} and gathering = {id}
+                        select count(*) from media where id in {pictures} and owner = {actor.Member} and gathering = {id}
                             and not exists (select 1 from project_picture where media = media.id)
                         """
                     )
@@ -142,23 +142,23 @@ public sealed class ProjectService(
                 .Audit(ProjectActions.Report, row.Unit!, id);
         });
 
-    public Task<Refusal?> Return(Actor by, string id, ReasonedRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"return {id}", async now => await projects.Visible(by, id)
+    public Task<Refusal?> Return(Actor actor, string id, ReasonedRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"return {id}", async now => await projects.Visible(actor, id)
                 is not { } row
-            || !row.IsHeldBy(by)
+            || !row.IsHeldBy(actor)
                 ? Rulebook.NotFound
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : row.Becomes(ProjectState.Free, ProjectEntryKind.Returned, reason, now)
                 .Audit(ProjectActions.Return, row.Unit!, id)
                 .Then(await due.Tell(row, ActivityNews.ProjectReturned, now, reason)));
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideProject request) =>
-        commands.Run(by.Member, request.RequestId, $"decide {id} {request.Free}", async now => await projects.Visible(
-                by,
+    public Task<Refusal?> Decide(Actor actor, string id, DecideProject request) =>
+        commands.Run(actor.Member, request.RequestId, $"decide {id} {request.Free}", async now => await projects.Visible(
+                actor,
                 id
             )
                 is not { } row
-            || !row.IsAbove(by)
+            || !row.IsAbove(actor)
                 ? Rulebook.NotFound
             : row.State != ProjectState.Overdue ? ProjectRefusals.Changed
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
@@ -171,10 +171,10 @@ public sealed class ProjectService(
                 .TellDesk(row.Node)
                 .Audit(ProjectActions.Decide, row.Node, id));
 
-    public Task<Refusal?> Withdraw(Actor by, string id, ReasonedRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async now => await projects.Visible(by, id)
+    public Task<Refusal?> Withdraw(Actor actor, string id, ReasonedRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now => await projects.Visible(actor, id)
                 is not { } row
-            || !Hosts.Organises(by, row.Path)
+            || !Hosts.Organises(actor, row.Path)
                 ? Rulebook.NotFound
             : row.State is ProjectState.Done or ProjectState.Withdrawn ? ProjectRefusals.Changed
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
@@ -183,20 +183,20 @@ public sealed class ProjectService(
                 .Then(await due.Tell(row, ActivityNews.ProjectWithdrawn, now, reason)));
 
     /// <summary>The places are counted inside the transaction.</summary>
-    public Task<Refusal?> Join(Actor by, string id, JoinProject request) =>
-        commands.Run(by.Member, request.RequestId, $"join {id} {request.Joins}", async now =>
+    public Task<Refusal?> Join(Actor actor, string id, JoinProject request) =>
+        commands.Run(actor.Member, request.RequestId, $"join {id} {request.Joins}", async now =>
         {
             var changes = new Changes().TellOpenPages(ActivityNotices.Project, id);
-            return await projects.Visible(by, id) is not { } row ? Rulebook.NotFound
-                : !request.Joins ? changes.May($"delete from project_place where project = {id} and member = {by.Member}")
-                : await projects.HasPlace(by.Member, id) ? new Changes()
+            return await projects.Visible(actor, id) is not { } row ? Rulebook.NotFound
+                : !request.Joins ? changes.May($"delete from project_place where project = {id} and member = {actor.Member}")
+                : await projects.HasPlace(actor.Member, id) ? new Changes()
                 : !row.IsHeld ? ActivityRefusals.NotOpen
                 : row.Taken >= row.Places ? ProjectRefusals.Full
                 : changes
                     .Must($"update project set version = version where id = {id} and state in {ProjectRow.Held}")
                     .Must(
                         $"""
-                        insert into project_place (project, member, at) select {id}, {by.Member}, {now}
+                        insert into project_place (project, member, at) select {id}, {actor.Member}, {now}
                             where (select count(*) from project_place where project = {id}) < {row.Places}
                         """
                     );

@@ -70,8 +70,8 @@ public sealed class Brokering(
     }
 
     /// <summary>An agency that has answered is asked anew. One that is being waited for keeps its clock.</summary>
-    public Task<Refusal?> Send(Actor by, string id, SendParts request) =>
-        Broker(by, id, request.RequestId, "send", async (file, node) =>
+    public Task<Refusal?> Send(Actor actor, string id, SendParts request) =>
+        Broker(actor, id, request.RequestId, "send", async (file, node) =>
         {
             var wanted = (request.Agencies ?? []).Distinct().ToArray();
             var agencies = Array.FindAll(await directory.Serving(node), it => wanted.Contains(it.Id));
@@ -96,8 +96,8 @@ public sealed class Brokering(
                 : ServiceKind.ValidateUnnamed(file, text);
         });
 
-    public Task<Refusal?> Enter(Actor by, string id, EnterPartAnswer request) =>
-        OnPart(by, id, request.RequestId, "enter", request.Agency, (file, part) =>
+    public Task<Refusal?> Enter(Actor actor, string id, EnterPartAnswer request) =>
+        OnPart(actor, id, request.RequestId, "enter", request.Agency, (file, part) =>
         {
             // Forms know minutes only. An answer older than the last one must not replace it.
             var since = Parts.Answers(file, part).Select(static it => it.Entry).LastOrDefault()?.At ?? file.Row.FiledAt;
@@ -119,8 +119,8 @@ public sealed class Brokering(
             return Parts.Answer(file, part, request.Answer, () => request.Text);
         });
 
-    public Task<Refusal?> Drop(Actor by, string id, DropPart request) =>
-        OnPart(by, id, request.RequestId, "drop", request.Agency, (file, part) =>
+    public Task<Refusal?> Drop(Actor actor, string id, DropPart request) =>
+        OnPart(actor, id, request.RequestId, "drop", request.Agency, (file, part) =>
         {
             if (!Parts.MayDrop(file, part))
             {
@@ -155,14 +155,14 @@ public sealed class Brokering(
         });
 
     private Task<Refusal?> OnPart(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string what,
         string? agency,
         Func<CaseFile, CaseParty, Refusal?> take
     ) =>
-        Broker(by, id, request, what, (file, _) =>
+        Broker(actor, id, request, what, (file, _) =>
             Task.FromResult(
                 file.Party(agency ?? "") is { Role: PartyRole.Consulted } part
                     ? take(file, part)
@@ -171,13 +171,13 @@ public sealed class Brokering(
         );
 
     private Task<Refusal?> Broker(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string what,
         Func<CaseFile, string, Task<Refusal?>> take
     ) =>
-        cases.Act(CaseCaller.Of(by), id, request, what, async file =>
+        cases.Act(CaseCaller.Of(actor), id, request, what, async file =>
             (await Find(id) is { } found ? file.Handle() ?? await take(file, found.Node) : Rulebook.NotFound)
             ?? new Changes()
         );

@@ -37,9 +37,9 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
         );
 
     /// <summary>The gathering is called, or is not wanted. It takes five new people to propose it again.</summary>
-    public Task<Refusal?> Settle(Actor by, string service, string? request) =>
-        commands.Run(by.Member, request, $"pool {service}", async now =>
-            (await Of(by)).FirstOrDefault(it => it.Service == service) is not { } pool
+    public Task<Refusal?> Settle(Actor actor, string service, string? request) =>
+        commands.Run(actor.Member, request, $"pool {service}", async now =>
+            (await Of(actor)).FirstOrDefault(it => it.Service == service) is not { } pool
                 ? Rulebook.NotFound
                 : new Changes()
                     .Must($"update agency_service set pooled_at = {now} where id = {service}")

@@ -47,40 +47,40 @@ public sealed class ServiceRequests(
 {
     /// <summary>Who would read the request as it is written now.</summary>
     public async Task<(Refusal?, CaseReadership?)> Preview(
-        Actor by,
+        Actor actor,
         FileServiceRequest request,
         CancellationToken cancellation = default
     )
     {
-        var (refusal, filing) = await Plan(by, request, clock.Now());
+        var (refusal, filing) = await Plan(actor, request, clock.Now());
         return refusal is not null ? (refusal, null)
-            : await cases.Preview(by, filing!, cancellation) is { } readership ? (null, readership)
+            : await cases.Preview(actor, filing!, cancellation) is { } readership ? (null, readership)
             : (CaseRefusals.NoDesk, null);
     }
 
     /// <summary>Answers the id of the case. A question or a code that comes again gives the same one.</summary>
-    public async Task<CommandOutcome> File(Actor by, FileServiceRequest request)
+    public async Task<CommandOutcome> File(Actor actor, FileServiceRequest request)
     {
         var outcome = await commands.RunFor(
-            by.Member,
+            actor.Member,
             request.RequestId,
             $"service {request.Service} {request.Question}",
-            now => Decide(by, request, now)
+            now => Decide(actor, request, now)
         );
         // The question has a log of its own. Where this fails the filer sends again, and only this is left to do.
         return
             outcome.Refusal is null
             && request.Question is { } question
-            && (await grains.GetGrain<IConsultationGrain>(question).Submit(new GoOnAsRequest(by))).Refusal
+            && (await grains.GetGrain<IConsultationGrain>(question).Submit(new GoOnAsRequest(actor))).Refusal
                 is { } refusal
             && refusal != ConsultationRefusals.Moved
             ? new CommandOutcome(refusal, "")
             : outcome;
     }
 
-    private async Task<Changes> Decide(Actor by, FileServiceRequest request, DateTimeOffset now)
+    private async Task<Changes> Decide(Actor actor, FileServiceRequest request, DateTimeOffset now)
     {
-        var (refusal, filing) = await Plan(by, request, now);
+        var (refusal, filing) = await Plan(actor, request, now);
         var (filer, phone) = (filing?.Parties[0], Texts.Optional(() => request.Visitor!.Phone));
         refusal ??=
             Texts.Required(() => request.Text) is null ? CaseRefusals.Text
@@ -104,10 +104,10 @@ public sealed class ServiceRequests(
             is var (known, author)
         )
         {
-            return author == by.Member ? Changes.MadeBefore().Answer(known) : Rulebook.Conflict;
+            return author == actor.Member ? Changes.MadeBefore().Answer(known) : Rulebook.Conflict;
         }
 
-        return await cases.File(CaseCaller.Of(by), filing!, now, file =>
+        return await cases.File(CaseCaller.Of(actor), filing!, now, file =>
         {
             if (phone is not (null or ""))
             {
@@ -125,9 +125,9 @@ public sealed class ServiceRequests(
         });
     }
 
-    private async Task<(Refusal?, NewCase?)> Plan(Actor by, FileServiceRequest request, DateTimeOffset now)
+    private async Task<(Refusal?, NewCase?)> Plan(Actor actor, FileServiceRequest request, DateTimeOffset now)
     {
-        var listed = await directory.For(by);
+        var listed = await directory.For(actor);
         var agency = Array.Find(listed.Agencies, it => it.Services.Any(service => service.Id == request.Service));
         var unit = agency?.Units.FirstOrDefault(it => it.Id == (request.Unit ?? it.Id));
         var refusal =
@@ -138,7 +138,7 @@ public sealed class ServiceRequests(
             && (
                 request.Visitor is not null
                 || await database.First<string>(
-                    $"select id from consultation where id = {question} and member = {by.Member} and head > 0"
+                    $"select id from consultation where id = {question} and member = {actor.Member} and head > 0"
                 )
                     is null
             )
@@ -151,7 +151,7 @@ public sealed class ServiceRequests(
 
         // What the directory does not list goes to the nearest committee that has a service desk.
         var node = (agency ?? Array.Find(listed.Agencies, static it => it.Kind != AgencyKind.Unit))?.Node
-            ?? (request.Visitor is null ? await Home(by) : listed.Keeps[0].Id);
+            ?? (request.Visitor is null ? await Home(actor) : listed.Keeps[0].Id);
         var name = agency?.Services.First(it => it.Id == request.Service).Name ?? request.Subject ?? "";
         var subject = string.Concat(
             (unit is null ? name : $"{name} · {unit.Name}")
@@ -160,7 +160,7 @@ public sealed class ServiceRequests(
         );
         var filer = request.Visitor is { } visitor
             ? new CaseParty(CaseParty.Filer, PartyRole.Owner, PlainText.Clean(visitor.Name)) { Secret = visitor.Secret }
-            : CaseParty.Of(by);
+            : CaseParty.Of(actor);
         return (
             null,
             new NewCase(
@@ -181,10 +181,10 @@ public sealed class ServiceRequests(
         );
     }
 
-    private async Task<string> Home(Actor by) =>
-        by.Path.StartsWith("/b-", StringComparison.Ordinal)
-            ? by.Branch.Id
+    private async Task<string> Home(Actor actor) =>
+        actor.Path.StartsWith("/b-", StringComparison.Ordinal)
+            ? actor.Branch.Id
             : await database.First<string>(
                 $"select id from node where parent is null and substr(id, 1, 2) = 'b-' and dissolved_at is null order by created_at, id"
-            ) ?? by.Branch.Id;
+            ) ?? actor.Branch.Id;
 }

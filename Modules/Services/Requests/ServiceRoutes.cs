@@ -16,10 +16,10 @@ public sealed class ServiceRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyPost("/service-requests", async (FileServiceRequest request, Acting by, ServiceRequests requests) =>
+        api.MapLazyPost("/service-requests", async (FileServiceRequest request, Acting acting, ServiceRequests requests) =>
             CaseRoutes.Filed(
                 await requests.File(
-                    by,
+                    acting,
                     request with
                     {
                         Visitor = request.Visitor is { } visitor
@@ -35,28 +35,28 @@ public sealed class ServiceRoutes : IRoutes
         api.MapLazyPost("/service-requests/preview", Preview);
         api.MapLazyGet(
             "/service-requests/{id}",
-            async (string id, Acting by, Brokering brokering, CancellationToken cancellation) =>
-                Answers.Found(await brokering.Read(CaseCaller.Of(by), id, cancellation))
+            async (string id, Acting acting, Brokering brokering, CancellationToken cancellation) =>
+                Answers.Found(await brokering.Read(CaseCaller.Of(acting), id, cancellation))
         );
         api.MapLazyPost(
             "/service-requests/{id}/parts",
-            async (string id, SendParts request, Acting by, Brokering brokering) =>
-                Answers.Done(await brokering.Send(by, id, request))
+            async (string id, SendParts request, Acting acting, Brokering brokering) =>
+                Answers.Done(await brokering.Send(acting, id, request))
         );
         api.MapLazyPost(
             "/service-requests/{id}/calls",
-            async (string id, EnterPartAnswer request, Acting by, Brokering brokering) =>
-                Answers.Done(await brokering.Enter(by, id, request))
+            async (string id, EnterPartAnswer request, Acting acting, Brokering brokering) =>
+                Answers.Done(await brokering.Enter(acting, id, request))
         );
         api.MapLazyPost(
             "/service-requests/{id}/drop",
-            async (string id, DropPart request, Acting by, Brokering brokering) =>
-                Answers.Done(await brokering.Drop(by, id, request))
+            async (string id, DropPart request, Acting acting, Brokering brokering) =>
+                Answers.Done(await brokering.Drop(acting, id, request))
         );
         api.MapLazyPost(
             "/service-requests/{id}/name",
-            async (string id, NameFiler request, Acting by, Brokering brokering) =>
-                Answers.Done(await brokering.Name(CaseCaller.Of(by), id, request))
+            async (string id, NameFiler request, Acting acting, Brokering brokering) =>
+                Answers.Done(await brokering.Name(CaseCaller.Of(acting), id, request))
         );
 
         api.MapLazyPost(
@@ -92,22 +92,22 @@ public sealed class ServiceRoutes : IRoutes
             )
             .AllowAnonymous();
 
-        api.MapLazyGet("/service-pools", async (Acting by, Pools pools, CancellationToken cancellation) =>
-            Answers.Ok(new PoolsView(await pools.Of(by, cancellation)))
+        api.MapLazyGet("/service-pools", async (Acting acting, Pools pools, CancellationToken cancellation) =>
+            Answers.Ok(new PoolsView(await pools.Of(acting, cancellation)))
         );
-        api.MapLazyPost("/service-pools/{id}/settle", async (string id, SettlePool request, Acting by, Pools pools) =>
-            Answers.Done(await pools.Settle(by, id, request.RequestId))
+        api.MapLazyPost("/service-pools/{id}/settle", async (string id, SettlePool request, Acting acting, Pools pools) =>
+            Answers.Done(await pools.Settle(acting, id, request.RequestId))
         );
     }
 
     private static async Task<Answer<CaseReadership>> Preview(
         FileServiceRequest request,
-        Acting by,
+        Acting acting,
         ServiceRequests requests,
         CancellationToken cancellation
     )
     {
-        var (refusal, readership) = await requests.Preview(by, request, cancellation);
+        var (refusal, readership) = await requests.Preview(acting, request, cancellation);
         return refusal ?? Answers.Ok(readership!);
     }
 }

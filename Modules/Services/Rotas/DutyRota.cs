@@ -24,10 +24,10 @@ public sealed class DutyRota(
     public Job Job { get; } = new("duty-rota", "安排值班", "Plan the duty rota");
 
     /// <summary>The coming days that nobody has booked, swapped or cancelled are dealt anew.</summary>
-    public Task<Refusal?> Set(Actor by, string node, SetRota request) =>
-        commands.Run(by.Member, request.RequestId, $"rota {node} {request.Version}", async now =>
+    public Task<Refusal?> Set(Actor actor, string node, SetRota request) =>
+        commands.Run(actor.Member, request.RequestId, $"rota {node} {request.Version}", async now =>
         {
-            if (!Hosts.ActsFor(by, node))
+            if (!Hosts.ActsFor(actor, node))
             {
                 return Rulebook.NotFound;
             }

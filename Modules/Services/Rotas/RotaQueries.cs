@@ -59,14 +59,14 @@ internal sealed record RotaRow(
 public sealed class RotaQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     /// <summary>One for each node that the officer acts for, the highest first.</summary>
-    public async Task<DutyBoards> Boards(Actor by) =>
+    public async Task<DutyBoards> Boards(Actor actor) =>
         new(
             await Task.WhenAll(
                 (
                     await database.Query<string>(
-                        $"select id from node where id in {Hosts.UnitsOf(by)} order by length(path), id"
+                        $"select id from node where id in {Hosts.UnitsOf(actor)} order by length(path), id"
                     )
-                ).Select(node => Board(DutyCaller.Of(by), node))
+                ).Select(node => Board(DutyCaller.Of(actor), node))
             )
         );
 

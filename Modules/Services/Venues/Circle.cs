@@ -60,9 +60,9 @@ public sealed class Circle(
     private const int MaxMetres = 10_000;
 
     /// <param name="word">Narrows the list by name. The figures stay those of the whole node.</param>
-    public async Task<CircleView?> View(Actor by, string node, string? word)
+    public async Task<CircleView?> View(Actor actor, string node, string? word)
     {
-        if (await organisation.Node(node, default) is not { } top || !Hosts.Organises(by, top.Path))
+        if (await organisation.Node(node, default) is not { } top || !Hosts.Organises(actor, top.Path))
         {
             return null;
         }
@@ -116,7 +116,7 @@ public sealed class Circle(
                     .Take(Paging.Max),
             ],
             policies,
-            Rights.AuthorizePolicy(by) is null
+            Rights.AuthorizePolicy(actor) is null
         );
 
         long Members(Func<CircleUnit, bool> which) => units.Where(which).Sum(static it => it.Members);
@@ -136,10 +136,10 @@ public sealed class Circle(
         }
     }
 
-    public Task<Refusal?> Set(Actor by, string node, SetRegisteredPlace request) =>
-        commands.Run(by.Member, request.RequestId, $"registered place {node}", async _ =>
+    public Task<Refusal?> Set(Actor actor, string node, SetRegisteredPlace request) =>
+        commands.Run(actor.Member, request.RequestId, $"registered place {node}", async _ =>
         {
-            if (await organisation.Node(node, default) is not { } unit || !Hosts.Organises(by, unit.Path))
+            if (await organisation.Node(node, default) is not { } unit || !Hosts.Organises(actor, unit.Path))
             {
                 return Rulebook.NotFound;
             }
@@ -169,15 +169,15 @@ public sealed class Circle(
         });
 
     /// <summary>It applies from the first day of the next month.</summary>
-    public Task<Refusal?> Set(Actor by, SetCirclePolicy request) =>
-        commands.Run(by.Member, request.RequestId, $"circle-policy {request.Version}", async now => Rights.AuthorizePolicy(by)
+    public Task<Refusal?> Set(Actor actor, SetCirclePolicy request) =>
+        commands.Run(actor.Member, request.RequestId, $"circle-policy {request.Version}", async now => Rights.AuthorizePolicy(actor)
                 is { } refusal
                 ? refusal
             : request.Metres is < MinMetres or > MaxMetres || Texts.Required(() => request.Source) is not { } source
                 ? VenueRefusals.Circle
             : request.Version != (await Policies()).Count ? VenueRefusals.Changed
             : new Changes()
-                .Audit(VenueActions.Policy, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node)
+                .Audit(VenueActions.Policy, actor.Offices.First(static it => Rights.IsRoot(it.Path)).Node)
                 .Must(
                     $"""
                     insert into circle_policy (version, day, metres, source)

@@ -117,7 +117,7 @@ internal sealed record VenueRow(
             && !Closures.Any(it => it.Time.Overlaps(time));
     }
 
-    public bool IsKeptBy(Actor by) => Hosts.Organises(by, Path);
+    public bool IsKeptBy(Actor actor) => Hosts.Organises(actor, Path);
 
     /// <summary>
     /// Comes first in every commit about the venue, so that its times are looked at by one transaction after the other.
@@ -149,24 +149,24 @@ internal sealed record BookingRow(
     long Version
 )
 {
-    public bool IsOurs(Actor by) => Member == by.Member || Hosts.ActsFor(by, Unit);
+    public bool IsOurs(Actor actor) => Member == actor.Member || Hosts.ActsFor(actor, Unit);
 
     /// <summary>Nobody approves their own request.</summary>
     public Approval Approval =>
         new(Flow.Venue, Rulebook.NotFound)
         {
             Authors = [Member],
-            Officer = by => Hosts.Organises(by, Path) ? null : Rulebook.NotFound,
+            Officer = actor => Hosts.Organises(actor, Path) ? null : Rulebook.NotFound,
         };
 
-    public Changes Becomes(BookingState state, string? by, string reason) =>
+    public Changes Becomes(BookingState state, string? actorId, string reason) =>
         new Changes()
             .TellOpenPages(VenueRow.Notice, Venue)
             .TellDesk(Node)
             .Must(
                 $"""
                 update venue_booking set state = {state},
-                    held_until = {(state == BookingState.Held ? HeldUntil : null)}, decided_by = {by},
+                    held_until = {(state == BookingState.Held ? HeldUntil : null)}, decided_by = {actorId},
                     reason = {reason}, version = version + 1
                 where id = {Id} and version = {Version}
                 """

@@ -52,12 +52,12 @@ public sealed class VenueBookings(
     public Job Job { get; } = new("venue-bookings", "释放超时未确认的场地", "Release unconfirmed venue bookings");
 
     /// <summary>Answers the booking's id. A series is one booking.</summary>
-    public Task<CommandOutcome> Book(Actor by, string id, BookVenue request) =>
-        commands.RunFor(by.Member, request.RequestId, $"book {id}", async now =>
+    public Task<CommandOutcome> Book(Actor actor, string id, BookVenue request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"book {id}", async now =>
         {
             if (
-                await venues.Visible(by, id) is not { } venue
-                || (await venues.UnitsFor(by)).All(it => it.Id != request.Unit)
+                await venues.Visible(actor, id) is not { } venue
+                || (await venues.UnitsFor(actor)).All(it => it.Id != request.Unit)
             )
             {
                 return Rulebook.NotFound;
@@ -73,7 +73,7 @@ public sealed class VenueBookings(
                 await database.First<string>(
                     $"""
                     select b.id from venue_booking b join venue_time t on t.booking = b.id
-                    where b.member = {by.Member} and b.venue = {id} and b.unit = {request.Unit}
+                    where b.member = {actor.Member} and b.venue = {id} and b.unit = {request.Unit}
                         and b.ends_at = {times[^1].To} and t.starts_at = {times[0].From} and t.holds = 1
                         and (select count(*) from venue_time where booking = b.id and holds = 1) = {times.Length}
                     """
@@ -100,28 +100,28 @@ public sealed class VenueBookings(
             // Nobody needs approval for a room that they keep themselves.
             var (booking, limit) = (Ids.New("vb-"), days.EndOf(now, HeldDays));
             DateTimeOffset? heldUntil =
-                !venue.Approves || Hosts.ActsFor(by, venue.Node) ? null
+                !venue.Approves || Hosts.ActsFor(actor, venue.Node) ? null
                 : limit < times[0].From ? limit
                 : times[0].From;
             var changes = venue
                 .Lock()
                 .Must($"update node set name = name where id = {request.Unit} and dissolved_at is null")
-                .Then(Insert(booking, id, request.Unit!, by.Member, purpose, times, heldUntil, now))
+                .Then(Insert(booking, id, request.Unit!, actor.Member, purpose, times, heldUntil, now))
                 .Must($"update venue_booking set version = version where id = {booking} and ({open}) <= {MaxOpen}")
                 .Answer(booking);
             return heldUntil is null ? changes : changes.TellDesk(venue.Node);
         });
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideBooking request) =>
-        commands.Run(by.Member, request.RequestId, $"decide {id} {request.Approve}", async now => await venues.Bookings(
+    public Task<Refusal?> Decide(Actor actor, string id, DecideBooking request) =>
+        commands.Run(actor.Member, request.RequestId, $"decide {id} {request.Approve}", async now => await venues.Bookings(
                 $"b.id = {id}"
             )
                 is not [var row]
                 ? Rulebook.NotFound
-            : row.Approval.Check(by) is { } refusal ? refusal
+            : row.Approval.Check(actor) is { } refusal ? refusal
             : row.State != BookingState.Held || row.HeldUntil <= now ? VenueRefusals.Decided.After(row.DeciderName)
             : Texts.Read(() => request.Reason, required: !request.Approve) is not { } reason ? ActivityRefusals.Reason
-            : row.Becomes(request.Approve ? BookingState.Booked : BookingState.Declined, by.Member, reason)
+            : row.Becomes(request.Approve ? BookingState.Booked : BookingState.Declined, actor.Member, reason)
                 .Audit(VenueActions.Decide, row.Node, row.Venue)
                 .Then(
                     await Tell(
@@ -133,25 +133,25 @@ public sealed class VenueBookings(
                     )
                 ));
 
-    public Task<Refusal?> Cancel(Actor by, string id, CancelBooking request) =>
-        commands.Run(by.Member, request.RequestId, $"cancel {id} {request.From}", async now =>
+    public Task<Refusal?> Cancel(Actor actor, string id, CancelBooking request) =>
+        commands.Run(actor.Member, request.RequestId, $"cancel {id} {request.From}", async now =>
         {
-            if (await venues.Bookings($"b.id = {id}") is not [var row] || !(row.IsOurs(by) || row.Approval.Admits(by)))
+            if (await venues.Bookings($"b.id = {id}") is not [var row] || !(row.IsOurs(actor) || row.Approval.Admits(actor)))
             {
                 return Rulebook.NotFound;
             }
 
-            return Texts.Read(() => request.Reason, required: !row.IsOurs(by)) is not { } reason ? ActivityRefusals.Reason
+            return Texts.Read(() => request.Reason, required: !row.IsOurs(actor)) is not { } reason ? ActivityRefusals.Reason
                 : await Release(
                     row,
                     it => it.From > now && it.From.Ms() == (request.From ?? it.From.Ms()),
-                    by,
+                    actor,
                     reason,
                     now
                 )
                     is not { } changes
                     ? VenueRefusals.Over
-                : row.IsOurs(by) ? changes
+                : row.IsOurs(actor) ? changes
                 : changes.Audit(VenueActions.Cancel, row.Node, row.Venue);
         });
 
@@ -216,7 +216,7 @@ public sealed class VenueBookings(
     internal async Task<Changes?> Release(
         BookingRow row,
         Func<TimeRange, bool> which,
-        Actor by,
+        Actor actor,
         string reason,
         DateTimeOffset now
     )
@@ -228,10 +228,10 @@ public sealed class VenueBookings(
         }
 
         var changes = lost.Aggregate(
-            row.Becomes(lost.Length == times.Count ? BookingState.Cancelled : row.State, by.Member, reason),
+            row.Becomes(lost.Length == times.Count ? BookingState.Cancelled : row.State, actor.Member, reason),
             (all, it) => all.May($"update venue_time set holds = 0 where booking = {row.Id} and starts_at = {it.From}")
         );
-        return row.Member == by.Member
+        return row.Member == actor.Member
             ? changes
             : changes.Then(await Tell(row, ActivityNews.VenueCancelled, lost, reason, now));
     }

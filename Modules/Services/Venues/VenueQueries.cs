@@ -87,13 +87,13 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
     /// <summary>Five decimals are a metre.</summary>
     private const int Decimals = 5;
 
-    public async Task<VenueList> List(Actor by)
+    public async Task<VenueList> List(Actor actor)
     {
         var now = clock.Now();
         VenueRow[] rows =
         [
-            .. (await Around(by.Path))
-                .OrderByDescending(it => it.Path.AsSpan().CommonPrefixLength(by.Path))
+            .. (await Around(actor.Path))
+                .OrderByDescending(it => it.Path.AsSpan().CommonPrefixLength(actor.Path))
                 .Take(MaxListed),
         ];
         return new VenueList(
@@ -104,7 +104,7 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
             Which(static it => it.Kind == VenueKind.Centre),
             Which(it => it.IsClosedAt(now)),
             await database.Query<HostUnit>(
-                $"select id, name from node where id in {Hosts.UnitsOf(by)} order by length(path), id"
+                $"select id, name from node where id in {Hosts.UnitsOf(actor)} order by length(path), id"
             )
         );
 
@@ -113,12 +113,12 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
     }
 
     /// <summary>The open centre that is nearest in the tree. Where there is none, a station stands in.</summary>
-    public async Task<OwnCentreView> CentreOf(Actor by) =>
+    public async Task<OwnCentreView> CentreOf(Actor actor) =>
         new(
-            (await Around(by.Path))
+            (await Around(actor.Path))
                 .Where(it => !it.IsClosedAt(clock.Now()))
                 .OrderBy(static it => it.Kind)
-                .ThenByDescending(it => it.Path.Split('/').Intersect(by.Path.Split('/')).Count())
+                .ThenByDescending(it => it.Path.Split('/').Intersect(actor.Path.Split('/')).Count())
                 .ThenBy(static it => it.Path.Length)
                 .Select(static it => new ActivityCentre(
                     it.Id,
@@ -132,9 +132,9 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
                 .FirstOrDefault()
         );
 
-    public async Task<VenueView?> View(Actor by, string id)
+    public async Task<VenueView?> View(Actor actor, string id)
     {
-        if (await Visible(by, id) is not { } row)
+        if (await Visible(actor, id) is not { } row)
         {
             return null;
         }
@@ -162,19 +162,19 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
             [.. closures],
             [.. taken.Select(static it => new TakenTime(it.From, it.To, it.State == BookingState.Held))],
             await Views(
-                by,
-                $"b.venue = {id} and ({Ours(by)} or ({row.IsKeptBy(by)} = 1 and b.state in ('Held', 'Booked')))"
+                actor,
+                $"b.venue = {id} and ({Ours(actor)} or ({row.IsKeptBy(actor)} = 1 and b.state in ('Held', 'Booked')))"
             ),
-            await UnitsFor(by),
-            row.IsKeptBy(by)
+            await UnitsFor(actor),
+            row.IsKeptBy(actor)
         );
     }
 
     /// <summary>
     /// The bookings of the reader and of the units that they act for, and the requests that they are to decide.
     /// </summary>
-    public async Task<BookingsView> Own(Actor by) =>
-        new(await Views(by, $"({Ours(by)} or (b.held_until is not null and v.node in {Hosts.UnitsOf(by)}))"));
+    public async Task<BookingsView> Own(Actor actor) =>
+        new(await Views(actor, $"({Ours(actor)} or (b.held_until is not null and v.node in {Hosts.UnitsOf(actor)}))"));
 
     async Task<IEnumerable<OpenRequest>> IApprovals.Requests(
         Actor officer,
@@ -194,18 +194,18 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
             );
 
     /// <summary>The units that the person acts for, and their own. A group books as its branch.</summary>
-    internal Task<IReadOnlyList<HostUnit>> UnitsFor(Actor by) =>
+    internal Task<IReadOnlyList<HostUnit>> UnitsFor(Actor actor) =>
         database.Query<HostUnit>(
             $"""
             select id, name from node
             where id in (select case when kind = 'Group' then parent else id end from node
-                where id in {Hosts.UnitsOf(by).Append(by.Branch.Id).ToArray()})
+                where id in {Hosts.UnitsOf(actor).Append(actor.Branch.Id).ToArray()})
             order by length(path) desc, id
             """
         );
 
-    internal async Task<VenueRow?> Visible(Actor by, string id) =>
-        await Read($"v.id = {id} and {SameRoot(by.Path)}") is [var row] ? row : null;
+    internal async Task<VenueRow?> Visible(Actor actor, string id) =>
+        await Read($"v.id = {id} and {SameRoot(actor.Path)}") is [var row] ? row : null;
 
     internal Task<IReadOnlyList<VenueRow>> Around(string path) => Read(SameRoot(path));
 
@@ -257,10 +257,10 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
         return $"n.path >= {root} and n.path < {Paths.End(root)}";
     }
 
-    private static Sql Ours(Actor by) => $"(b.member = {by.Member} or b.unit in {Hosts.UnitsOf(by)})";
+    private static Sql Ours(Actor actor) => $"(b.member = {actor.Member} or b.unit in {Hosts.UnitsOf(actor)})";
 
     /// <summary>Until the day of their last time is over.</summary>
-    private async Task<BookingView[]> Views(Actor by, Sql which)
+    private async Task<BookingView[]> Views(Actor actor, Sql which)
     {
         var rows = await Bookings(
             $"b.ends_at > {calendar.At(calendar.DateOf(clock.Now()), TimeOnly.MinValue)} and {which}"
@@ -289,8 +289,8 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
                 ],
                 it.HeldUntil,
                 it.Reason,
-                it.IsOurs(by),
-                it.State == BookingState.Held && it.Approval.Admits(by)
+                it.IsOurs(actor),
+                it.State == BookingState.Held && it.Approval.Admits(actor)
             )),
         ];
     }

@@ -14,49 +14,49 @@ public sealed class VenueRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/venues", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.List(by)));
-        api.MapLazyPost("/venues", async (AddVenue request, Acting by, VenueService venues) =>
-                ActivityRoutes.Made(await venues.Add(by, request))
+        api.MapLazyGet("/venues", async (Acting acting, VenueQueries venues) => Answers.Ok(await venues.List(acting)));
+        api.MapLazyPost("/venues", async (AddVenue request, Acting acting, VenueService venues) =>
+                ActivityRoutes.Made(await venues.Add(acting, request))
             )
             .Creates();
-        api.MapLazyGet("/venues/{id}", async (string id, Acting by, VenueQueries venues) =>
-            Answers.Found(await venues.View(by, id))
+        api.MapLazyGet("/venues/{id}", async (string id, Acting acting, VenueQueries venues) =>
+            Answers.Found(await venues.View(acting, id))
         );
-        api.MapLazyPost("/venues/{id}", async (string id, ChangeVenue request, Acting by, VenueService venues) =>
-            Answers.Done(await venues.Change(by, id, request))
+        api.MapLazyPost("/venues/{id}", async (string id, ChangeVenue request, Acting acting, VenueService venues) =>
+            Answers.Done(await venues.Change(acting, id, request))
         );
-        api.MapLazyPost("/venues/{id}/close", async (string id, CloseVenue request, Acting by, VenueService venues) =>
-            Answers.Done(await venues.Close(by, id, request))
+        api.MapLazyPost("/venues/{id}/close", async (string id, CloseVenue request, Acting acting, VenueService venues) =>
+            Answers.Done(await venues.Close(acting, id, request))
         );
-        api.MapLazyPost("/venues/{id}/book", async (string id, BookVenue request, Acting by, VenueBookings bookings) =>
-                ActivityRoutes.Made(await bookings.Book(by, id, request))
+        api.MapLazyPost("/venues/{id}/book", async (string id, BookVenue request, Acting acting, VenueBookings bookings) =>
+                ActivityRoutes.Made(await bookings.Book(acting, id, request))
             )
             .Creates();
 
-        api.MapLazyGet("/me/centre", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.CentreOf(by)));
-        api.MapLazyGet("/venue-bookings", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.Own(by)));
+        api.MapLazyGet("/me/centre", async (Acting acting, VenueQueries venues) => Answers.Ok(await venues.CentreOf(acting)));
+        api.MapLazyGet("/venue-bookings", async (Acting acting, VenueQueries venues) => Answers.Ok(await venues.Own(acting)));
         api.MapLazyPost(
             "/venue-bookings/{id}/decide",
-            async (string id, DecideBooking request, Acting by, VenueBookings bookings) =>
-                Answers.Done(await bookings.Decide(by, id, request))
+            async (string id, DecideBooking request, Acting acting, VenueBookings bookings) =>
+                Answers.Done(await bookings.Decide(acting, id, request))
         );
         api.MapLazyPost(
             "/venue-bookings/{id}/cancel",
-            async (string id, CancelBooking request, Acting by, VenueBookings bookings) =>
-                Answers.Done(await bookings.Cancel(by, id, request))
+            async (string id, CancelBooking request, Acting acting, VenueBookings bookings) =>
+                Answers.Done(await bookings.Cancel(acting, id, request))
         );
 
         api.MapLazyPost("/nodes/{id}/venues", Import).TakesTable();
-        api.MapLazyGet("/nodes/{id}/circle", async (string id, string? q, Acting by, Circle circle) =>
-            Answers.Found(await circle.View(by, id, q))
+        api.MapLazyGet("/nodes/{id}/circle", async (string id, string? q, Acting acting, Circle circle) =>
+            Answers.Found(await circle.View(acting, id, q))
         );
         api.MapLazyPost(
             "/nodes/{id}/registered-place",
-            async (string id, SetRegisteredPlace request, Acting by, Circle circle) =>
-                Answers.Done(await circle.Set(by, id, request))
+            async (string id, SetRegisteredPlace request, Acting acting, Circle circle) =>
+                Answers.Done(await circle.Set(acting, id, request))
         );
-        api.MapLazyPost("/circle-policy", async (SetCirclePolicy request, Acting by, Circle circle) =>
-            Answers.Done(await circle.Set(by, request))
+        api.MapLazyPost("/circle-policy", async (SetCirclePolicy request, Acting acting, Circle circle) =>
+            Answers.Done(await circle.Set(acting, request))
         );
     }
 
@@ -65,7 +65,7 @@ public sealed class VenueRoutes : IRoutes
         string? system,
         string? requestId,
         bool? check,
-        Acting by,
+        Acting acting,
         VenueSheet sheet,
         HttpContext context
     )
@@ -73,9 +73,9 @@ public sealed class VenueRoutes : IRoutes
         CoordinateSystem? named = Enum.GetValues<CoordinateSystem>()
             .Cast<CoordinateSystem?>()
             .FirstOrDefault(it => $"{it}".Equals(system, StringComparison.OrdinalIgnoreCase));
-        return VenueSheet.Validate(by, id, named)
+        return VenueSheet.Validate(acting, id, named)
             ?? await TableUpload.Take<VenuesImported>(context, MaxFile, VenueRefusals.File, async (file, choices) =>
-                Answers.Either(await sheet.Import(by, requestId, id, named!.Value, file, choices, write: check != true))
+                Answers.Either(await sheet.Import(acting, requestId, id, named!.Value, file, choices, write: check != true))
             );
     }
 }

@@ -39,12 +39,12 @@ public sealed class VenueService(
     private const int IdLength = 13;
 
     /// <summary>Answers the venue's id.</summary>
-    public Task<CommandOutcome> Add(Actor by, AddVenue request) =>
-        commands.RunFor(by.Member, request.RequestId, $"add venue {request.Node}", _ =>
+    public Task<CommandOutcome> Add(Actor actor, AddVenue request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"add venue {request.Node}", _ =>
         {
             var id = NewId();
             return Task.FromResult(
-                !Hosts.ActsFor(by, request.Node) ? Rulebook.NotFound
+                !Hosts.ActsFor(actor, request.Node) ? Rulebook.NotFound
                 : Clean(request.Plan) is not { } plan ? VenueRefusals.Plan
                 : Insert(id, request.Node!, plan)
                     .Answer(id)
@@ -54,20 +54,20 @@ public sealed class VenueService(
         });
 
     /// <summary>Bookings that were made stay, also outside the new hours.</summary>
-    public Task<Refusal?> Change(Actor by, string id, ChangeVenue request) =>
-        commands.Run(by.Member, request.RequestId, $"change {id} {request.Version}", async _ => await venues.Visible(by, id)
+    public Task<Refusal?> Change(Actor actor, string id, ChangeVenue request) =>
+        commands.Run(actor.Member, request.RequestId, $"change {id} {request.Version}", async _ => await venues.Visible(actor, id)
                 is not { } row
-            || !row.IsKeptBy(by)
+            || !row.IsKeptBy(actor)
                 ? Rulebook.NotFound
             : Clean(request.Plan) is not { } plan ? VenueRefusals.Plan
             : request.Version != row.Version ? VenueRefusals.Changed
             : Update(row, plan).Audit(VenueActions.Save, row.Node, id).TellOpenPages(VenueRow.Notice, id));
 
     /// <summary>Cancels what is booked for those days in the same commit. Other closures stay.</summary>
-    public Task<Refusal?> Close(Actor by, string id, CloseVenue request) =>
-        commands.Run(by.Member, request.RequestId, $"close {id}", async now =>
+    public Task<Refusal?> Close(Actor actor, string id, CloseVenue request) =>
+        commands.Run(actor.Member, request.RequestId, $"close {id}", async now =>
         {
-            if (await venues.Visible(by, id) is not { } row || !row.IsKeptBy(by))
+            if (await venues.Visible(actor, id) is not { } row || !row.IsKeptBy(actor))
             {
                 return Rulebook.NotFound;
             }
@@ -103,7 +103,7 @@ public sealed class VenueService(
                 )
             )
             {
-                changes.Then(await bookings.Release(booking, lost.Overlaps, by, reason, now) ?? new Changes());
+                changes.Then(await bookings.Release(booking, lost.Overlaps, actor, reason, now) ?? new Changes());
             }
 
             changes

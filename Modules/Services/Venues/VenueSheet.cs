@@ -105,15 +105,15 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
     };
 
     /// <summary>What can be refused before the file is read.</summary>
-    public static Refusal? Validate(Actor by, string node, CoordinateSystem? system) =>
-        !Hosts.ActsFor(by, node) ? Rulebook.NotFound
+    public static Refusal? Validate(Actor actor, string node, CoordinateSystem? system) =>
+        !Hosts.ActsFor(actor, node) ? Rulebook.NotFound
         : system is null ? VenueRefusals.System
         : null;
 
     /// <param name="system">Of all coordinates in the table.</param>
     /// <param name="write">False only checks the file, and answers whatever is wrong with it in the preview.</param>
     public async Task<(Refusal? Refusal, VenuesImported? Done)> Import(
-        Actor by,
+        Actor actor,
         string? request,
         string node,
         CoordinateSystem system,
@@ -122,7 +122,7 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
         bool write = true
     )
     {
-        if (Validate(by, node, system) is { } refused)
+        if (Validate(actor, node, system) is { } refused)
         {
             return (refused, null);
         }
@@ -133,7 +133,7 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
             return (null, read);
         }
 
-        var (refusal, result) = await commands.RunFor(by.Member, request, $"import venues {node}", async _ =>
+        var (refusal, result) = await commands.RunFor(actor.Member, request, $"import venues {node}", async _ =>
         {
             var (changes, now) = await Read(node, system, file, choices);
             return now.Preview.Problems.Length > 0

@@ -58,27 +58,27 @@ public sealed class Quotas(
             $"select * from volunteer_policy where year <= {year} order by version desc limit 1"
         ) ?? Default;
 
-    public async Task<QuotasView> View(Actor by, string? word = null) =>
+    public async Task<QuotasView> View(Actor actor, string? word = null) =>
         new(
             calendar.DateOf(clock.Now()).Year,
             await database.Query<VolunteerQuota>(
-                $"select q.*, n.name from volunteer_quota q join node n on n.id = q.node where n.dissolved_at is null and {Hosts.Organised(by)} order by n.path, q.version"
+                $"select q.*, n.name from volunteer_quota q join node n on n.id = q.node where n.dissolved_at is null and {Hosts.Organised(actor)} order by n.path, q.version"
             ),
             await PolicyOf(int.MaxValue),
-            await Units(by, word),
-            Rights.AuthorizePolicy(by) is null
+            await Units(actor, word),
+            Rights.AuthorizePolicy(actor) is null
         );
 
     /// <summary>
     /// The level above sets it. A quota changes from the next year; only where there is none yet may it begin with this
     /// one.
     /// </summary>
-    public Task<Refusal?> Set(Actor by, SetQuota request) =>
-        commands.Run(by.Member, request.RequestId, $"quota {request.Node} {request.Version}", async now =>
+    public Task<Refusal?> Set(Actor actor, SetQuota request) =>
+        commands.Run(actor.Member, request.RequestId, $"quota {request.Node} {request.Version}", async now =>
         {
             if (
                 await organisation.Node(request.Node ?? "", default) is not { Kind: not NodeKind.Group } node
-                || (Rights.IsRoot(node.Path) ? Rights.AuthorizePersonnel(by, node.Path) : Rights.AuthorizeSuperior(by, node.Path))
+                || (Rights.IsRoot(node.Path) ? Rights.AuthorizePersonnel(actor, node.Path) : Rights.AuthorizeSuperior(actor, node.Path))
                     is not null
             )
             {
@@ -103,8 +103,8 @@ public sealed class Quotas(
                     );
         });
 
-    public Task<Refusal?> Set(Actor by, SetStintPolicy request) =>
-        commands.Run(by.Member, request.RequestId, $"stint-policy {request.Version}", async now => Rights.AuthorizePolicy(by)
+    public Task<Refusal?> Set(Actor actor, SetStintPolicy request) =>
+        commands.Run(actor.Member, request.RequestId, $"stint-policy {request.Version}", async now => Rights.AuthorizePolicy(actor)
                 is { } refusal
                 ? refusal
             : request.Minutes is < MinMinutes or > MaxMinutes || Texts.Required(() => request.Source) is not { } source
@@ -112,7 +112,7 @@ public sealed class Quotas(
             : request.Year != calendar.DateOf(now).Year + 1 ? StintRefusals.QuotaYear
             : request.Version != (await PolicyOf(int.MaxValue)).Version ? StintRefusals.QuotaChanged
             : new Changes()
-                .Audit(VolunteeringActions.Policy, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node)
+                .Audit(VolunteeringActions.Policy, actor.Offices.First(static it => Rights.IsRoot(it.Path)).Node)
                 .Must(
                     $"insert into volunteer_policy (version, year, minutes, source) values ({request.Version + 1}, {request.Year}, {request.Minutes}, {source})"
                 ));
@@ -149,11 +149,11 @@ public sealed class Quotas(
     }
 
     /// <summary>A group has its branch's quota, else a branch could set its own by way of its groups.</summary>
-    private Task<IReadOnlyList<HostUnit>> Units(Actor by, string? word)
+    private Task<IReadOnlyList<HostUnit>> Units(Actor actor, string? word)
     {
         string[] posts =
         [
-            .. by.Offices.Where(it => Rights.AuthorizePersonnel(by, it.Path) is null).Select(static it => it.Node),
+            .. actor.Offices.Where(it => Rights.AuthorizePersonnel(actor, it.Path) is null).Select(static it => it.Node),
         ];
         return database.Query<HostUnit>(
             $"""

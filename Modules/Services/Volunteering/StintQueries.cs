@@ -51,9 +51,9 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
     private DateOnly Today => calendar.DateOf(clock.Now());
 
     /// <summary>Null for a year in which nothing can have been.</summary>
-    public async Task<VolunteerYear?> Of(Actor by, int? requested = null)
+    public async Task<VolunteerYear?> Of(Actor actor, int? requested = null)
     {
-        var (member, year) = (by.Member, requested ?? Today.Year);
+        var (member, year) = (actor.Member, requested ?? Today.Year);
         if (year < 2000 || year > Today.Year)
         {
             return null;
@@ -66,7 +66,7 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
             .ToHashSet();
         return new VolunteerYear(
             year,
-            Rights.IsPartyMember(by.Category) ? owed.Stints : 0,
+            Rights.IsPartyMember(actor.Category) ? owed.Stints : 0,
             owed.Months,
             await Done(member, year),
             all.Where(static it => it.State == StintState.Confirmed).Sum(static it => it.Minutes),
@@ -76,19 +76,19 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
     }
 
     /// <summary>The confirmation is the certificate: for the person and for the host that issued it.</summary>
-    public async Task<Stint?> Certificate(Actor by, string id) =>
+    public async Task<Stint?> Certificate(Actor actor, string id) =>
         await One(id) is { State: StintState.Confirmed } stint
-        && (stint.Member == by.Member || Hosts.ActsFor(by, stint.Host))
+        && (stint.Member == actor.Member || Hosts.ActsFor(actor, stint.Host))
             ? stint
             : null;
 
     /// <summary>What waits for the officer's units, and what they confirmed in the past year.</summary>
-    public async Task<HostedStints> Hosted(Actor by)
+    public async Task<HostedStints> Hosted(Actor actor)
     {
         var stints = await Read(
             $"""
-            s.member <> {Flow.Stint.Barred(by)} and (({WaitsAt(by)})
-                or (s.host in {Hosts.UnitsOf(by)} and s.state = 'Confirmed' and s.day > {Today.AddYears(-1)}))
+            s.member <> {Flow.Stint.Barred(actor)} and (({WaitsAt(actor)})
+                or (s.host in {Hosts.UnitsOf(actor)} and s.state = 'Confirmed' and s.day > {Today.AddYears(-1)}))
             """
         );
         return new HostedStints([.. stints.Select(static it => it.Host).Distinct()], stints);
@@ -98,7 +98,7 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
     /// For a secretary, of their own branch alone, in name order. A secretary who heads the person's enterprise is the
     /// employer, and does not see them.
     /// </summary>
-    public async Task<ShortBranch[]> Short(Actor by)
+    public async Task<ShortBranch[]> Short(Actor actor)
     {
         var (year, min, branches) = (
             Today.Year,
@@ -107,7 +107,7 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
         );
         string[] own =
         [
-            .. by
+            .. actor
                 .Offices.Where(static it => it.Role == Role.Secretary && !OutsideTree.IsOutside(it.Path))
                 .Select(static it => it.Node),
         ];
@@ -129,7 +129,7 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
                         where (n.id = {node} or (n.parent = {node} and n.kind = 'Group')) and {Rosters.PartyMember}
                             and not exists (
                             select 1 from enterprise e join enterprise_member d on d.enterprise = e.id
-                                where e.holder = {by.Member} and d.member = m.id and d.ended_at is null)
+                                where e.holder = {actor.Member} and d.member = m.id and d.ended_at is null)
                         order by m.name, m.id
                         """
                     );

@@ -86,25 +86,25 @@ public sealed class Stints(
     private const int MaxReported = 5;
     private const int MaxMinutes = 16 * 60;
 
-    public Task<Refusal?> Report(Actor by, ReportStint request) =>
-        commands.Run(by.Member, request.RequestId, $"stint {request.Host}", async now =>
+    public Task<Refusal?> Report(Actor actor, ReportStint request) =>
+        commands.Run(actor.Member, request.RequestId, $"stint {request.Host}", async now =>
         {
-            Sql waiting = $"select count(*) from stint where member = {by.Member} and state = {StintState.Reported}";
+            Sql waiting = $"select count(*) from stint where member = {actor.Member} and state = {StintState.Reported}";
             var id = Ids.New("st-");
             return Checked(request.Facts, now) is not { } facts ? StintRefusals.Facts
                 : !await hosts.Exist(request.Host ?? "") ? StintRefusals.Host
-                : (await Entered([by.Member], request.Host!, facts)).Count > 0 ? StintRefusals.Twice
+                : (await Entered([actor.Member], request.Host!, facts)).Count > 0 ? StintRefusals.Twice
                 : await database.First<long>(waiting) >= MaxReported ? StintRefusals.StintsOpen
-                : Insert(id, by.Member, request.Host!, facts, null, now)
+                : Insert(id, actor.Member, request.Host!, facts, null, now)
                     .Must($"update stint set at = at where id = {id} and ({waiting}) <= {MaxReported}")
                     .TellDesk(request.Host!);
         });
 
-    public Task<Refusal?> Enter(Actor by, EnterStints request) =>
-        commands.Run(by.Member, request.RequestId, $"stints {request.Subject}", async now =>
+    public Task<Refusal?> Enter(Actor actor, EnterStints request) =>
+        commands.Run(actor.Member, request.RequestId, $"stints {request.Subject}", async now =>
         {
             if (
-                (await places.Roster(by, request.Subject ?? "") ?? await projects.Roster(by, request.Subject ?? ""))
+                (await places.Roster(actor, request.Subject ?? "") ?? await projects.Roster(actor, request.Subject ?? ""))
                 is not { } roster
             )
             {
@@ -114,7 +114,7 @@ public sealed class Stints(
             var (members, facts) = (request.Members ?? [], Checked(request.Facts, now));
             var refusal =
                 facts is null ? StintRefusals.Facts
-                : Approval.Bars(by, members) ? StintRefusals.Own
+                : Approval.Bars(actor, members) ? StintRefusals.Own
                 : members.Length == 0
                 || members.Except(roster.People.Where(static it => it.Placed).Select(static it => it.Member)).Any()
                     ? StintRefusals.People
@@ -127,10 +127,10 @@ public sealed class Stints(
             string[] fresh = [.. members.Except(await Entered(members, roster.Node, facts!))];
             Sql people = $"select id from member where id in {fresh}";
             Sql confirmed =
-                $"select member from stint where host = {roster.Node} and state = {StintState.Confirmed} and decided_by = {by.Member} and at = {now}";
+                $"select member from stint where host = {roster.Node} and state = {StintState.Confirmed} and decided_by = {actor.Member} and at = {now}";
             return fresh
                 .Aggregate(new Changes(), (changes, member) =>
-                    changes.Then(Insert(Ids.New("st-"), member, roster.Node, facts!, by.Member, now))
+                    changes.Then(Insert(Ids.New("st-"), member, roster.Node, facts!, actor.Member, now))
                 )
                 .Audit(VolunteeringActions.Confirm, roster.Node, request.Subject!)
                 .Then(
@@ -142,17 +142,17 @@ public sealed class Stints(
                 );
         });
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideStint request) =>
-        commands.Run(by.Member, request.RequestId, $"decide {id} {request.Confirm}", async now => await stints.One(id)
+    public Task<Refusal?> Decide(Actor actor, string id, DecideStint request) =>
+        commands.Run(actor.Member, request.RequestId, $"decide {id} {request.Confirm}", async now => await stints.One(id)
                 is not { } stint
                 ? Rulebook.NotFound
-            : ApprovalOf(stint).Check(by) is { } refusal ? refusal
+            : ApprovalOf(stint).Check(actor) is { } refusal ? refusal
             : stint.State != StintState.Reported && (request.Confirm || stint.State != StintState.Confirmed)
                 ? StintRefusals.Decided
             : Texts.Read(() => request.Reason, required: !request.Confirm) is not { } reason ? ActivityRefusals.Reason
             : Becomes(stint, request.Confirm ? StintState.Confirmed : StintState.Refused)
                 .Must(
-                    $"update stint set answer = {reason}, decided_by = {by.Member}, decided_at = {now} where id = {id}"
+                    $"update stint set answer = {reason}, decided_by = {actor.Member}, decided_at = {now} where id = {id}"
                 )
                 .Audit(request.Confirm ? VolunteeringActions.Confirm : VolunteeringActions.Refuse, stint.Host, id)
                 .Then(
@@ -168,9 +168,9 @@ public sealed class Stints(
                     )
                 ));
 
-    public Task<Refusal?> Withdraw(Actor by, string id, ActivityRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async _ => await stints.One(id) is not { } stint
-            || stint.Member != by.Member
+    public Task<Refusal?> Withdraw(Actor actor, string id, ActivityRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async _ => await stints.One(id) is not { } stint
+            || stint.Member != actor.Member
                 ? Rulebook.NotFound
             : stint.State != StintState.Reported ? StintRefusals.Decided
             : Becomes(stint, StintState.Withdrawn));
@@ -198,7 +198,7 @@ public sealed class Stints(
         new(Flow.Stint, StintRefusals.Own)
         {
             Concerned = [stint.Member],
-            Officer = by => Hosts.ActsFor(by, stint.Host) || Hosts.ActsFor(by, stint.Desk) ? null : Rulebook.NotFound,
+            Officer = actor => Hosts.ActsFor(actor, stint.Host) || Hosts.ActsFor(actor, stint.Desk) ? null : Rulebook.NotFound,
         };
 
     // Certificates keep the name of the unit that issued them; what still waits goes to whoever can confirm it.

@@ -16,25 +16,25 @@ public sealed class TopicRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/topics", async (string? after, Acting by, Topics topics, CancellationToken cancellation) =>
-                Answers.Ok(await topics.List(by, after, cancellation))
+        api.MapLazyGet("/topics", async (string? after, Acting acting, Topics topics, CancellationToken cancellation) =>
+                Answers.Ok(await topics.List(acting, after, cancellation))
             )
             .Shows(Shown.Published);
-        api.MapLazyPost("/topics", async (OpenTopic request, Acting by, Topics topics) =>
-            await topics.Open(by, request) is var (refusal, id) && refusal is null
+        api.MapLazyPost("/topics", async (OpenTopic request, Acting acting, Topics topics) =>
+            await topics.Open(acting, request) is var (refusal, id) && refusal is null
                 ? Answers.Ok(new OpenedTopic(id))
                 : refusal
         );
         api.MapLazyGet(
                 "/topics/{id}",
-                async (string id, Acting by, TopicTitles titles, CancellationToken cancellation) =>
-                    Answers.Found(await titles.WithHistory(by, id, cancellation))
+                async (string id, Acting acting, TopicTitles titles, CancellationToken cancellation) =>
+                    Answers.Found(await titles.WithHistory(acting, id, cancellation))
             )
             .Shows(Shown.Published);
         api.MapLazyPost(
             "/topics/{id}/title",
-            async (string id, CorrectTopicTitle request, Acting by, TopicTitles titles) =>
-                Answers.Done(await titles.Correct(by, id, request))
+            async (string id, CorrectTopicTitle request, Acting acting, TopicTitles titles) =>
+                Answers.Done(await titles.Correct(acting, id, request))
         );
         api.MapLazyGet(
                 "/topics/{id}/replies",
@@ -43,10 +43,10 @@ public sealed class TopicRoutes : IRoutes
                     long? before,
                     long? root,
                     long? after,
-                    Acting by,
+                    Acting acting,
                     Reflections threads,
                     CancellationToken cancellation
-                ) => Answers.Found(await threads.Page(by, id, before, root, after ?? 0, cancellation))
+                ) => Answers.Found(await threads.Page(acting, id, before, root, after ?? 0, cancellation))
             )
             .Shows(Shown.Published);
         api.MapLazyGet(
@@ -54,11 +54,11 @@ public sealed class TopicRoutes : IRoutes
                 async (
                     string id,
                     string? known,
-                    Acting by,
+                    Acting acting,
                     Reflections threads,
                     FlagReader flags,
                     CancellationToken cancellation
-                ) => await flags.Read(id, by, await threads.Officer(by, id), known, cancellation)
+                ) => await flags.Read(id, acting, await threads.Officer(acting, id), known, cancellation)
             )
             .Shows(Shown.Published, MessageActions.ReadFlags)
             .Produces<FlagsView>()

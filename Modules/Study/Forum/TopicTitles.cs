@@ -16,15 +16,15 @@ public sealed record CorrectTopicTitle(
 public sealed class TopicTitles(CommandRunner commands, HubDatabase database, Topics topics, Amendments amendments)
     : IFeature
 {
-    public Task<Refusal?> Correct(Actor by, string id, CorrectTopicTitle request) =>
-        commands.Run(by.Member, request.RequestId, $"title {id}", async now =>
+    public Task<Refusal?> Correct(Actor actor, string id, CorrectTopicTitle request) =>
+        commands.Run(actor.Member, request.RequestId, $"title {id}", async now =>
         {
-            if (await topics.One(by, id) is not { Title: { Length: > 0 } was })
+            if (await topics.One(actor, id) is not { Title: { Length: > 0 } was })
             {
                 return Rulebook.NotFound;
             }
 
-            if (await AuthorIfEditable(by, id) is not { } author)
+            if (await AuthorIfEditable(actor, id) is not { } author)
             {
                 return TopicRefusals.TitleOwner;
             }
@@ -48,13 +48,13 @@ public sealed class TopicTitles(CommandRunner commands, HubDatabase database, To
             return new Changes()
                 .Must($"update forum_topic set title = {title} where id = {id} and title = {was}")
                 .TellOpenPages(Topic.Notice, "")
-                .Then(record.By(by, request.Reason, now));
+                .Then(record.By(actor, request.Reason, now));
         });
 
-    public async Task<Topic?> WithHistory(Actor by, string id, CancellationToken cancellation)
+    public async Task<Topic?> WithHistory(Actor actor, string id, CancellationToken cancellation)
     {
-        var topic = await topics.One(by, id, cancellation);
-        if (topic is not { Title.Length: > 0 } || await AuthorIfEditable(by, id) is null)
+        var topic = await topics.One(actor, id, cancellation);
+        if (topic is not { Title.Length: > 0 } || await AuthorIfEditable(actor, id) is null)
         {
             return topic;
         }
@@ -66,11 +66,11 @@ public sealed class TopicTitles(CommandRunner commands, HubDatabase database, To
         };
     }
 
-    private async Task<string?> AuthorIfEditable(Actor by, string id)
+    private async Task<string?> AuthorIfEditable(Actor actor, string id)
     {
         var (author, path) = await database.First<(string, string)>(
             $"select t.member, n.path from forum_topic t join node n on n.id = t.node where t.id = {id}"
         );
-        return author == by.Member || Rights.AuthorizeOfficer(by, path) is null ? author : null;
+        return author == actor.Member || Rights.AuthorizeOfficer(actor, path) is null ? author : null;
     }
 }

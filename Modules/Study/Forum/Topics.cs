@@ -15,8 +15,8 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
 {
     private const int MaxDaily = 5;
 
-    public Task<CommandOutcome> Open(Actor by, OpenTopic request) =>
-        commands.RunFor(by.Member, request.RequestId, $"topic {request.Node}", async now =>
+    public Task<CommandOutcome> Open(Actor actor, OpenTopic request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"topic {request.Node}", async now =>
         {
             var (id, title, text) = (
                 RoomId.New(RoomKind.Topic),
@@ -27,26 +27,26 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
                 Topic.Opening,
                 EntryKind.Message,
                 now,
-                by.Member,
-                by.Name,
+                actor.Member,
+                actor.Name,
                 request.RequestId,
                 Text: text
             );
-            Sql today = $"select count(*) from forum_topic where member = {by.Member} and at > {now.AddDays(-1)}";
-            return !PlacesOf(by).Contains(request.Node) ? Rulebook.NotFound
+            Sql today = $"select count(*) from forum_topic where member = {actor.Member} and at > {now.AddDays(-1)}";
+            return !PlacesOf(actor).Contains(request.Node) ? Rulebook.NotFound
                 : title is null || text is null ? TopicRefusals.Text
                 : await database.First<long>(today) >= MaxDaily ? TopicRefusals.TopicsToday
                 : new Changes()
                     .Must(
-                        $"insert into forum_topic (id, node, member, title, at, active_at) select {id}, {request.Node}, {by.Member}, {title}, {now}, {now} where ({today}) < {MaxDaily}"
+                        $"insert into forum_topic (id, node, member, title, at, active_at) select {id}, {request.Node}, {actor.Member}, {title}, {now}, {now} where ({today}) < {MaxDaily}"
                     )
                     .Must(ThreadRows.Create(id, opening.Seq, 0, now))
-                    .Must(ThreadRows.Begin(id, opening, by.Member, now))
+                    .Must(ThreadRows.Begin(id, opening, actor.Member, now))
                     .Must(
                         $"""
                         insert into reflection (item, seq, member, nth, root, worth, at)
-                        select {id}, {opening.Seq}, {by.Member}, coalesce(max(nth), 0) + 1, {opening.Seq},
-                            {Worth.Nothing}, {now} from reflection where member = {by.Member}
+                        select {id}, {opening.Seq}, {actor.Member}, coalesce(max(nth), 0) + 1, {opening.Seq},
+                            {Worth.Nothing}, {now} from reflection where member = {actor.Member}
                         on conflict do nothing
                         """
                     )
@@ -55,13 +55,13 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
         });
 
     /// <summary>The latest activity first.</summary>
-    public async Task<TopicsView> List(Actor by, string? after, CancellationToken cancellation = default)
+    public async Task<TopicsView> List(Actor actor, string? after, CancellationToken cancellation = default)
     {
         var (at, id) =
             after?.Split('.') is [var ms, var last] && long.TryParse(ms, out var parsed)
                 ? (parsed, last)
                 : (long.MaxValue, "");
-        var places = PlacesOf(by);
+        var places = PlacesOf(actor);
         Sql latest = $"""
             t.id in (
                 select x.id from forum_topic x join reflection r on r.item = x.id and r.seq = {Topic.Opening}
@@ -82,19 +82,19 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
         );
     }
 
-    public async Task<Topic?> One(Actor by, string id, CancellationToken cancellation = default) =>
-        (await Enter(by, id), await Read($"t.id = {id}", cancellation)) is (not null, [var topic]) ? topic : null;
+    public async Task<Topic?> One(Actor actor, string id, CancellationToken cancellation = default) =>
+        (await Enter(actor, id), await Read($"t.id = {id}", cancellation)) is (not null, [var topic]) ? topic : null;
 
     /// <summary>
     /// Null: it is not for them. Officers above its node don't have it in their list, but can come to moderate.
     /// </summary>
-    internal async Task<ThreadDoor?> Enter(Actor by, string id) =>
+    internal async Task<ThreadDoor?> Enter(Actor actor, string id) =>
         await database.First<(string Node, string Path)?>(
             $"select n.id, n.path from forum_topic t join node n on n.id = t.node where t.id = {id}"
         )
             is var (node, path)
-        && (Rights.AuthorizeOfficer(by, path) is null) is var officer
-        && (officer || by.Member == LateAppeals.Hub.Member || PlacesOf(by).Contains(node))
+        && (Rights.AuthorizeOfficer(actor, path) is null) is var officer
+        && (officer || actor.Member == LateAppeals.Hub.Member || PlacesOf(actor).Contains(node))
             ? new ThreadDoor(officer) { Path = path }
             : null;
 
@@ -128,13 +128,13 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
         changes.May($"update forum_topic set node = {into} where node = {node}");
 
     /// <summary>The nodes that the member belongs to or holds a post at, and all above them.</summary>
-    private static string[] PlacesOf(Actor by) =>
+    private static string[] PlacesOf(Actor actor) =>
         [
-            .. by
+            .. actor
                 .Memberships.Where(static it => !it.Terms.HasFlag(MembershipTerms.Suspended))
                 .Select(static it => it.Path)
-                .Prepend(by.Path)
-                .Concat(by.Offices.Select(static it => it.Path))
+                .Prepend(actor.Path)
+                .Concat(actor.Offices.Select(static it => it.Path))
                 .SelectMany(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries).Reverse())
                 .Except([OutsideTree.NoBranch]),
         ];

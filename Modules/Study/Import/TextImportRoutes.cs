@@ -19,7 +19,7 @@ public sealed class TextImportRoutes : IRoutes
         string id,
         string? name,
         HttpContext context,
-        Acting by,
+        Acting acting,
         StudyService study,
         StudyPictures pictures,
         UploadAllowance allowance,
@@ -29,7 +29,7 @@ public sealed class TextImportRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await study.AuthorizeEdit(by, id, cancellation) is { } refusal)
+        if (await study.AuthorizeEdit(acting, id, cancellation) is { } refusal)
         {
             return refusal;
         }
@@ -46,7 +46,7 @@ public sealed class TextImportRoutes : IRoutes
         }
 
         using var turn = await allowance.ReserveAsync(
-            by.Actor.Member,
+            acting.Actor.Member,
             context.Request.ContentLength ?? TextImport.MaxFileBytes,
             ownLimit: false,
             cancellation
@@ -71,7 +71,7 @@ public sealed class TextImportRoutes : IRoutes
         {
             var prose = await documents.ConvertAsync(spool, name, cancellation);
             return await prose.Finish(picture =>
-                pictures.Store(by.Actor.Member, id, picture.Jpeg, picture.Width, picture.Height, cancellation)
+                pictures.Store(acting.Actor.Member, id, picture.Jpeg, picture.Width, picture.Height, cancellation)
             );
         }
         catch (ImportRefusedException refused)

@@ -29,12 +29,12 @@ public sealed class LessonCalls(
 
     private DateOnly Today => calendar.DateOf(clock.GetUtcNow());
 
-    public Task<Refusal?> Open(Actor by, CallForLessons request) =>
-        commands.Run(by.Member, request.RequestId, $"call for lessons {request.Node}", async _ =>
+    public Task<Refusal?> Open(Actor actor, CallForLessons request) =>
+        commands.Run(actor.Member, request.RequestId, $"call for lessons {request.Node}", async _ =>
         {
             var (node, topic) = (request.Node ?? "", Texts.Required(() => request.Topic));
             Sql open = $"select count(*) from lesson_call where node = {node} and last_day >= {Today}";
-            return StudyRules.AuthorizePublish(by, node) is not null ? Rulebook.NotFound
+            return StudyRules.AuthorizePublish(actor, node) is not null ? Rulebook.NotFound
                 : topic is null || request.LastDay is not { } day || day < Today || day > Today.AddYears(1)
                     ? LessonRefusals.Call
                 : await database.First<long>(open) >= MaxOpen ? LessonRefusals.Calls
@@ -46,21 +46,21 @@ public sealed class LessonCalls(
         });
 
     /// <summary>The lessons that answered it stay.</summary>
-    public async Task<Refusal?> Cancel(Actor by, string id) =>
+    public async Task<Refusal?> Cancel(Actor actor, string id) =>
         await database.First<string>(
-            $"select node from lesson_call where id = {id} and node in {LessonRules.PublishesFor(by)}"
+            $"select node from lesson_call where id = {id} and node in {LessonRules.PublishesFor(actor)}"
         )
             is not { } node
             ? Rulebook.NotFound
             : await commands.Run(
                 new Changes().May($"delete from lesson_call where id = {id}").Audit(LessonActions.CancelCall, node),
-                by.Member
+                actor.Member
             );
 
     /// <summary>The calls that the member can answer, with the figures of their branch.</summary>
-    public async Task<IReadOnlyList<LessonCall>> ForMember(Actor by, CancellationToken cancellation = default)
+    public async Task<IReadOnlyList<LessonCall>> ForMember(Actor actor, CancellationToken cancellation = default)
     {
-        var (levels, branch) = (await lessons.Levels(by), await lessons.BranchOf(by));
+        var (levels, branch) = (await lessons.Levels(actor), await lessons.BranchOf(actor));
         Sql nodes = $"""
             select id from node where (id = {branch} or (parent = {branch} and kind = 'Group')) and o.kind <> 'Virtual'
                 union all select o.id where o.kind = 'Virtual'
@@ -71,17 +71,17 @@ public sealed class LessonCalls(
     /// <summary>
     /// The calls of the officer's organisations, until a month after their end. They reach down both lines of the tree.
     /// </summary>
-    public Task<IReadOnlyList<LessonCall>> ForOfficer(Actor by, CancellationToken cancellation = default) =>
+    public Task<IReadOnlyList<LessonCall>> ForOfficer(Actor actor, CancellationToken cancellation = default) =>
         Read(
-            $"c.node in {LessonRules.PublishesFor(by)} and c.last_day >= {Today.AddMonths(-1)}",
+            $"c.node in {LessonRules.PublishesFor(actor)} and c.last_day >= {Today.AddMonths(-1)}",
             NodesBelowCall,
             cancellation
         );
 
     /// <summary>The organisation that called; null if the call is over or not for this member.</summary>
-    internal async Task<string?> CalledBy(Actor by, string id)
+    internal async Task<string?> CalledBy(Actor actor, string id)
     {
-        var levels = await lessons.Levels(by);
+        var levels = await lessons.Levels(actor);
         return await database.First<string>(
             $"select node from lesson_call where id = {id} and node in {levels} and last_day >= {Today}"
         );

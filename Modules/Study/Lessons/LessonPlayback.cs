@@ -14,22 +14,22 @@ public sealed class LessonPlayback(HubDatabase database, LessonQueries lessons, 
 
     /// <summary>False if the member may not play this lesson.</summary>
     /// <param name="heard">It has been playing since the last beat.</param>
-    public async ValueTask<bool> Beat(Actor by, string id, bool heard)
+    public async ValueTask<bool> Beat(Actor actor, string id, bool heard)
     {
         var now = clock.Now();
-        if (!_playing.TryGetValue((by.Member, id), out var progress))
+        if (!_playing.TryGetValue((actor.Member, id), out var progress))
         {
-            if (await Start(by, id, now) is not { } started)
+            if (await Start(actor, id, now) is not { } started)
             {
                 return false;
             }
 
-            progress = _playing.GetOrAdd((by.Member, id), started);
+            progress = _playing.GetOrAdd((actor.Member, id), started);
         }
 
         if (progress.Advance(now, heard) && !progress.IsStored)
         {
-            progress.IsStored = await shares.Played(by.Member, id, now) is null;
+            progress.IsStored = await shares.Played(actor.Member, id, now) is null;
         }
 
         return true;
@@ -48,19 +48,19 @@ public sealed class LessonPlayback(HubDatabase database, LessonQueries lessons, 
         }
     }
 
-    private async Task<Progress?> Start(Actor by, string id, DateTimeOffset now)
+    private async Task<Progress?> Start(Actor actor, string id, DateTimeOffset now)
     {
-        if (await lessons.Find(by, id) is not { WithdrawnAt: null } lesson)
+        if (await lessons.Find(actor, id) is not { WithdrawnAt: null } lesson)
         {
             return null;
         }
 
         var earlier = await database.First<long>(
-            $"select cast(coalesce(sum(heard_ms), 0) as bigint) from reading where member = {by.Member} and item = {id}"
+            $"select cast(coalesce(sum(heard_ms), 0) as bigint) from reading where member = {actor.Member} and item = {id}"
         );
         return new Progress(TimeSpan.FromSeconds(lesson.Seconds / 2.0) - TimeSpan.FromMilliseconds(earlier), now)
         {
-            IsStored = await lessons.HasPlayed(by.Member, id),
+            IsStored = await lessons.HasPlayed(actor.Member, id),
         };
     }
 

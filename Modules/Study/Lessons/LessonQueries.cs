@@ -19,11 +19,11 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     internal static Sql NotWithdrawn => $"l.withdrawn_at is null and i.withdrawn_at is null";
 
     /// <summary>The lesson, withdrawn or not, if it is for this member or for them to review.</summary>
-    public async Task<Lesson?> Find(Actor by, string id, CancellationToken cancellation = default)
+    public async Task<Lesson?> Find(Actor actor, string id, CancellationToken cancellation = default)
     {
-        var visible = await VisibleTo(by);
+        var visible = await VisibleTo(actor);
         return await database.First<Lesson>(
-            Select($"l.id = {id} and ({By(by.Member)} or {visible} or {ReviewableBy(by)})"),
+            Select($"l.id = {id} and ({By(actor.Member)} or {visible} or {ReviewableBy(actor)})"),
             cancellation
         );
     }
@@ -31,14 +31,14 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     async Task<(string Title, string Media)?> IPlayableLessons.RecordingOf(Actor actor, string id) =>
         await Find(actor, id) is { WithdrawnAt: null } lesson ? (lesson.Title, lesson.Media) : null;
 
-    public async Task<LessonPage?> Page(Actor by, string id, CancellationToken cancellation = default)
+    public async Task<LessonPage?> Page(Actor actor, string id, CancellationToken cancellation = default)
     {
-        if (await Find(by, id, cancellation) is not { } lesson)
+        if (await Find(actor, id, cancellation) is not { } lesson)
         {
             return null;
         }
 
-        var own = lesson.IsBy(by.Member);
+        var own = lesson.IsBy(actor.Member);
         return lesson.WithdrawnAt is not null
             ? new LessonPage(
                 lesson with
@@ -58,24 +58,24 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
             : new LessonPage(
                 lesson,
                 own,
-                await HasPlayed(by.Member, id),
+                await HasPlayed(actor.Member, id),
                 own
                     ? await database.First<long>(
                         $"select count(*) from lesson_listener where lesson = {id} and sharer_at is not null",
                         cancellation
                     )
                     : null,
-                LessonRules.MayWithdraw(by, lesson),
-                await Targets(by, id),
-                own ? [] : await Reviews(by, lesson),
+                LessonRules.MayWithdraw(actor, lesson),
+                await Targets(actor, id),
+                own ? [] : await Reviews(actor, lesson),
                 await Best($"l.id = {id}", cancellation)
             );
     }
 
     /// <summary>The lessons of the member's branch, and those that were released for the member.</summary>
-    public async Task<LessonList> ForMember(Actor by, string? after, CancellationToken cancellation = default)
+    public async Task<LessonList> ForMember(Actor actor, string? after, CancellationToken cancellation = default)
     {
-        var visible = await VisibleTo(by);
+        var visible = await VisibleTo(actor);
         return await List($"{NotWithdrawn} and {visible}", after, cancellation);
     }
 
@@ -87,16 +87,16 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     /// The lessons from below or passed on to the officer's organisations; or only those that wait for a decision.
     /// </summary>
     public Task<LessonList> ForOfficer(
-        Actor by,
+        Actor actor,
         bool waiting,
         string? after,
         CancellationToken cancellation = default
-    ) => List($"{NotWithdrawn} and {(waiting ? WaitingFor(by) : ReviewableBy(by))}", after, cancellation);
+    ) => List($"{NotWithdrawn} and {(waiting ? WaitingFor(actor) : ReviewableBy(actor))}", after, cancellation);
 
     /// <summary>The latest 精品党课 of the committees above the member.</summary>
-    public async Task<IReadOnlyList<BestLesson>> Best(Actor by, CancellationToken cancellation = default)
+    public async Task<IReadOnlyList<BestLesson>> Best(Actor actor, CancellationToken cancellation = default)
     {
-        var (levels, visible) = (await Levels(by), await VisibleTo(by));
+        var (levels, visible) = (await Levels(actor), await VisibleTo(actor));
         return await Best($"b.node in {levels} and {visible}", cancellation);
     }
 
@@ -119,14 +119,14 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     /// <summary>
     /// Null if the member is not in the chat. A share shows a lesson only to people who may see it anyway.
     /// </summary>
-    public async Task<SharedLesson[]?> SharedIn(Actor by, string chat, CancellationToken cancellation = default)
+    public async Task<SharedLesson[]?> SharedIn(Actor actor, string chat, CancellationToken cancellation = default)
     {
-        if (await chats.Since(chat, by.Member, cancellation) is not { } since)
+        if (await chats.Since(chat, actor.Member, cancellation) is not { } since)
         {
             return null;
         }
 
-        var visible = await VisibleTo(by);
+        var visible = await VisibleTo(actor);
         var shares = await database.Query<SharedLesson>(
             $"""
             select l.id as lesson, l.title, m.name as shared_by, s.at from {Tables}
@@ -158,17 +158,17 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     /// <summary>
     /// The member's own groups and branches, then the branches next to theirs, and wherever they shared it before.
     /// </summary>
-    internal async Task<IReadOnlyList<ShareTarget>> Targets(Actor by, string lesson)
+    internal async Task<IReadOnlyList<ShareTarget>> Targets(Actor actor, string lesson)
     {
-        string[] own = [.. (await chats.OfMember(by.Member, default)).Select(static chat => chat.Node)];
-        Sql shared = $"select node from lesson_share where lesson = {lesson} and member = {by.Member}";
+        string[] own = [.. (await chats.OfMember(actor.Member, default)).Select(static chat => chat.Node)];
+        Sql shared = $"select node from lesson_share where lesson = {lesson} and member = {actor.Member}";
         return await database.Query<ShareTarget>(
             $"""
             select id as node, name, case when id in ({shared}) then 1 else 0 end as shared from node
             where id in (
                 select id from node where id in {own} union {shared}
                 union select x.id from node b join node x on x.parent in (b.parent, b.id)
-                where b.id in ({Branches([PlaceOf(by)])}) and x.kind in ('Branch', 'JointBranch')
+                where b.id in ({Branches([PlaceOf(actor)])}) and x.kind in ('Branch', 'JointBranch')
                 and x.dissolved_at is null)
             order by case when id in {own} then 0 else 1 end, name, id limit {Paging.Max}
             """
@@ -176,24 +176,24 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     }
 
     /// <summary>The speaker's own branch has nothing to release, unless Hub has no level above it.</summary>
-    internal Task<IReadOnlyList<LessonReview>> Reviews(Actor by, Lesson lesson) =>
+    internal Task<IReadOnlyList<LessonReview>> Reviews(Actor actor, Lesson lesson) =>
         database.Query<LessonReview>(
             $"""
             select n.id as node, n.name, coalesce(r.state, {LessonReviewState.Waiting}) as state from node n
                 left join lesson_review r on r.node = n.id and r.lesson = {lesson.Id}
-            where n.id in {LessonRules.PublishesFor(by)}
+            where n.id in {LessonRules.PublishesFor(actor)}
                 and not (n.id = {lesson.Node} and n.kind in ('Branch', 'JointBranch') and n.parent is not null) order by n.path
             """
         );
 
     /// <summary>The branch in which the member takes part: the host's, with an activity card.</summary>
-    internal async Task<string> BranchOf(Actor by) => (await database.First<string>(Branches([PlaceOf(by)])))!;
+    internal async Task<string> BranchOf(Actor actor) => (await database.First<string>(Branches([PlaceOf(actor)])))!;
 
     /// <summary>Every organisation that publishes for the member.</summary>
-    internal async Task<string[]> Levels(Actor by) => [.. (await readers.Of(by, new OwnStudy([], [], []))).Nodes];
+    internal async Task<string[]> Levels(Actor actor) => [.. (await readers.Of(actor, new OwnStudy([], [], []))).Nodes];
 
-    private static string PlaceOf(Actor by) =>
-        by.Memberships.FirstOrDefault(static it => it.Kind == MembershipKind.Card)?.Node ?? by.Branch.Id;
+    private static string PlaceOf(Actor actor) =>
+        actor.Memberships.FirstOrDefault(static it => it.Kind == MembershipKind.Card)?.Node ?? actor.Branch.Id;
 
     private static Sql Branches(string[] nodes) =>
         $"select case when kind = 'Group' then parent else id end from node where id in {nodes}";
@@ -204,16 +204,16 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
                 join lesson v on v.item = t.id where t.member = {member})
             """;
 
-    private async Task<Sql> VisibleTo(Actor by)
+    private async Task<Sql> VisibleTo(Actor actor)
     {
         string[] places =
         [
-            by.Branch.Id == OutsideTree.NoBranch ? "" : by.Branch.Id,
-            .. by
+            actor.Branch.Id == OutsideTree.NoBranch ? "" : actor.Branch.Id,
+            .. actor
                 .Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat)
                 .Select(static it => it.Node),
         ];
-        var levels = await Levels(by);
+        var levels = await Levels(actor);
         Sql visible = $"""
             l.id in (select id from lesson where node in ({Branches(places)})
                 union all select lesson from lesson_review where node in {levels}
@@ -222,19 +222,19 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
         return visible;
     }
 
-    private static Sql ReviewableBy(Actor by) =>
+    private static Sql ReviewableBy(Actor actor) =>
         $"""
-            exists (select 1 from node o where o.id in {LessonRules.PublishesFor(by)}
+            exists (select 1 from node o where o.id in {LessonRules.PublishesFor(actor)}
                 and (substr(n.path, 1, length(o.path)) = o.path or exists (select 1 from lesson_review r
                     where r.lesson = l.id and r.node = o.id)))
             """;
 
     // Once a level above has released it, there is nothing left to decide.
-    private static Sql WaitingFor(Actor by) =>
+    private static Sql WaitingFor(Actor actor) =>
         $"""
-            not ({By(Flow.Lesson.Barred(by))}) and l.id in (
+            not ({By(Flow.Lesson.Barred(actor))}) and l.id in (
                 select r.lesson from lesson_review r join node o on o.id = r.node
-                where r.node in {LessonRules.PublishesFor(by)} and r.state = {LessonReviewState.Waiting}
+                where r.node in {LessonRules.PublishesFor(actor)} and r.state = {LessonReviewState.Waiting}
                 and not exists (
                     select 1 from lesson_review x join node a on a.id = x.node
                     where x.lesson = r.lesson and x.state = {LessonReviewState.Released}

@@ -32,40 +32,40 @@ public sealed class LessonScripts(
 ) : IFeature
 {
     /// <summary>Null if the member may not read the item.</summary>
-    public async Task<LessonScript?> Find(Actor by, string item, CancellationToken cancellation = default) =>
-        (await Read(by, $"i.id = {item}", cancellation)).FirstOrDefault();
+    public async Task<LessonScript?> Find(Actor actor, string item, CancellationToken cancellation = default) =>
+        (await Read(actor, $"i.id = {item}", cancellation)).FirstOrDefault();
 
-    public async Task<LessonScript[]> ForMember(Actor by, CancellationToken cancellation = default)
+    public async Task<LessonScript[]> ForMember(Actor actor, CancellationToken cancellation = default)
     {
-        var levels = await lessons.Levels(by);
-        return await Read(by, VoiceableAt(levels), cancellation);
+        var levels = await lessons.Levels(actor);
+        return await Read(actor, VoiceableAt(levels), cancellation);
     }
 
-    public Task<Refusal?> Mark(Actor by, string item, MarkScript request) =>
-        commands.Run(by.Member, request.RequestId, $"script {item} {request.Voiceable}", async now =>
-            await Find(by, item) is not { MayMark: true } script
+    public Task<Refusal?> Mark(Actor actor, string item, MarkScript request) =>
+        commands.Run(actor.Member, request.RequestId, $"script {item} {request.Voiceable}", async now =>
+            await Find(actor, item) is not { MayMark: true } script
                 ? Rulebook.NotFound
                 : new Changes()
                     .Audit(LessonActions.Script, item, script.Node)
                     .May(request.Voiceable ? Allow(item, now) : Disallow(item))
         );
 
-    private async Task<LessonScript[]> Read(Actor by, Sql which, CancellationToken cancellation)
+    private async Task<LessonScript[]> Read(Actor actor, Sql which, CancellationToken cancellation)
     {
         var scripts = await database.Query<LessonScript>(
             $"""
             select i.id as item, i.node, t.title, coalesce(nullif(t.author, ''), s.name, n.name) as author, case
                 when v.item is null then 0 else 1 end as voiceable,
                 case when t.title <> ''
-                and (i.member = {by.Member}
-                or i.node in {LessonRules.PublishesFor(by)}) then 1 else 0 end as may_mark
+                and (i.member = {actor.Member}
+                or i.node in {LessonRules.PublishesFor(actor)}) then 1 else 0 end as may_mark
             from study_item i join study_text t on t.item = i.id and t.version = i.version join node n on n.id = i.node
             left join study_studio s on s.id = t.studio left join lesson_script v on v.item = i.id
             where {which}
             """,
             cancellation
         );
-        var readable = await readers.Readable(by, [.. scripts.Select(static it => it.Item)], cancellation);
+        var readable = await readers.Readable(actor, [.. scripts.Select(static it => it.Item)], cancellation);
         return [.. scripts.Where(it => readable.ContainsKey(it.Item))];
     }
 

@@ -20,34 +20,34 @@ public sealed class LessonService(
     /// <param name="scratch">An empty stream in which the parts are put together.</param>
     /// <param name="convert">Rewrites the whole file where it would not play on every phone.</param>
     public Task<Refusal?> Send(
-        Actor by,
+        Actor actor,
         SendLesson request,
         Stream scratch,
         Func<Stream, Task<Refusal?>>? convert = null
-    ) => Publish(by, request, async () =>
+    ) => Publish(actor, request, async () =>
         {
             scratch.SetLength(0);
-            await uploads.Assemble(by.Member, request.Id!, scratch, default);
+            await uploads.Assemble(actor.Member, request.Id!, scratch, default);
             return scratch.Length != request.Bytes ? (LessonRefusals.Incomplete, null)
                 : convert is not null && await convert(scratch) is { } refusal ? (refusal, null)
-                : await Store(by.Member, scratch);
+                : await Store(actor.Member, scratch);
         });
 
     /// <summary>The same for a recording that the hub has made.</summary>
     /// <param name="slides">Called once the lesson is accepted.</param>
-    public Task<Refusal?> Send(Actor by, string? id, string? title, Stream recording, Func<Task<Changes>> slides) =>
-        Publish(by, new SendLesson(id, title, recording.Length, null, null), () => Store(by.Member, recording), slides);
+    public Task<Refusal?> Send(Actor actor, string? id, string? title, Stream recording, Func<Task<Changes>> slides) =>
+        Publish(actor, new SendLesson(id, title, recording.Length, null, null), () => Store(actor.Member, recording), slides);
 
     private Task<Refusal?> Publish(
-        Actor by,
+        Actor actor,
         SendLesson request,
         Func<Task<(Refusal?, string?)>> store,
         Func<Task<Changes>>? slides = null
-    ) => commands.Run(by.Member, request.Id, "send lesson", async now =>
+    ) => commands.Run(actor.Member, request.Id, "send lesson", async now =>
         {
             var (id, title) = (request.Id!, Texts.Required(() => request.Title));
-            var script = request.Item is null ? null : await scripts.Find(by, request.Item);
-            var caller = request.Call is null ? null : await calls.CalledBy(by, request.Call);
+            var script = request.Item is null ? null : await scripts.Find(actor, request.Item);
+            var caller = request.Call is null ? null : await calls.CalledBy(actor, request.Call);
             var refusal =
                 !LessonRules.IsId(id) || request.Bytes <= 0 ? Rulebook.Invalid
                 : request.Bytes > ResumableUploads.MaxFile ? MediaRefusals.LessonSize
@@ -62,23 +62,23 @@ public sealed class LessonService(
                 return refusal;
             }
 
-            var branch = await lessons.BranchOf(by);
+            var branch = await lessons.BranchOf(actor);
             var above = await database.First<string>(
                 $"""
                 select case when kind in ('Branch', 'JointBranch') then {Flow.Lesson.DeskOf(
                     $"{branch}",
-                    $"{by.Member}"
+                    $"{actor.Member}"
                 )} else id end
                 from node where id = {branch}
                 """
             );
             var changes = new Changes()
                 .Audit(LessonActions.Send, branch, id)
-                .May(ResumableUploads.Remove(by.Member, id))
+                .May(ResumableUploads.Remove(actor.Member, id))
                 .Must(
                     $"""
                     insert into lesson (id, member, node, title, media, at, item, text_author, call)
-                    values ({id}, {by.Member}, {branch}, {title}, {file}, {now}, {request.Item}, {script?.Author},
+                    values ({id}, {actor.Member}, {branch}, {title}, {file}, {now}, {request.Item}, {script?.Author},
                         {request.Call})
                     """
                 );
@@ -92,28 +92,28 @@ public sealed class LessonService(
                 changes.Then(await Offer(id, node, now));
             }
 
-            return changes.Then(await Announce(id, branch)).Tell(by.Member, LessonRules.Notice, id);
+            return changes.Then(await Announce(id, branch)).Tell(actor.Member, LessonRules.Notice, id);
         });
 
-    public async Task<Refusal?> Review(Actor by, string id, ReviewLesson request)
+    public async Task<Refusal?> Review(Actor actor, string id, ReviewLesson request)
     {
         var refusal = await commands.Run(
-            by.Member,
+            actor.Member,
             request.RequestId,
             $"review {id} {request.Node} {request.Release}",
             async now =>
-                await lessons.Find(by, id) is not { WithdrawnAt: null } lesson ? Rulebook.NotFound
-                : (await lessons.Reviews(by, lesson)).All(it => it.Node != request.Node) ? LessonRefusals.Reviewer
-                : ApprovalOf(lesson, request.Node!).Check(by) is { } barred ? barred
+                await lessons.Find(actor, id) is not { WithdrawnAt: null } lesson ? Rulebook.NotFound
+                : (await lessons.Reviews(actor, lesson)).All(it => it.Node != request.Node) ? LessonRefusals.Reviewer
+                : ApprovalOf(lesson, request.Node!).Check(actor) is { } barred ? barred
                 : (await Decide(lesson, request.Node!, request.Release, now))
                     .Then(
                         new FlowNotice(Flow.Lesson, request.Release, lesson.Title, $"/study/lessons/{id}").Send(
                             [lesson.Member],
-                            by.Member,
+                            actor.Member,
                             now
                         )
                     )
-                    .Tell(by.Member, LessonRules.Notice, id)
+                    .Tell(actor.Member, LessonRules.Notice, id)
         );
         await points.Settle();
         return refusal;
@@ -122,26 +122,26 @@ public sealed class LessonService(
     /// <summary>
     /// The speaker or an officer above takes the lesson away from everybody. Points that it earned stay.
     /// </summary>
-    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawLesson request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async now =>
+    public Task<Refusal?> Withdraw(Actor actor, string id, WithdrawLesson request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now =>
         {
             var why = Texts.Required(() => request.Why);
-            return await lessons.Find(by, id) is not { } lesson || !LessonRules.MayWithdraw(by, lesson)
+            return await lessons.Find(actor, id) is not { } lesson || !LessonRules.MayWithdraw(actor, lesson)
                     ? Rulebook.NotFound
                 : lesson.WithdrawnAt is not null ? new Changes()
                 : why is null ? StudyRefusals.Reason
                 : (
-                    lesson.Member == by.Member
+                    lesson.Member == actor.Member
                         ? new Changes()
                         : new Changes().May(new Word(lesson.Member, Urgency.Soon, now).Line)
                 )
                     .Must(
-                        $"update lesson set withdrawn_at = {now}, withdrawn_by = {by.Member}, withdrawn_why = {why} where id = {id} and withdrawn_at is null"
+                        $"update lesson set withdrawn_at = {now}, withdrawn_by = {actor.Member}, withdrawn_why = {why} where id = {id} and withdrawn_at is null"
                     )
                     .Then(await Announce(id, lesson.Node))
                     .Audit(LessonActions.Withdraw, lesson.Node, id)
                     .Tell(lesson.Member, LessonRules.Notice, id)
-                    .Tell(by.Member, LessonRules.Notice, id);
+                    .Tell(actor.Member, LessonRules.Notice, id);
         });
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
@@ -189,7 +189,7 @@ public sealed class LessonService(
         new(Flow.Lesson, LessonRefusals.Own)
         {
             Authors = [lesson.Member, lesson.TextMember],
-            Officer = by => StudyRules.AuthorizePublish(by, node),
+            Officer = actor => StudyRules.AuthorizePublish(actor, node),
         };
 
     private async Task<Changes> Decide(Lesson lesson, string node, bool release, DateTimeOffset now)

@@ -12,19 +12,19 @@ public sealed class LessonShares(
     LessonPoints points
 ) : IFeature
 {
-    public async Task<Refusal?> Share(Actor by, string id, ShareLesson request)
+    public async Task<Refusal?> Share(Actor actor, string id, ShareLesson request)
     {
         var refusal = await commands.Run(
-            by.Member,
+            actor.Member,
             request.RequestId,
             $"share {id} {request.Node} {request.Shared}",
             async now =>
             {
                 // Read before the shares, so that its version guards them too.
-                var listener = await Load(id, by.Member);
+                var listener = await Load(id, actor.Member);
                 if (
-                    await lessons.Find(by, id) is not { WithdrawnAt: null } lesson
-                    || (await lessons.Targets(by, id)).FirstOrDefault(it => it.Node == request.Node) is not { } target
+                    await lessons.Find(actor, id) is not { WithdrawnAt: null } lesson
+                    || (await lessons.Targets(actor, id)).FirstOrDefault(it => it.Node == request.Node) is not { } target
                 )
                 {
                     return Rulebook.NotFound;
@@ -35,7 +35,7 @@ public sealed class LessonShares(
                     : (
                         await Update(
                             lesson,
-                            by.Member,
+                            actor.Member,
                             listener with
                             {
                                 Shares = listener.Shares + (request.Shared ? 1 : -1),
@@ -45,8 +45,8 @@ public sealed class LessonShares(
                     )
                         .Then(
                             request.Shared
-                                ? await Add(lesson, by.Member, target.Node, now)
-                                : Remove(id, by.Member, target.Node)
+                                ? await Add(lesson, actor.Member, target.Node, now)
+                                : Remove(id, actor.Member, target.Node)
                         )
                         .Then(await service.Announce(id, target.Node));
             }

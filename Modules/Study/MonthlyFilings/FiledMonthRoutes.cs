@@ -32,13 +32,13 @@ public sealed class FiledMonthRoutes : IRoutes
 
     private static async Task<IResult> Export(
         string? month,
-        Acting by,
+        Acting acting,
         ReceivedQueries received,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
-        if (DataRights.Files(by) is not { Count: > 0 } paths)
+        if (DataRights.Files(acting) is not { Count: > 0 } paths)
         {
             return Answers.Refused(RightRefusals.DataFilings);
         }

@@ -43,12 +43,12 @@ public sealed class MonthRoutes : IRoutes
         api.MapLazyGet(
             "/filings",
             async Task<Answer<ReceivedFilings>> (
-                Acting by,
+                Acting acting,
                 ReceivedQueries received,
                 TimeProvider clock,
                 CancellationToken cancellation
             ) =>
-                DataRights.Files(by) is { Count: > 0 } paths
+                DataRights.Files(acting) is { Count: > 0 } paths
                     ? await received.Of(
                         [.. paths.Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1])],
                         clock.Now(),
@@ -60,13 +60,13 @@ public sealed class MonthRoutes : IRoutes
                 "/corrections/{id}/line",
                 async Task<Answer<MonthLine>> (
                     string id,
-                    Acting by,
+                    Acting acting,
                     CorrectionService corrections,
                     MonthLines lines,
                     Showing showing,
                     CancellationToken cancellation
                 ) =>
-                    await corrections.Deciding(by, id) is not { Field: CorrectionField.Figure } found
+                    await corrections.Deciding(acting, id) is not { Field: CorrectionField.Figure } found
                         ? Rulebook.NotFound
                         : showing.Look(
                             await lines.Of(found.MemberId, Month.Parse(found.About.Split('/')[0])!.Value, cancellation),

@@ -36,11 +36,11 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
     : IFeature,
         IDesk
 {
-    public async Task<PlatformsView?> Of(Actor by, string id, CancellationToken cancellation = default) =>
-        await study.Open(by, id, cancellation) is not { } item
+    public async Task<PlatformsView?> Of(Actor actor, string id, CancellationToken cancellation = default) =>
+        await study.Open(actor, id, cancellation) is not { } item
             ? null
             : new PlatformsView(
-                await AuthorizePost(by, item) is null,
+                await AuthorizePost(actor, item) is null,
                 await database.Query<PlatformPost>(
                     $"select platform, state, url, note from study_post where item = {id} order by platform",
                     cancellation
@@ -48,8 +48,8 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
             );
 
     /// <summary>Changes nothing while an earlier post may still be there.</summary>
-    public Task<Refusal?> Post(Actor by, string id, OnPlatform request) =>
-        Run(by, id, request, StudyActions.Post, async (item, platform, now) => await AuthorizePost(by, item) is { } refusal
+    public Task<Refusal?> Post(Actor actor, string id, OnPlatform request) =>
+        Run(actor, id, request, StudyActions.Post, async (item, platform, now) => await AuthorizePost(actor, item) is { } refusal
                 ? refusal
                 : new Changes()
                     .May(
@@ -63,8 +63,8 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
                         """
                     ));
 
-    public Task<Refusal?> ConfirmRemoved(Actor by, string id, OnPlatform request) =>
-        Run(by, id, request, StudyActions.PostRemoved, async (_, platform, now) =>
+    public Task<Refusal?> ConfirmRemoved(Actor actor, string id, OnPlatform request) =>
+        Run(actor, id, request, StudyActions.PostRemoved, async (_, platform, now) =>
         {
             Sql listed = $"item = {id} and platform = {platform} and state = {PostState.RemoveByHand}";
             return await database.First<long>($"select count(*) from study_post where {listed}") == 0
@@ -104,8 +104,8 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
             """;
 
     // The released text has to be open: a tick in the draft has not been reviewed.
-    private async Task<Refusal?> AuthorizePost(Actor by, WorkingItem item) =>
-        StudyRules.AuthorizePublish(by, item.Node)
+    private async Task<Refusal?> AuthorizePost(Actor actor, WorkingItem item) =>
+        StudyRules.AuthorizePublish(actor, item.Node)
         ?? (
             item.WithdrawnAt is not null
             || await database.First<long>(
@@ -117,13 +117,13 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
         );
 
     private Task<Refusal?> Run(
-        Actor by,
+        Actor actor,
         string id,
         OnPlatform request,
         string action,
         Func<WorkingItem, ContentPlatform, DateTimeOffset, Task<Changes>> decide
-    ) => commands.Run(by.Member, request.RequestId, $"{action} {id} {request.Platform}", async now => await study.Open(
-                by,
+    ) => commands.Run(actor.Member, request.RequestId, $"{action} {id} {request.Platform}", async now => await study.Open(
+                actor,
                 id
             )
                 is not { } item

@@ -13,8 +13,8 @@ public sealed class QuestionBankRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api) => api.MapLazyPost("/question-banks/read", Read).TakesTable();
 
-    private static async Task<Answer<QuestionBank>> Read(HttpContext context, Acting by) =>
-        by.Actor.Offices.All(static it => OutsideTree.IsOutside(it.Path))
+    private static async Task<Answer<QuestionBank>> Read(HttpContext context, Acting acting) =>
+        acting.Actor.Offices.All(static it => OutsideTree.IsOutside(it.Path))
             ? RightRefusals.OfficerOnly
             : await TableUpload.Take(
                 context,

@@ -7,7 +7,7 @@ public interface IBulletins
 {
     /// <summary>Those of the member's organisations that were published in this time.</summary>
     Task<IReadOnlyList<BulletinLine>> Between(
-        Actor by,
+        Actor actor,
         DateTimeOffset from,
         DateTimeOffset to,
         CancellationToken cancellation

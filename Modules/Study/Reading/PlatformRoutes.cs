@@ -17,16 +17,16 @@ public sealed class PlatformRoutes : IRoutes
             Platforms,
             async Task<Answer<PlatformsView>> (
                 string id,
-                Acting by,
+                Acting acting,
                 PlatformPosts posts,
                 CancellationToken cancellation
-            ) => await posts.Of(by, id, cancellation) is { } view ? view : Rulebook.NotFound
+            ) => await posts.Of(acting, id, cancellation) is { } view ? view : Rulebook.NotFound
         );
-        api.MapLazyPost(Platforms, async (string id, OnPlatform request, Acting by, PlatformPosts posts) =>
-            Answers.Done(await posts.Post(by, id, request))
+        api.MapLazyPost(Platforms, async (string id, OnPlatform request, Acting acting, PlatformPosts posts) =>
+            Answers.Done(await posts.Post(acting, id, request))
         );
-        api.MapLazyPost(Platforms + "/removed", async (string id, OnPlatform request, Acting by, PlatformPosts posts) =>
-            Answers.Done(await posts.ConfirmRemoved(by, id, request))
+        api.MapLazyPost(Platforms + "/removed", async (string id, OnPlatform request, Acting acting, PlatformPosts posts) =>
+            Answers.Done(await posts.ConfirmRemoved(acting, id, request))
         );
     }
 }

@@ -75,34 +75,34 @@ public sealed class Quiz(
     public Job Job { get; } = new("quiz-points", "发放答题积分", "Award points for quizzes");
 
     public async Task<(Refusal? Refusal, QuizView? View)> Open(
-        Actor by,
+        Actor actor,
         OpenQuiz request,
         CancellationToken cancellation = default
     )
     {
         var today = calendar.DateOf(clock.GetUtcNow());
-        var sheet = await sheets.Of(by.Member, today);
+        var sheet = await sheets.Of(actor.Member, today);
         var before = sheet.Asked;
         var isOver = before.All(static row => row.Choice is not null || row.Body is null);
         var isNew =
             before.Length == 0 || (request.Again && isOver && before[^1].Nth < QuizRules.Round * QuizRules.MaxRounds);
-        var (refusal, dealt) = isNew ? await Deal(by, today, sheet, cancellation) : (null, true);
+        var (refusal, dealt) = isNew ? await Deal(actor, today, sheet, cancellation) : (null, true);
         return refusal is not null
             ? (refusal, null)
-            : (null, await View(by, today, dealt, isNew ? null : sheet, cancellation));
+            : (null, await View(actor, today, dealt, isNew ? null : sheet, cancellation));
     }
 
     public async Task<(Refusal? Refusal, QuizView? View)> Answer(
-        Actor by,
+        Actor actor,
         AnswerQuiz request,
         CancellationToken cancellation = default
     )
     {
-        var sheet = await sheets.Of(by.Member, request.Day);
+        var sheet = await sheets.Of(actor.Member, request.Day);
         var row = sheet.Asked.FirstOrDefault(it => it.Nth == request.Nth);
         if (
             row is not { Item: { } item, Body: { } body }
-            || !(await readers.Readable(by, [item], cancellation)).ContainsKey(item)
+            || !(await readers.Readable(actor, [item], cancellation)).ContainsKey(item)
         )
         {
             return (Rulebook.NotFound, null);
@@ -119,7 +119,7 @@ public sealed class Quiz(
 
             var answered = row with { Choice = chosen, Correct = chosen == question.Key };
             var (changes, after) = Answered(sheet, request, answered);
-            var refusal = await commands.Run(changes, by.Member);
+            var refusal = await commands.Run(changes, actor.Member);
             if (refusal is not null && refusal != Rulebook.Overtaken)
             {
                 return (refusal, null);
@@ -127,28 +127,28 @@ public sealed class Quiz(
 
             // Another device may have been first. If it has finished the round meanwhile, the clock settles that.
             sheet =
-                refusal is null && PointsOf(after.FirstRound) is null ? after : await sheets.Of(by.Member, request.Day);
+                refusal is null && PointsOf(after.FirstRound) is null ? after : await sheets.Of(actor.Member, request.Day);
             if (PointsOf(sheet.FirstRound) is not null)
             {
-                await Award(by.Member, request.Day, sheet);
+                await Award(actor.Member, request.Day, sheet);
                 // If this is lost, the clock settles the day again, so the member need not wait for it.
-                _ = NoteSettled(by.Member, request.Day);
+                _ = NoteSettled(actor.Member, request.Day);
             }
         }
 
-        return (null, await View(by, request.Day, true, sheet, cancellation));
+        return (null, await View(actor, request.Day, true, sheet, cancellation));
     }
 
     /// <summary>The questions that will come back. Unlike opening the quiz, this deals no round.</summary>
-    public async Task<QuizMistake[]> Mistakes(Actor by, CancellationToken cancellation = default) =>
-        (await View(by, calendar.DateOf(clock.GetUtcNow()), dealt: false, null, cancellation)).Mistakes;
+    public async Task<QuizMistake[]> Mistakes(Actor actor, CancellationToken cancellation = default) =>
+        (await View(actor, calendar.DateOf(clock.GetUtcNow()), dealt: false, null, cancellation)).Mistakes;
 
     /// <summary>What today's first round still earns if the remaining answers are right. This deals no round.</summary>
-    internal async Task<int> PointsInReach(Actor by, DateOnly today, CancellationToken cancellation)
+    internal async Task<int> PointsInReach(Actor actor, DateOnly today, CancellationToken cancellation)
     {
-        var sheet = await sheets.Of(by.Member, today);
+        var sheet = await sheets.Of(actor.Member, today);
         var waiting = sheet.Asked is []
-            ? (await Choose(by, today, sheet, cancellation)).Length
+            ? (await Choose(actor, today, sheet, cancellation)).Length
             : sheet.FirstRound.Count(static row => row.Choice is null && row.Body is not null);
         var answered = Array.FindAll(sheet.FirstRound, static row => row.Choice is not null);
         return waiting == 0
@@ -196,22 +196,22 @@ public sealed class Quiz(
     /// Chooses questions: some mistakes that are due, then what the member has not been asked, item by item from the
     /// newest.
     /// </summary>
-    private async Task<string[]> Choose(Actor by, DateOnly today, QuizSheet sheet, CancellationToken cancellation)
+    private async Task<string[]> Choose(Actor actor, DateOnly today, QuizSheet sheet, CancellationToken cancellation)
     {
         string[] requested = [.. sheet.Asked.Select(static row => row.Question)];
         var mistakes = sheet
             .Mistakes.Where(it => it.Due <= today && !requested.Contains(it.Question))
             .Take(AtOnce)
             .ToList();
-        var readable = await readers.Readable(by, [.. mistakes.Select(static it => it.Item).Distinct()], cancellation);
+        var readable = await readers.Readable(actor, [.. mistakes.Select(static it => it.Item).Distinct()], cancellation);
         string[] again = [.. mistakes.Where(it => readable.ContainsKey(it.Item)).Select(static it => it.Question)];
-        var usual = await readers.Recent(by, followed: false, cancellation);
+        var usual = await readers.Recent(actor, followed: false, cancellation);
         var others = await Reads.Together(async () =>
         {
             // Few follow anything, so the questions are asked for before that is known.
-            var likely = Unasked(by, usual, requested, cancellation);
-            var recent = await readers.Recent(by, followed: true, cancellation);
-            return await (recent.SequenceEqual(usual) ? likely : Unasked(by, recent, requested, cancellation));
+            var likely = Unasked(actor, usual, requested, cancellation);
+            var recent = await readers.Recent(actor, followed: true, cancellation);
+            return await (recent.SequenceEqual(usual) ? likely : Unasked(actor, recent, requested, cancellation));
         });
         var next = again
             .Take(MistakesFirst)
@@ -226,25 +226,25 @@ public sealed class Quiz(
     }
 
     private async Task<(Refusal? Refusal, bool Dealt)> Deal(
-        Actor by,
+        Actor actor,
         DateOnly today,
         QuizSheet sheet,
         CancellationToken cancellation
     )
     {
-        var (before, next) = (sheet.Asked, await Choose(by, today, sheet, cancellation));
+        var (before, next) = (sheet.Asked, await Choose(actor, today, sheet, cancellation));
         var first =
             before.Length == 0 ? 1 : ((before[^1].Nth - 1) / QuizRules.Round * QuizRules.Round) + QuizRules.Round + 1;
         var hand = next.Index()
             .Aggregate(new Changes(), (all, card) =>
-                all.Row(QuizSheets.Deal, by.Member, today, first + card.Index, card.Item)
+                all.Row(QuizSheets.Deal, actor.Member, today, first + card.Index, card.Item)
             );
-        return hand.Writes is [] ? (null, false) : (await commands.Run(hand, by.Member), true);
+        return hand.Writes is [] ? (null, false) : (await commands.Run(hand, actor.Member), true);
     }
 
     /// <summary>The questions on these items that are neither today's nor mistakes, from each item in turn.</summary>
     private async Task<List<(string Id, string Item, bool Seen)>> Unasked(
-        Actor by,
+        Actor actor,
         string[] recent,
         string[] requested,
         CancellationToken cancellation
@@ -253,10 +253,10 @@ public sealed class Quiz(
         var questions = await database.Query<(string Id, string Item, bool Seen)>(
             $"""
             select q.id, q.item, case when q.id in (select a.question from quiz_answer a
-                where a.member = {by.Member} and a.choice is not null) then 1 else 0 end as seen
+                where a.member = {actor.Member} and a.choice is not null) then 1 else 0 end as seen
             from quiz_question q
             where q.item in {recent} and not (q.id in {requested}) and not exists (select 1 from quiz_mistake m
-                where m.member = {by.Member} and m.question = q.id)
+                where m.member = {actor.Member} and m.question = q.id)
             order by q.id
             """,
             cancellation
@@ -328,17 +328,17 @@ public sealed class Quiz(
 
     /// <param name="sheet">Of that day, if the caller has it.</param>
     private async Task<QuizView> View(
-        Actor by,
+        Actor actor,
         DateOnly day,
         bool dealt,
         QuizSheet? sheet,
         CancellationToken cancellation
     )
     {
-        sheet ??= await sheets.Of(by.Member, day);
+        sheet ??= await sheets.Of(actor.Member, day);
         var (rows, mistakes) = (sheet.Asked, sheet.Mistakes.Take(MistakesShown).ToList());
         var items = await readers.Readable(
-            by,
+            actor,
             [
                 .. rows.Select(static row => row.Item)
                     .Concat(mistakes.Select(static it => it.Item))

@@ -14,8 +14,8 @@ public sealed class QuizRoutes : IRoutes
     {
         api.MapLazyGet(
             "/study/quiz/mistakes",
-            async Task<Answer<QuizMistakes>> (Acting by, Quiz quiz, CancellationToken cancellation) =>
-                new QuizMistakes(await quiz.Mistakes(by, cancellation))
+            async Task<Answer<QuizMistakes>> (Acting acting, Quiz quiz, CancellationToken cancellation) =>
+                new QuizMistakes(await quiz.Mistakes(acting, cancellation))
         );
         api.MapLazyPost(
             "/study/quiz",
@@ -26,9 +26,9 @@ public sealed class QuizRoutes : IRoutes
                 Quiz quiz,
                 CancellationToken cancellation
             ) =>
-                await actors.Of(context.User.Member()) is not { } by
+                await actors.Of(context.User.Member()) is not { } actor
                     ? Rulebook.NotFound
-                    : Shown(await quiz.Open(by, request, cancellation))
+                    : Shown(await quiz.Open(actor, request, cancellation))
         );
         api.MapLazyPost(
             "/study/quiz/answer",
@@ -39,9 +39,9 @@ public sealed class QuizRoutes : IRoutes
                 Quiz quiz,
                 CancellationToken cancellation
             ) =>
-                await actors.Of(context.User.Member()) is not { } by
+                await actors.Of(context.User.Member()) is not { } actor
                     ? Rulebook.NotFound
-                    : Shown(await quiz.Answer(by, request, cancellation))
+                    : Shown(await quiz.Answer(actor, request, cancellation))
         );
     }
 

@@ -9,8 +9,8 @@ public sealed partial class Readership
     /// <summary>
     /// Offers an article to an organisation that the member reads. Its officers release it, or say why not.
     /// </summary>
-    public Task<Refusal?> Send(Actor by, SendArticle request) =>
-        commands.Run(by.Member, request.RequestId, $"article {request.Id}", async now =>
+    public Task<Refusal?> Send(Actor actor, SendArticle request) =>
+        commands.Run(actor.Member, request.RequestId, $"article {request.Id}", async now =>
         {
             var (title, body) = (Texts.Optional(() => request.Title), Texts.Optional(() => request.Body));
             var text = new WorkingText(
@@ -22,7 +22,7 @@ public sealed partial class Readership
                 "",
                 Reprint: false
             );
-            var reading = await Of(by, OwnStudy.None);
+            var reading = await Of(actor, OwnStudy.None);
             return !StudyService.IsId(request.Id)
                 || text.Column is StudyColumn.News or StudyColumn.Links
                 || !Enum.IsDefined(text.Column)
@@ -33,7 +33,7 @@ public sealed partial class Readership
                 : title is null ? StudyRefusals.Title
                 : body is null ? StudyRefusals.Text
                 : StudyRules.ValidateReady(text, null) is { } lacks ? lacks
-                : (await Articles(by.Member)).Count(static it => it is { Version: 0, Stage: not StudyStage.Refused })
+                : (await Articles(actor.Member)).Count(static it => it is { Version: 0, Stage: not StudyStage.Refused })
                 >= StudyRules.MaxArticles
                     ? StudyRefusals.Articles
                 : new Changes()
@@ -44,7 +44,7 @@ public sealed partial class Readership
                         insert into study_item (id, node, col, stage, revision, title, body, author, source, link,
                             reprint, open, topics, reason, edited_name, edited_at, member, member_name, due_at)
                         values ({request.Id}, {node.Id}, {text.Column}, {StudyStage.Review}, 1, {title}, {body},
-                            {by.Name}, {""}, {""}, 0, 0, {""}, {""}, {by.Name}, {now}, {by.Member}, {by.Name},
+                            {actor.Name}, {""}, {""}, 0, 0, {""}, {""}, {actor.Name}, {now}, {actor.Member}, {actor.Name},
                             {workingDays.EndOf(now, StudyRules.AnswerDays)})
                         """
                     );

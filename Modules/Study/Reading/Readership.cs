@@ -40,21 +40,21 @@ public sealed partial class Readership(
     private static readonly TimeSpan Fresh = TimeSpan.FromDays(3);
 
     /// <param name="monday">Null: this week, with what is for today.</param>
-    public async Task<StudyWeek> Week(Actor by, DateOnly? monday, CancellationToken cancellation = default)
+    public async Task<StudyWeek> Week(Actor actor, DateOnly? monday, CancellationToken cancellation = default)
     {
         var now = clock.Now();
         var today = calendar.DateOf(now);
         var first = StudyRules.MondayOf(monday ?? today);
         // One that is published on a Sunday is still news on Monday.
         var news = published.Between(
-            by,
+            actor,
             calendar.At(monday is null ? today.AddDays(-6) : first, TimeOnly.MinValue),
             calendar.At(first.AddDays(7), TimeOnly.MinValue),
             cancellation
         );
-        var answers = monday is null ? AnswersTo(by, now, cancellation) : null;
-        var own = await Own(by, cancellation);
-        var (reading, brief) = (await Of(by, own), Brief(own));
+        var answers = monday is null ? AnswersTo(actor, now, cancellation) : null;
+        var own = await Own(actor, cancellation);
+        var (reading, brief) = (await Of(actor, own), Brief(own));
         var items = Merge(await shelves.Week(reading.All, first), reading, now);
         var bulletins = await news;
         if (answers is null)
@@ -68,9 +68,9 @@ public sealed partial class Readership(
         var urgent = Merge((await shelves.Today()).Urgent, reading, now)
             .Where(it => it.UrgentAt > now - Shelves.UrgentFor && !own.Opened.ContainsKey(it.Id));
         var corrected = await Task.WhenAll(
-            own.Opened.Values.Where(static it => it.Now > it.Version).Select(it => Find(by, reading, it.Item, now))
+            own.Opened.Values.Where(static it => it.Now > it.Version).Select(it => Find(actor, reading, it.Item, now))
         );
-        var pick = await Pick(by, reading, own, first, now);
+        var pick = await Pick(actor, reading, own, first, now);
         return new StudyWeek(
             first,
             StudyRules.NumberOf(first),
@@ -78,7 +78,7 @@ public sealed partial class Readership(
             [.. urgent.Select(brief)],
             [.. corrected.Where(static it => it is { Item.WithdrawnAt: null }).Select(it => brief(it!.Value.Place))],
             pick is null ? null : brief(pick),
-            await Replies(by, reading, now, await answers),
+            await Replies(actor, reading, now, await answers),
             [.. items.Where(own.IsOnTopic).Select(static it => it.Id)],
             own.Interests,
             own.Reminder is { } minute ? calendar.At(today, TimeOnly.MinValue.AddMinutes(minute)) : null
@@ -89,10 +89,10 @@ public sealed partial class Readership(
     }
 
     /// <summary>The item; null where it is not there for this member.</summary>
-    public async Task<StudyPage?> Item(Actor by, string id, CancellationToken cancellation = default)
+    public async Task<StudyPage?> Item(Actor actor, string id, CancellationToken cancellation = default)
     {
-        var own = await Own(by, cancellation);
-        return await Find(by, await Of(by, own), id, clock.Now()) is not { } found
+        var own = await Own(actor, cancellation);
+        return await Find(actor, await Of(actor, own), id, clock.Now()) is not { } found
             ? null
             : new StudyPage(
                 Brief(own)(found.Place),
@@ -104,27 +104,27 @@ public sealed partial class Readership(
             );
     }
 
-    public async Task<Refusal?> Read(Actor by, string id, ReadItem request)
+    public async Task<Refusal?> Read(Actor actor, string id, ReadItem request)
     {
         // What the member follows is read only for an item that is not theirs anyway.
         var now = clock.Now();
-        var found = await Find(by, await Of(by, OwnStudy.None), id, now)
-            ?? await Find(by, await Of(by, await Own(by, default)), id, now);
+        var found = await Find(actor, await Of(actor, OwnStudy.None), id, now)
+            ?? await Find(actor, await Of(actor, await Own(actor, default)), id, now);
         return found is not { Item: { WithdrawnAt: null, Text: var text } } ? Rulebook.NotFound
             : request.Place is < 0 or > MaxPlace || request.Version < 1 || request.Version > text.Version ? Rulebook.Invalid
             : await commands.Run(
                 new Changes()
-                    .Row(ReadingRows.Opened, by.Member, id, request.Version, request.Place, now)
-                    .Row(Word.SeenRow, by.Member, id, now),
-                by.Member
+                    .Row(ReadingRows.Opened, actor.Member, id, request.Version, request.Place, now)
+                    .Row(Word.SeenRow, actor.Member, id, now),
+                actor.Member
             );
     }
 
-    public async Task<StudyChoices> Choices(Actor by, CancellationToken cancellation = default)
+    public async Task<StudyChoices> Choices(Actor actor, CancellationToken cancellation = default)
     {
-        var own = await Own(by, cancellation);
-        var mine = await Of(by, own with { Follows = [] });
-        string[] offered = [.. (await Formal(by)).Except(mine.Nodes).Concat(own.Follows)];
+        var own = await Own(actor, cancellation);
+        var mine = await Of(actor, own with { Follows = [] });
+        string[] offered = [.. (await Formal(actor)).Except(mine.Nodes).Concat(own.Follows)];
         var nodes = await database.Query<FollowedNode>(
             $"""
             select n.id, n.name, case when n.id in {own.Follows} then 1 else 0 end as follows from node n
@@ -139,10 +139,10 @@ public sealed partial class Readership(
     }
 
     /// <summary>The member's topics as words that names of groups hold.</summary>
-    public async Task<string[]> Interests(Actor by, CancellationToken cancellation = default) =>
-        (await Own(by, cancellation)).Interests;
+    public async Task<string[]> Interests(Actor actor, CancellationToken cancellation = default) =>
+        (await Own(actor, cancellation)).Interests;
 
-    public async Task<Refusal?> Choose(Actor by, ChooseStudy request)
+    public async Task<Refusal?> Choose(Actor actor, ChooseStudy request)
     {
         var (topics, follows) = ((request.Topics ?? []).Distinct().ToArray(), (request.Follows ?? []).Distinct().ToArray());
         if (topics.Length > StudyRules.MaxTopics || follows.Length > StudyRules.MaxFollows)
@@ -150,14 +150,14 @@ public sealed partial class Readership(
             return StudyRefusals.Choices;
         }
 
-        var allowed = (await Choices(by)).Nodes.Select(static node => node.Id).ToHashSet();
+        var allowed = (await Choices(actor)).Nodes.Select(static node => node.Id).ToHashSet();
         if (!topics.All(Enum.IsDefined) || !follows.All(allowed.Contains))
         {
             return Rulebook.Invalid;
         }
 
         var changes = new Changes().May(
-            $"delete from study_choice where member = {by.Member} and kind <> {OwnReading.Goal}"
+            $"delete from study_choice where member = {actor.Member} and kind <> {OwnReading.Goal}"
         );
         foreach (
             var (kind, value) in topics
@@ -165,17 +165,17 @@ public sealed partial class Readership(
                 .Concat(follows.Select(static node => ("Node", node)))
         )
         {
-            changes.Must($"insert into study_choice (member, kind, value) values ({by.Member}, {kind}, {value})");
+            changes.Must($"insert into study_choice (member, kind, value) values ({actor.Member}, {kind}, {value})");
         }
 
-        return await commands.Run(changes, by.Member);
+        return await commands.Run(changes, actor.Member);
     }
 
     /// <summary>What a studio has published, as far as it is for this member.</summary>
-    public async Task<StudioPage?> Studio(Actor by, StudioRow? studio, CancellationToken cancellation = default)
+    public async Task<StudioPage?> Studio(Actor actor, StudioRow? studio, CancellationToken cancellation = default)
     {
-        var own = await Own(by, cancellation);
-        var reading = await Of(by, own);
+        var own = await Own(actor, cancellation);
+        var reading = await Of(actor, own);
         if (studio is null)
         {
             return null;
@@ -196,9 +196,9 @@ public sealed partial class Readership(
 
     /// <summary>What the member could read in the last weeks, the newest first.</summary>
     /// <param name="followed">Also what they follow, which takes a query.</param>
-    internal async Task<string[]> Recent(Actor by, bool followed, CancellationToken cancellation)
+    internal async Task<string[]> Recent(Actor actor, bool followed, CancellationToken cancellation)
     {
-        var (now, reading) = (clock.Now(), await Of(by, followed ? await Own(by, cancellation) : OwnStudy.None));
+        var (now, reading) = (clock.Now(), await Of(actor, followed ? await Own(actor, cancellation) : OwnStudy.None));
         return
         [
             .. (await Recent(reading, StudyRules.MondayOf(calendar.DateOf(now)), now)).Select(static item => item.Id),
@@ -206,12 +206,12 @@ public sealed partial class Readership(
     }
 
     /// <summary>Today's pick and the recent items whose reading counts, the unopened ones first.</summary>
-    internal async Task<List<Placed>> OnOffer(Actor by, CancellationToken cancellation)
+    internal async Task<List<Placed>> OnOffer(Actor actor, CancellationToken cancellation)
     {
-        var (now, own) = (clock.Now(), await Own(by, cancellation));
-        var (reading, monday) = (await Of(by, own), StudyRules.MondayOf(calendar.DateOf(now)));
+        var (now, own) = (clock.Now(), await Own(actor, cancellation));
+        var (reading, monday) = (await Of(actor, own), StudyRules.MondayOf(calendar.DateOf(now)));
         var items = await Recent(reading, monday, now);
-        if (await Pick(by, reading, own, monday, now) is { } pick)
+        if (await Pick(actor, reading, own, monday, now) is { } pick)
         {
             items.Insert(0, pick);
         }
@@ -226,7 +226,7 @@ public sealed partial class Readership(
     }
 
     private Task<IReadOnlyList<(string Item, long Seq, DateTimeOffset At, string Body)>> AnswersTo(
-        Actor by,
+        Actor actor,
         DateTimeOffset now,
         CancellationToken cancellation
     ) =>
@@ -235,15 +235,15 @@ public sealed partial class Readership(
             select r.item, r.seq, r.at, m.body
             from reflection p join reflection r on r.item = p.item and r.parent = p.seq
                 join message m on m.gathering = r.item and m.seq = r.seq
-            where p.member = {by.Member} and substr(p.item, 1, 2) = 's-' and p.at > {now - Answerable}
-                and r.member <> {by.Member} and r.gone is null and r.at > {now - Fresh}
+            where p.member = {actor.Member} and substr(p.item, 1, 2) = 's-' and p.at > {now - Answerable}
+                and r.member <> {actor.Member} and r.gone is null and r.at > {now - Fresh}
             order by r.at desc, r.item, r.seq limit {MaxReplies}
             """,
             cancellation
         );
 
     private async Task<StudyReply[]> Replies(
-        Actor by,
+        Actor actor,
         Reading reading,
         DateTimeOffset now,
         IEnumerable<(string, long, DateTimeOffset, string)> rows
@@ -253,7 +253,7 @@ public sealed partial class Readership(
         foreach (var (item, seq, at, body) in rows)
         {
             if (
-                await Find(by, reading, item, now) is { Item.WithdrawnAt: null } found
+                await Find(actor, reading, item, now) is { Item.WithdrawnAt: null } found
                 && EntryBody.Read(body) is var said
             )
             {
@@ -276,10 +276,10 @@ public sealed partial class Readership(
                 .ThenBy(static it => it.Id, StringComparer.Ordinal),
         ];
 
-    private async Task<(Placed Place, Opened Item)?> Find(Actor by, Reading reading, string id, DateTimeOffset now) =>
+    private async Task<(Placed Place, Opened Item)?> Find(Actor actor, Reading reading, string id, DateTimeOffset now) =>
         await shelves.Open(id) is { } item
         && item
-            .Places.Where(place => reading.Opens(place, now) || StudyRules.AuthorizeOversee(by, place.Path) is null)
+            .Places.Where(place => reading.Opens(place, now) || StudyRules.AuthorizeOversee(actor, place.Path) is null)
             .MinBy(static place => place.Place == place.Node ? 0 : 1)
             is { } found
             ? (found, item)
@@ -300,12 +300,12 @@ public sealed partial class Readership(
     /// What the nearest level has picked for today, else the newest unread on a topic of the member's, else a story of
     /// the archive.
     /// </summary>
-    private async Task<Placed?> Pick(Actor by, Reading reading, OwnStudy own, DateOnly monday, DateTimeOffset now)
+    private async Task<Placed?> Pick(Actor actor, Reading reading, OwnStudy own, DateOnly monday, DateTimeOffset now)
     {
         var (picks, today) = ((await shelves.Today()).Picks, calendar.DateOf(now));
         foreach (var node in reading.Nodes.Where(picks.ContainsKey))
         {
-            if (await Find(by, reading, picks[node], now) is { Item.WithdrawnAt: null } picked)
+            if (await Find(actor, reading, picks[node], now) is { Item.WithdrawnAt: null } picked)
             {
                 return picked.Place;
             }
@@ -341,18 +341,18 @@ public sealed partial class Readership(
                 }
                 : StudyBrief.Of(it);
 
-    private async Task<OwnStudy> Own(Actor by, CancellationToken cancellation)
+    private async Task<OwnStudy> Own(Actor actor, CancellationToken cancellation)
     {
         var rows = await database.Query<OwnRow>(
             $"""
             select kind, value as item, 0 as version, 0 as now, 0 as place, 0 as at from study_choice
-                where member = {by.Member}
+                where member = {actor.Member}
             union all
-            select 'Reminder', '', 0, 0, minute, 0 from reading_reminder where member = {by.Member}
+            select 'Reminder', '', 0, 0, minute, 0 from reading_reminder where member = {actor.Member}
             union all
             select 'Opened', o.item, o.version, i.version, o.place, o.at from study_opened o
                 join study_item i on i.id = o.item
-            where o.member = {by.Member} and i.withdrawn_at is null
+            where o.member = {actor.Member} and i.withdrawn_at is null
                 and (o.at > {clock.GetUtcNow() - Remembered} or i.version > o.version)
             """,
             cancellation

@@ -24,8 +24,8 @@ public static class ReflectionRules
     public static readonly TimeSpan Remembered = TimeSpan.FromDays(90);
 
     /// <param name="others">Earlier ones, in this thread and of the same author.</param>
-    public static Worth Judge(Actor by, ClipRef? clip, PairSet text, PairSet article, IEnumerable<PairSet> others) =>
-        Rights.Authorize(by.Category, by.Relation, Right.EarnPoints) is not null ? Worth.Nothing
+    public static Worth Judge(Actor actor, ClipRef? clip, PairSet text, PairSet article, IEnumerable<PairSet> others) =>
+        Rights.Authorize(actor.Category, actor.Relation, Right.EarnPoints) is not null ? Worth.Nothing
         : clip is not null
             ? clip.Seconds >= MinSpeech ? Worth.Point
                 : Worth.Silent

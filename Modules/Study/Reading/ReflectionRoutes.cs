@@ -28,8 +28,8 @@ public sealed class ReflectionRoutes : IRoutes
                     long? after,
                     CancellationToken cancellation
                 ) =>
-                    await actors.Of(context.User.Member()) is { } by
-                    && await reflections.Page(by, id, before, root, after ?? 0, cancellation) is { } page
+                    await actors.Of(context.User.Member()) is { } actor
+                    && await reflections.Page(actor, id, before, root, after ?? 0, cancellation) is { } page
                         ? page
                         : Rulebook.NotFound
             )
@@ -38,12 +38,12 @@ public sealed class ReflectionRoutes : IRoutes
                 "/study/items/{id}/flags",
                 async (
                     string id,
-                    Acting by,
+                    Acting acting,
                     Reflections reflections,
                     FlagReader flags,
                     string? known,
                     CancellationToken cancellation
-                ) => await flags.Read(id, by, await reflections.Officer(by, id), known, cancellation)
+                ) => await flags.Read(id, acting, await reflections.Officer(acting, id), known, cancellation)
             )
             .Shows(Shown.Published, MessageActions.ReadFlags)
             .Produces<FlagsView>()

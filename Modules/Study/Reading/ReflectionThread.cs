@@ -57,7 +57,7 @@ internal sealed class ReflectionThread : ITalk
         post = isTopic && post.ReplyTo is null ? post with { ReplyTo = Topic.Opening } : post;
         var text = PlainText.Clean(post.Text, lines: true);
         var said = new Utterance(EntryKind.Message, text, post.ReplyTo, post.Picture?.Media, post.Clip?.Media);
-        if (Posting.Taken.Answer(post.By, post.ClientId, said, draft) is { } repeated)
+        if (Posting.Taken.Answer(post.Actor, post.ClientId, said, draft) is { } repeated)
         {
             return repeated with { Worth = _worths.GetValueOrDefault(repeated.Seq, Worth.Nothing) };
         }
@@ -70,7 +70,7 @@ internal sealed class ReflectionThread : ITalk
             : !isTopic && PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
             // A thread shows replies under what they answer, so nobody would find this one.
             : post.ReplyTo is { } target && Posting.IsHidden(target) ? PostRefusals.Target
-            : Posting.ValidateTarget(post.ReplyTo) ?? Posting.Spend(post.By.Member, slowSeconds: 0, officer, draft.At);
+            : Posting.ValidateTarget(post.ReplyTo) ?? Posting.Spend(post.Actor.Member, slowSeconds: 0, officer, draft.At);
         if (refusal is not null)
         {
             return new RoomAnswer(refusal, ClientId: post.ClientId);
@@ -79,13 +79,13 @@ internal sealed class ReflectionThread : ITalk
         var pairs = PairSet.Of(text);
         var worth = isTopic
             ? Worth.Nothing
-            : ReflectionRules.Judge(post.By, post.Clip, pairs, article, _texts.Values.Concat(own.Texts));
+            : ReflectionRules.Judge(post.Actor, post.Clip, pairs, article, _texts.Values.Concat(own.Texts));
         var entry = new Entry(
             draft.NextSeq,
             EntryKind.Message,
             draft.At,
-            post.By.Member,
-            post.By.Name,
+            post.Actor.Member,
+            post.Actor.Name,
             post.ClientId,
             post.ReplyTo,
             Text: text,
@@ -94,11 +94,11 @@ internal sealed class ReflectionThread : ITalk
         _worths[entry.Seq] = worth;
         Write(draft, entry);
         draft.Add(
-            new ReflectionFact(entry.Seq, post.By.Member, ++own.Count, post.ReplyTo, _roots[entry.Seq], worth, draft.At)
+            new ReflectionFact(entry.Seq, post.Actor.Member, ++own.Count, post.ReplyTo, _roots[entry.Seq], worth, draft.At)
         );
-        if (post.ReplyTo is { } to && Posting.AuthorOf(to) is { } answered && answered != post.By.Member)
+        if (post.ReplyTo is { } to && Posting.AuthorOf(to) is { } answered && answered != post.Actor.Member)
         {
-            draft.Add(new PersonalCall(entry.Seq, post.By.Member, draft.At, answered));
+            draft.Add(new PersonalCall(entry.Seq, post.Actor.Member, draft.At, answered));
         }
 
         if (isTopic)
@@ -109,7 +109,7 @@ internal sealed class ReflectionThread : ITalk
         own.Texts.Add(pairs);
         if (EarnedBy(entry.Seq) is { } earned)
         {
-            draft.Add(new Award(post.By.Member, earned.Rule, earned.Source, draft.At));
+            draft.Add(new Award(post.Actor.Member, earned.Rule, earned.Source, draft.At));
         }
 
         return new RoomAnswer(null, entry.Seq, entry.At, entry.ClientId, Worth: worth);

@@ -29,7 +29,7 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
     /// <param name="before">Continue below this one at the top of its branch.</param>
     /// <param name="root">Only what was answered to this one, after <paramref name="after"/>.</param>
     public async Task<ReflectionPage?> Page(
-        Actor by,
+        Actor actor,
         string item,
         long? before = null,
         long? root = null,
@@ -37,7 +37,7 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
         CancellationToken cancellation = default
     )
     {
-        if (await doors.Enter(by, item) is not { } door)
+        if (await doors.Enter(actor, item) is not { } door)
         {
             return null;
         }
@@ -54,7 +54,7 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
         var shown = root is null ? MaxRoots : MaxAnswers;
         var groups = rows.GroupBy(row => root is null ? row.Root : row.Seq).ToList();
         ReflectionView[] views = [.. groups.Take(shown).SelectMany(static rows => rows)];
-        long[] mine = [.. views.Where(view => view.By == by.Member).Select(static view => view.Seq)];
+        long[] mine = [.. views.Where(view => view.By == actor.Member).Select(static view => view.Seq)];
         var own =
             mine.Length == 0
                 ? []
@@ -70,7 +70,7 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
     }
 
     /// <summary>Whether somebody judges what stands below an item; null: for them it is not there.</summary>
-    public async Task<bool?> Officer(Actor by, string item) => (await doors.Enter(by, item))?.Officer;
+    public async Task<bool?> Officer(Actor actor, string item) => (await doors.Enter(actor, item))?.Officer;
 
     /// <summary>How many there are below each of these items.</summary>
     public async Task<IReadOnlyDictionary<string, long>> Counts(string[] items, CancellationToken cancellation) =>
@@ -107,9 +107,9 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
     /// Whether somebody may hear a recording below an item: not after it was taken back, and a hidden one only who
     /// judges it.
     /// </summary>
-    public async Task<bool> MayHear(Actor by, string item, string owner, string media, CancellationToken cancellation)
+    public async Task<bool> MayHear(Actor actor, string item, string owner, string media, CancellationToken cancellation)
     {
-        if (await doors.Enter(by, item) is not { } door)
+        if (await doors.Enter(actor, item) is not { } door)
         {
             return false;
         }

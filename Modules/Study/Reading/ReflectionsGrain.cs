@@ -31,9 +31,9 @@ internal sealed class ReflectionsGrain(
     public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id)
     {
         var doors = new Dictionary<string, ThreadDoor?>(StringComparer.Ordinal);
-        foreach (var by in commands.Select(static command => command.By).DistinctBy(static by => by.Member))
+        foreach (var actor in commands.Select(static command => command.Actor).DistinctBy(static actor => actor.Member))
         {
-            doors[by.Member] = await threads.Enter(by, Id);
+            doors[actor.Member] = await threads.Enter(actor, Id);
         }
 
         if (doors.Values.FirstOrDefault(static door => door is not null) is not { } item)
@@ -102,7 +102,7 @@ internal sealed class ReflectionsGrain(
         Dictionary<string, ThreadDoor?> doors
     )
     {
-        var own = await Own([.. commands.OfType<Post>().Select(static post => post.By.Member).Distinct()]);
+        var own = await Own([.. commands.OfType<Post>().Select(static post => post.Actor.Member).Distinct()]);
         await ReadWithheld(thread, commands);
         if (Array.Exists(commands, static command => command is Flag))
         {
@@ -110,13 +110,13 @@ internal sealed class ReflectionsGrain(
         }
 
         return (command, draft) =>
-            doors[command.By.Member] is { } door ? Decide(command, door, draft) : new RoomAnswer(Rulebook.NotFound);
+            doors[command.Actor.Member] is { } door ? Decide(command, door, draft) : new RoomAnswer(Rulebook.NotFound);
 
         RoomAnswer Decide(RoomCommand command, ThreadDoor door, Draft draft) =>
             command switch
             {
                 IOrder when !door.Officer => new RoomAnswer(RightRefusals.OfficerOnly),
-                Post post => thread.Say(post, _article.Pairs, own[post.By.Member], door.Officer, draft),
+                Post post => thread.Say(post, _article.Pairs, own[post.Actor.Member], door.Officer, draft),
                 TakeBack back => thread.Moderation.TakeBack(back, draft),
                 Flag flag => thread.Moderation.Flag(flag, draft),
                 Hide hide => thread.Moderation.Hide(hide, draft),
@@ -125,7 +125,7 @@ internal sealed class ReflectionsGrain(
                 EscalateAppeal escalate => thread.Moderation.Escalate(escalate, draft),
                 DecideAppeal decide
                     when thread.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
-                        && Rights.AuthorizeSuperior(decide.By, door.Path) is not null => new RoomAnswer(
+                        && Rights.AuthorizeSuperior(decide.Actor, door.Path) is not null => new RoomAnswer(
                     ModerationRefusals.AppealAbove
                 ),
                 DecideAppeal decide => thread.Moderation.Decide(decide, draft),

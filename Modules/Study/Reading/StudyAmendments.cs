@@ -19,8 +19,8 @@ public sealed record GiveBackItem(string? RequestId, string? Item);
 public sealed class StudyAmendments(CommandRunner commands, HubDatabase database, StudyService study, Shelves shelves)
     : IFeature
 {
-    public Task<Refusal?> Correct(Actor by, string id, CorrectStudio request) =>
-        OnStudio(by, id, request.RequestId, StudyActions.CorrectStudio, studio =>
+    public Task<Refusal?> Correct(Actor actor, string id, CorrectStudio request) =>
+        OnStudio(actor, id, request.RequestId, StudyActions.CorrectStudio, studio =>
         {
             if (Edits.Merge(request, request with { Name = studio.Name, About = studio.About }, out var edit) is { } clash)
             {
@@ -40,8 +40,8 @@ public sealed class StudyAmendments(CommandRunner commands, HubDatabase database
             );
         });
 
-    public Task<Refusal?> Remove(Actor by, string id, RemoveStudio request) =>
-        OnStudio(by, id, request.RequestId, StudyActions.RemoveStudio, async _ =>
+    public Task<Refusal?> Remove(Actor actor, string id, RemoveStudio request) =>
+        OnStudio(actor, id, request.RequestId, StudyActions.RemoveStudio, async _ =>
         {
             Sql used = $"""
                 select (select count(*) from study_text where studio = {id})
@@ -52,15 +52,15 @@ public sealed class StudyAmendments(CommandRunner commands, HubDatabase database
                 : new Changes().Must($"delete from study_studio where id = {id} and ({used}) = 0");
         });
 
-    public Task<Refusal?> GiveBack(Actor by, string node, GiveBackItem request) =>
-        Run(by, request.RequestId, $"give-back {request.Item} {node}", async () =>
+    public Task<Refusal?> GiveBack(Actor actor, string node, GiveBackItem request) =>
+        Run(actor, request.RequestId, $"give-back {request.Item} {node}", async () =>
         {
             var item = request.Item ?? "";
             Sql taken = $"""
                 study_place where node = {node} and item = {item}
                     and item in (select id from study_item where id = {item} and node <> {node})
                 """;
-            return StudyRules.AuthorizePublish(by, node) is { } refusal ? refusal
+            return StudyRules.AuthorizePublish(actor, node) is { } refusal ? refusal
                 : await database.First<long>($"select count(*) from {taken}") == 0 ? AmendmentRefusals.Nothing
                 : new Changes()
                     .Must($"delete from {taken}")
@@ -79,21 +79,21 @@ public sealed class StudyAmendments(CommandRunner commands, HubDatabase database
             );
 
     private Task<Refusal?> OnStudio(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string action,
         Func<StudioRow, Task<Changes>> decide
     ) =>
-        Run(by, request, $"{action} {id}", async () =>
-            await study.Studio(id) is { } studio && StudyRules.AuthorizePublish(by, studio.Node) is null
+        Run(actor, request, $"{action} {id}", async () =>
+            await study.Studio(id) is { } studio && StudyRules.AuthorizePublish(actor, studio.Node) is null
                 ? new Changes().Audit(action, studio.Node, id).Then(await decide(studio))
                 : Rulebook.NotFound
         );
 
-    private async Task<Refusal?> Run(Actor by, string? request, string subject, Func<Task<Changes>> decide)
+    private async Task<Refusal?> Run(Actor actor, string? request, string subject, Func<Task<Changes>> decide)
     {
-        var refusal = await commands.Run(by.Member, request, subject, _ => decide());
+        var refusal = await commands.Run(actor.Member, request, subject, _ => decide());
         shelves.Forget();
         return refusal;
     }

@@ -12,15 +12,15 @@ public sealed class StudyChances(
     IGrainFactory grains
 ) : IFeature, IPointChances
 {
-    public async Task<IReadOnlyList<PointChance>> Today(Actor by, DateOnly today, CancellationToken cancellation)
+    public async Task<IReadOnlyList<PointChance>> Today(Actor actor, DateOnly today, CancellationToken cancellation)
     {
-        var chances = new List<PointChance> { new(PointRules.Quiz, await quiz.PointsInReach(by, today, cancellation)) };
-        var items = await readers.OnOffer(by, cancellation);
-        await grains.GetGrain<IReadingGrain>(by.Member).StoreTotals();
+        var chances = new List<PointChance> { new(PointRules.Quiz, await quiz.PointsInReach(actor, today, cancellation)) };
+        var items = await readers.OnOffer(actor, cancellation);
+        await grains.GetGrain<IReadingGrain>(actor.Member).StoreTotals();
         var read = await database.Query<string>(
             $"""
             select coalesce(item, cleared_item, '') from reading
-            where member = {by.Member} and day = {today} and read_ms >= {(long)ReadingBook.MinRead.TotalMilliseconds}
+            where member = {actor.Member} and day = {today} and read_ms >= {(long)ReadingBook.MinRead.TotalMilliseconds}
             """,
             cancellation
         );
@@ -34,7 +34,7 @@ public sealed class StudyChances(
         }
 
         // Not every browser can read an item aloud, so only a lesson is sure to play.
-        if ((await lessons.ForMember(by, null, cancellation)).Items is [var lesson, ..])
+        if ((await lessons.ForMember(actor, null, cancellation)).Items is [var lesson, ..])
         {
             chances.Add(new(PointRules.Listening, null, lesson.Id, lesson.Title));
         }

@@ -21,13 +21,13 @@ public sealed class StudyDeskRoutes : IRoutes
             async Task<Answer> (
                 string id,
                 SetReviewers request,
-                Acting by,
+                Acting acting,
                 StudyService study,
                 IOrganisationStore organisation,
                 CancellationToken cancellation
             ) =>
-                await Seen(id, by, organisation, cancellation) is { } node
-                    ? Answers.Done(await study.Policy(by, node, request))
+                await Seen(id, acting, organisation, cancellation) is { } node
+                    ? Answers.Done(await study.Policy(acting, node, request))
                     : Rulebook.NotFound
         );
         api.MapLazyPost(
@@ -35,13 +35,13 @@ public sealed class StudyDeskRoutes : IRoutes
             async Task<Answer> (
                 string id,
                 FoundStudio request,
-                Acting by,
+                Acting acting,
                 StudyService study,
                 IOrganisationStore organisation,
                 CancellationToken cancellation
             ) =>
-                await Seen(id, by, organisation, cancellation) is not null
-                    ? Answers.Done(await study.Found(by, id, request))
+                await Seen(id, acting, organisation, cancellation) is not null
+                    ? Answers.Done(await study.Found(acting, id, request))
                     : Rulebook.NotFound
         );
         api.MapLazyPost(
@@ -49,15 +49,15 @@ public sealed class StudyDeskRoutes : IRoutes
             async Task<Answer> (
                 string id,
                 PickItem request,
-                Acting by,
+                Acting acting,
                 StudyService study,
                 Readership readers,
                 IOrganisationStore organisation,
                 CancellationToken cancellation
             ) =>
-                await Seen(id, by, organisation, cancellation) is not null
-                && await readers.Item(by, request.Item ?? "", cancellation) is not null
-                    ? Answers.Done(await study.Pick(by, id, request))
+                await Seen(id, acting, organisation, cancellation) is not null
+                && await readers.Item(acting, request.Item ?? "", cancellation) is not null
+                    ? Answers.Done(await study.Pick(acting, id, request))
                     : Rulebook.NotFound
         );
         api.MapLazyPost(
@@ -65,15 +65,15 @@ public sealed class StudyDeskRoutes : IRoutes
             async Task<Answer> (
                 string id,
                 TakeItem request,
-                Acting by,
+                Acting acting,
                 StudyService study,
                 Readership readers,
                 IOrganisationStore organisation,
                 CancellationToken cancellation
             ) =>
-                await Seen(id, by, organisation, cancellation) is not null
-                && await readers.Item(by, request.Item ?? "", cancellation) is not null
-                    ? Answers.Done(await study.Take(by, id, request))
+                await Seen(id, acting, organisation, cancellation) is not null
+                && await readers.Item(acting, request.Item ?? "", cancellation) is not null
+                    ? Answers.Done(await study.Take(acting, id, request))
                     : Rulebook.NotFound
         );
 
@@ -84,54 +84,54 @@ public sealed class StudyDeskRoutes : IRoutes
             Item + "/audience",
             async Task<Answer<AudienceView>> (
                 string id,
-                Acting by,
+                Acting acting,
                 StudyService study,
                 CancellationToken cancellation
             ) =>
-                await study.Open(by, id, cancellation) is { } item
+                await study.Open(acting, id, cancellation) is { } item
                     ? new AudienceView(await study.Audience(item.Node, item.Path, cancellation))
                     : Rulebook.NotFound
         );
-        api.MapLazyPost(Item + "/submit", async (string id, StepItem request, Acting by, StudyService study) =>
-            Answers.Done(await study.Submit(by, id, request))
+        api.MapLazyPost(Item + "/submit", async (string id, StepItem request, Acting acting, StudyService study) =>
+            Answers.Done(await study.Submit(acting, id, request))
         );
-        api.MapLazyPost(Item + "/release", async (string id, StepItem request, Acting by, StudyService study) =>
-            Answers.Done(await study.Release(by, id, request))
+        api.MapLazyPost(Item + "/release", async (string id, StepItem request, Acting acting, StudyService study) =>
+            Answers.Done(await study.Release(acting, id, request))
         );
-        api.MapLazyPost(Item + "/return", async (string id, StepWhy request, Acting by, StudyService study) =>
-            Answers.Done(await study.Return(by, id, request))
+        api.MapLazyPost(Item + "/return", async (string id, StepWhy request, Acting acting, StudyService study) =>
+            Answers.Done(await study.Return(acting, id, request))
         );
-        api.MapLazyPost(Item + "/withdraw", async (string id, StepWhy request, Acting by, StudyService study) =>
-            Answers.Done(await study.Withdraw(by, id, request))
+        api.MapLazyPost(Item + "/withdraw", async (string id, StepWhy request, Acting acting, StudyService study) =>
+            Answers.Done(await study.Withdraw(acting, id, request))
         );
-        api.MapLazyPost(Item + "/urgent", async (string id, StepWhy request, Acting by, StudyService study) =>
-            Answers.Done(await study.Urgent(by, id, request))
+        api.MapLazyPost(Item + "/urgent", async (string id, StepWhy request, Acting acting, StudyService study) =>
+            Answers.Done(await study.Urgent(acting, id, request))
         );
-        api.MapLazyPost(Item + "/sign", async (string id, StepItem request, Acting by, StudyService study) =>
-            Answers.Done(await study.Sign(by, id, request))
+        api.MapLazyPost(Item + "/sign", async (string id, StepItem request, Acting acting, StudyService study) =>
+            Answers.Done(await study.Sign(acting, id, request))
         );
         api.MapLazyPost(
             "/study/studios/{id}/correct",
-            async (string id, CorrectStudio request, Acting by, StudyAmendments amendments) =>
-                Answers.Done(await amendments.Correct(by, id, request))
+            async (string id, CorrectStudio request, Acting acting, StudyAmendments amendments) =>
+                Answers.Done(await amendments.Correct(acting, id, request))
         );
         api.MapLazyPost(
             "/study/studios/{id}/remove",
-            async (string id, RemoveStudio request, Acting by, StudyAmendments amendments) =>
-                Answers.Done(await amendments.Remove(by, id, request))
+            async (string id, RemoveStudio request, Acting acting, StudyAmendments amendments) =>
+                Answers.Done(await amendments.Remove(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/study/give-back",
             async Task<Answer> (
                 string id,
                 GiveBackItem request,
-                Acting by,
+                Acting acting,
                 StudyAmendments amendments,
                 IOrganisationStore organisation,
                 CancellationToken cancellation
             ) =>
-                await Seen(id, by, organisation, cancellation) is not null
-                    ? Answers.Done(await amendments.GiveBack(by, id, request))
+                await Seen(id, acting, organisation, cancellation) is not null
+                    ? Answers.Done(await amendments.GiveBack(acting, id, request))
                     : Rulebook.NotFound
         );
     }
@@ -139,17 +139,17 @@ public sealed class StudyDeskRoutes : IRoutes
     /// <summary>The node, for who publishes there or above; for all others it has no desk.</summary>
     private static async Task<NodeRow?> Seen(
         string id,
-        Actor by,
+        Actor actor,
         IOrganisationStore organisation,
         CancellationToken cancellation
     ) =>
-        await organisation.Node(id, cancellation) is { } node && StudyRules.AuthorizeOversee(by, node.Path) is null
+        await organisation.Node(id, cancellation) is { } node && StudyRules.AuthorizeOversee(actor, node.Path) is null
             ? node
             : null;
 
     private static async Task<Answer<StudyDeskView>> Week(
         string id,
-        Acting by,
+        Acting acting,
         StudyService study,
         StudyFigures figures,
         Reflections reflections,
@@ -160,7 +160,7 @@ public sealed class StudyDeskRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await Seen(id, by, organisation, cancellation) is not { } node)
+        if (await Seen(id, acting, organisation, cancellation) is not { } node)
         {
             return Rulebook.NotFound;
         }
@@ -182,7 +182,7 @@ public sealed class StudyDeskRoutes : IRoutes
         return new StudyDeskView(
             monday,
             StudyRules.NumberOf(monday),
-            StudyRules.AuthorizePublish(by, id) is null,
+            StudyRules.AuthorizePublish(acting, id) is null,
             await study.Reviewers(id, node.Kind),
             StudyRules.MayGoWithout(node.Kind),
             await study.Studios(id, cancellation),
@@ -196,28 +196,28 @@ public sealed class StudyDeskRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<SavedView>> Save(string id, SaveItem request, Acting by, StudyService study)
+    private static async Task<Answer<SavedView>> Save(string id, SaveItem request, Acting acting, StudyService study)
     {
-        var (refusal, revision) = await study.Save(by, id, request);
+        var (refusal, revision) = await study.Save(acting, id, request);
         return refusal is null ? new SavedView(revision) : refusal;
     }
 
     private static async Task<Answer<WorkView>> Read(
         string id,
-        Acting by,
+        Acting acting,
         StudyService study,
         CancellationToken cancellation
     ) =>
-        await study.Open(by, id, cancellation) is { } item
+        await study.Open(acting, id, cancellation) is { } item
             ? new WorkView(
                 item,
-                StudyRules.AuthorizePublish(by, item.Node) is null,
-                await study.MayRelease(by, item),
+                StudyRules.AuthorizePublish(acting, item.Node) is null,
+                await study.MayRelease(acting, item),
                 await study.Reviewers(item.Node, item.Kind),
                 await study.Studios(item.Node, cancellation)
             )
             {
-                OffersNoReview = await study.OffersNoReview(by, item) ? true : null,
+                OffersNoReview = await study.OffersNoReview(acting, item) ? true : null,
             }
             : Rulebook.NotFound;
 }

@@ -25,7 +25,7 @@ public sealed class StudyRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     StudyRules.ValidateWeek(week) is { } refusal ? refusal
-                    : await actors.Of(context.User.Member()) is { } by ? await readers.Week(by, week, cancellation)
+                    : await actors.Of(context.User.Member()) is { } actor ? await readers.Week(actor, week, cancellation)
                     : Rulebook.NotFound
             )
             .Shows(Shown.Published);
@@ -38,8 +38,8 @@ public sealed class StudyRoutes : IRoutes
                     Readership readers,
                     CancellationToken cancellation
                 ) =>
-                    await actors.Of(context.User.Member()) is { } by
-                    && await readers.Item(by, id, cancellation) is { } page
+                    await actors.Of(context.User.Member()) is { } actor
+                    && await readers.Item(actor, id, cancellation) is { } page
                         ? page
                         : Rulebook.NotFound
             )
@@ -53,20 +53,20 @@ public sealed class StudyRoutes : IRoutes
                 IRecentActors actors,
                 Readership readers
             ) =>
-                await actors.Of(context.User.Member()) is { } by
-                    ? Answers.Done(await readers.Read(by, id, request))
+                await actors.Of(context.User.Member()) is { } actor
+                    ? Answers.Done(await readers.Read(actor, id, request))
                     : Rulebook.NotFound
         );
         api.MapLazyGet(
             "/study/studios/{id}",
             async Task<Answer<StudioPage>> (
                 string id,
-                Acting by,
+                Acting acting,
                 Readership readers,
                 StudyService study,
                 CancellationToken cancellation
             ) =>
-                await readers.Studio(by, await study.Studio(id, cancellation), cancellation) is { } page
+                await readers.Studio(acting, await study.Studio(id, cancellation), cancellation) is { } page
                     ? page
                     : Rulebook.NotFound
         );
@@ -84,19 +84,19 @@ public sealed class StudyRoutes : IRoutes
         api.MapLazyPost("/me/reading/clear", async (HttpContext context, IGrainFactory grains) =>
             Answers.Done(await grains.GetGrain<IReadingGrain>(context.User.Member()).Clear())
         );
-        api.MapLazyGet("/study/choices", async (Acting by, Readership readers, CancellationToken cancellation) =>
-            Answers.Ok(await readers.Choices(by, cancellation))
+        api.MapLazyGet("/study/choices", async (Acting acting, Readership readers, CancellationToken cancellation) =>
+            Answers.Ok(await readers.Choices(acting, cancellation))
         );
-        api.MapLazyPost("/study/choices", async (ChooseStudy request, Acting by, Readership readers) =>
-            Answers.Done(await readers.Choose(by, request))
+        api.MapLazyPost("/study/choices", async (ChooseStudy request, Acting acting, Readership readers) =>
+            Answers.Done(await readers.Choose(acting, request))
         );
         api.MapLazyGet(
             "/study/articles",
             async (HttpContext context, Readership readers, CancellationToken cancellation) =>
                 Answers.Ok(await readers.Articles(context.User.Member(), cancellation))
         );
-        api.MapLazyPost("/study/articles", async (SendArticle request, Acting by, Readership readers) =>
-            Answers.Done(await readers.Send(by, request))
+        api.MapLazyPost("/study/articles", async (SendArticle request, Acting acting, Readership readers) =>
+            Answers.Done(await readers.Send(acting, request))
         );
     }
 }

@@ -67,8 +67,8 @@ public static class StudyRules
     /// </summary>
     public static int UsualReviewers(NodeKind kind) => kind == NodeKind.Virtual ? 0 : 1;
 
-    public static bool SetsReviewers(Actor by, string path) =>
-        by.Offices.Any(o =>
+    public static bool SetsReviewers(Actor actor, string path) =>
+        actor.Offices.Any(o =>
             o.Role is Role.Secretary or Role.Deputy && path.StartsWith(o.Path, StringComparison.Ordinal)
         );
 

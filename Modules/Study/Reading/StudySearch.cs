@@ -28,7 +28,7 @@ public sealed class StudySearch(HubDatabase database, Readership readers, PartSw
     }
 
     public async Task<Dictionary<string, ReadableArticle>> Readable(
-        Actor by,
+        Actor actor,
         string[] places,
         CancellationToken cancellation
     )
@@ -38,7 +38,7 @@ public sealed class StudySearch(HubDatabase database, Readership readers, PartSw
             return [];
         }
 
-        var items = await readers.Readable(by, [.. places.Where(RoomId.IsStudyItem)], cancellation);
+        var items = await readers.Readable(actor, [.. places.Where(RoomId.IsStudyItem)], cancellation);
         return items.ToDictionary(
             static item => item.Key,
             static item => new ReadableArticle(

@@ -121,7 +121,7 @@ public sealed class StudyService(
     private const string WithdrawnTitle = "已撤回";
 
     /// <summary>The revision that is stored now. Sent again after a lost answer it is the same.</summary>
-    public async Task<(Refusal? Refusal, long Revision)> Save(Actor by, string id, SaveItem request)
+    public async Task<(Refusal? Refusal, long Revision)> Save(Actor actor, string id, SaveItem request)
     {
         var (title, body, reason) = (
             Texts.Optional(() => request.Title),
@@ -130,7 +130,7 @@ public sealed class StudyService(
         );
         var item = await Find(id);
         var node = item?.Node ?? request.Node ?? "";
-        if (item is not null && StudyRules.AuthorizeOversee(by, item.Path) is not null)
+        if (item is not null && StudyRules.AuthorizeOversee(actor, item.Path) is not null)
         {
             return (Rulebook.NotFound, 0);
         }
@@ -147,7 +147,7 @@ public sealed class StudyService(
         var questions = QuizRules.Clean(request.Questions);
         var quiz = QuizRules.Write(questions ?? []);
         var tags = string.Join(',', (request.Topics ?? []).Distinct().Order());
-        var refusal = StudyRules.AuthorizePublish(by, node) is { } wrong
+        var refusal = StudyRules.AuthorizePublish(actor, node) is { } wrong
             ? (item is null ? Rulebook.NotFound : wrong)
             : (
                 !IsId(id)
@@ -190,7 +190,7 @@ public sealed class StudyService(
                     open, topics, studio, plan_at, reason, edited_name, edited_at, quiz)
                 values ({id}, {node}, {text.Column}, {StudyStage.Writing}, 1, {title}, {body}, {text.Author},
                     {text.Source}, {text.Link}, {text.Reprint}, {request.Open}, {tags},
-                    {request.Studio}, {planAt}, {reason}, {by.Name}, {now}, {quiz})
+                    {request.Studio}, {planAt}, {reason}, {actor.Name}, {now}, {quiz})
                 """
             )
             : new Changes().Must(
@@ -199,15 +199,15 @@ public sealed class StudyService(
                     title = {title}, body = {body}, author = {text.Author},
                     source = {text.Source}, link = {text.Link}, reprint = {text.Reprint}, open = {request.Open},
                         topics = {tags}, studio = {request.Studio}, plan_at = {planAt},
-                    reason = {reason}, edited_name = {by.Name}, edited_at = {now}, quiz = {quiz}
+                    reason = {reason}, edited_name = {actor.Name}, edited_at = {now}, quiz = {quiz}
                 where id = {id} and revision = {request.Revision} and version = {item.Version} and withdrawn_at is null
                 """
             );
         changes
-            .May($"insert into study_writer (item, member) values ({id}, {by.Member}) on conflict do nothing")
+            .May($"insert into study_writer (item, member) values ({id}, {actor.Member}) on conflict do nothing")
             .TellPage(node, Notice, id);
         var recalls = item?.At > now;
-        refusal = await commands.Run(recalls ? Recall(changes, id) : changes, by.Member);
+        refusal = await commands.Run(recalls ? Recall(changes, id) : changes, actor.Member);
         if (recalls)
         {
             shelves.Forget();
@@ -217,8 +217,8 @@ public sealed class StudyService(
     }
 
     /// <summary>Asks somebody else to release it.</summary>
-    public Task<Refusal?> Submit(Actor by, string id, StepItem request) =>
-        Step(by, id, request.RequestId, request.Revision, async (item, now) => StudyRules.AuthorizePublish(by, item.Node)
+    public Task<Refusal?> Submit(Actor actor, string id, StepItem request) =>
+        Step(actor, id, request.RequestId, request.Revision, async (item, now) => StudyRules.AuthorizePublish(actor, item.Node)
                 is { } refusal
                 ? refusal
             : item.Stage != StudyStage.Writing || item.IsClosed ? StudyRefusals.Stage
@@ -233,19 +233,19 @@ public sealed class StudyService(
             ));
 
     /// <summary>Approves it; with the last approval that it needs it is released.</summary>
-    public Task<Refusal?> Release(Actor by, string id, StepItem request) =>
-        Step(by, id, request.RequestId, request.Revision, async (item, now) =>
+    public Task<Refusal?> Release(Actor actor, string id, StepItem request) =>
+        Step(actor, id, request.RequestId, request.Revision, async (item, now) =>
         {
             var (approval, isLast) = await ReviewOf(item);
             var needed = await Reviewers(item.Node, item.Kind);
-            return approval.Check(by) is { } refusal ? refusal
+            return approval.Check(actor) is { } refusal ? refusal
                 : isLast
-                    ? (await Publish(item, by, now, urgent: null)).Then(await TellWriters(item, by, now, why: null))
+                    ? (await Publish(item, actor, now, urgent: null)).Then(await TellWriters(item, actor, now, why: null))
                 // If another approval arrives first and makes this one the last, it is decided again and releases the item.
                 : Change(item, StudyActions.Approve)
                     .Must(
                         $"""
-                        insert into study_review (item, revision, member, at) select {id}, {item.Revision}, {by.Member},
+                        insert into study_review (item, revision, member, at) select {id}, {item.Revision}, {actor.Member},
                             {now}
                         where (select count(*) from study_review
                             where item = {id} and revision = {item.Revision}) + 1 < {needed}
@@ -254,13 +254,13 @@ public sealed class StudyService(
         });
 
     /// <summary>Whether the next step towards the readers is this officer's.</summary>
-    public async Task<bool> MayRelease(Actor by, WorkingItem item) => (await ReviewOf(item)).Approval.Admits(by);
+    public async Task<bool> MayRelease(Actor actor, WorkingItem item) => (await ReviewOf(item)).Approval.Admits(actor);
 
     /// <summary>Whether this is a branch's first item, and this officer may still decide that it needs no reviews.</summary>
-    public async Task<bool> OffersNoReview(Actor by, WorkingItem item) =>
+    public async Task<bool> OffersNoReview(Actor actor, WorkingItem item) =>
         !item.IsClosed
         && StudyRules.MayGoWithout(item.Kind)
-        && StudyRules.SetsReviewers(by, item.Path)
+        && StudyRules.SetsReviewers(actor, item.Path)
         && await database.First<bool>(
             $"""
             select case when exists (select 1 from study_policy where node = {item.Node})
@@ -271,16 +271,16 @@ public sealed class StudyService(
     /// <summary>
     /// Sends it back to who wrote it, with the reason. An article that a member sent in is answered by it.
     /// </summary>
-    public Task<Refusal?> Return(Actor by, string id, StepWhy request) =>
-        Step(by, id, request.RequestId, request.Revision, async (item, now) =>
+    public Task<Refusal?> Return(Actor actor, string id, StepWhy request) =>
+        Step(actor, id, request.RequestId, request.Revision, async (item, now) =>
         {
             var why = Texts.Required(() => request.Why);
             var ends = item is { Member: not null, Version: 0 };
-            return StudyRules.AuthorizeOversee(by, item.Path) is { } refusal ? refusal
+            return StudyRules.AuthorizeOversee(actor, item.Path) is { } refusal ? refusal
                 : item.Stage != StudyStage.Review && !(ends && item.Stage == StudyStage.Writing) ? StudyRefusals.Stage
                 : why is null ? StudyRefusals.Reason
                 : TellAuthor(Change(item, StudyActions.Return), item)
-                    .Then(await TellWriters(item, by, now, why))
+                    .Then(await TellWriters(item, actor, now, why))
                     .Must(
                         $"""
                         update study_item set stage = {(ends ? StudyStage.Refused : StudyStage.Writing)},
@@ -291,12 +291,12 @@ public sealed class StudyService(
         });
 
     /// <summary>Takes it away from all readers. Its writers keep the text.</summary>
-    public Task<Refusal?> Withdraw(Actor by, string id, StepWhy request) =>
-        Step(by, id, request.RequestId, null, (item, now) =>
+    public Task<Refusal?> Withdraw(Actor actor, string id, StepWhy request) =>
+        Step(actor, id, request.RequestId, null, (item, now) =>
         {
             var why = Texts.Required(() => request.Why);
             return Task.FromResult(
-                StudyRules.AuthorizeOversee(by, item.Path) is { } refusal ? refusal
+                StudyRules.AuthorizeOversee(actor, item.Path) is { } refusal ? refusal
                 : item.WithdrawnAt is not null ? new Changes()
                 : item.Version == 0 ? StudyRefusals.Stage
                 : why is null ? StudyRefusals.Reason
@@ -315,32 +315,32 @@ public sealed class StudyService(
         });
 
     /// <summary>One officer alone publishes it at once, and everybody whom it concerns is told.</summary>
-    public Task<Refusal?> Urgent(Actor by, string id, StepWhy request) =>
-        Step(by, id, request.RequestId, request.Revision, async (item, now) =>
+    public Task<Refusal?> Urgent(Actor actor, string id, StepWhy request) =>
+        Step(actor, id, request.RequestId, request.Revision, async (item, now) =>
         {
             var why = Texts.Optional(() => request.Why);
-            return StudyRules.AuthorizePublish(by, item.Node) is { } refusal ? refusal
+            return StudyRules.AuthorizePublish(actor, item.Node) is { } refusal ? refusal
                 : item.Version > 0 || item.Stage is not (StudyStage.Writing or StudyStage.Review) ? StudyRefusals.Stage
                 : why is null ? StudyRefusals.Reason
                 : PlainText.CodePoints(why) < StudyRules.MinUrgentReason ? StudyRefusals.UrgentReason
                 : await database.First<long>(UrgentToday(item.Node, now)) >= StudyRules.MaxUrgent
                     ? StudyRefusals.UrgentFull
-                : await Told(await Publish(item, by, now, why), item);
+                : await Told(await Publish(item, actor, now, why), item);
         });
 
     /// <summary>A second officer stands for an emergency.</summary>
-    public Task<Refusal?> Sign(Actor by, string id, StepItem request) =>
-        Step(by, id, request.RequestId, null, (item, now) => Task.FromResult(
-                StudyRules.AuthorizeOversee(by, item.Path) is { } refusal ? refusal
+    public Task<Refusal?> Sign(Actor actor, string id, StepItem request) =>
+        Step(actor, id, request.RequestId, null, (item, now) => Task.FromResult(
+                StudyRules.AuthorizeOversee(actor, item.Path) is { } refusal ? refusal
                 : item.UrgentAt is null ? StudyRefusals.Stage
                 : item.SignedAt is not null ? new Changes()
-                : SigningOf(item).Check(by) is { } barred ? barred
+                : SigningOf(item).Check(actor) is { } barred ? barred
                 : Change(item, StudyActions.Sign)
                     .Must($"update study_item set signed_at = {now} where id = {id} and signed_at is null")
             ));
 
-    public Task<Refusal?> Take(Actor by, string node, TakeItem request) =>
-        Do(by, request.RequestId, $"take {request.Item} {node}", async now =>
+    public Task<Refusal?> Take(Actor actor, string node, TakeItem request) =>
+        Do(actor, request.RequestId, $"take {request.Item} {node}", async now =>
         {
             // What may be taken over is what anybody may read; the door to everything else is asked before.
             var item = await Find(request.Item ?? "");
@@ -349,7 +349,7 @@ public sealed class StudyService(
                 ?.Places.FirstOrDefault(static it => it.Place == it.Node)
                 ?.Column
                 ?? default;
-            return StudyRules.AuthorizePublish(by, node) is { } refusal ? refusal
+            return StudyRules.AuthorizePublish(actor, node) is { } refusal ? refusal
                 : item is not { Version: > 0, WithdrawnAt: null } || item.At > now ? Rulebook.NotFound
                 : await database.First<long>(
                     $"select count(*) from study_place where node = {node} and item = {item.Id}"
@@ -369,8 +369,8 @@ public sealed class StudyService(
                 );
         });
 
-    public Task<Refusal?> Pick(Actor by, string node, PickItem request) =>
-        Do(by, request.RequestId, $"pick {request.Item} {node} {request.Day}", async now => StudyRules.AuthorizePublish(by, node)
+    public Task<Refusal?> Pick(Actor actor, string node, PickItem request) =>
+        Do(actor, request.RequestId, $"pick {request.Item} {node} {request.Day}", async now => StudyRules.AuthorizePublish(actor, node)
                 is { } refusal
                 ? refusal
             : request.Day is not { } day ? Rulebook.Invalid
@@ -386,11 +386,11 @@ public sealed class StudyService(
                 item.Id
             ));
 
-    public Task<Refusal?> Policy(Actor by, NodeRow node, SetReviewers request) =>
-        Do(by, request.RequestId, $"policy {node.Id} {request.Reviewers}", async _ =>
+    public Task<Refusal?> Policy(Actor actor, NodeRow node, SetReviewers request) =>
+        Do(actor, request.RequestId, $"policy {node.Id} {request.Reviewers}", async _ =>
         {
             var stored = await Reviewers(node.Id, node.Kind, default);
-            return !StudyRules.SetsReviewers(by, node.Path) ? StudyRefusals.Publisher
+            return !StudyRules.SetsReviewers(actor, node.Path) ? StudyRefusals.Publisher
                 : Edits.Merge(request, request with { Reviewers = stored }, out var edit) is { } clash ? clash
                 : edit.Reviewers is < 0 or > StudyRules.MaxReviewers
                 || (edit.Reviewers == 0 && !StudyRules.MayGoWithout(node.Kind))
@@ -407,11 +407,11 @@ public sealed class StudyService(
                     );
         });
 
-    public Task<Refusal?> Found(Actor by, string node, FoundStudio request) =>
-        Do(by, request.RequestId, $"studio {request.Id} {node}", async now =>
+    public Task<Refusal?> Found(Actor actor, string node, FoundStudio request) =>
+        Do(actor, request.RequestId, $"studio {request.Id} {node}", async now =>
         {
             var (name, about) = (Texts.Required(() => request.Name), Texts.Optional(() => request.About));
-            return StudyRules.AuthorizePublish(by, node) is { } refusal ? refusal
+            return StudyRules.AuthorizePublish(actor, node) is { } refusal ? refusal
                 : !IsId(request.Id) || about is null ? Rulebook.Invalid
                 : name is null ? StudyRefusals.Title
                 : await Studio(request.Id!) is not null ? Rulebook.Conflict
@@ -423,14 +423,14 @@ public sealed class StudyService(
         });
 
     /// <summary>The item for who may write or review it; null for everybody else.</summary>
-    public async Task<WorkingItem?> Open(Actor by, string id, CancellationToken cancellation = default) =>
-        await Find(id, cancellation) is { } item && StudyRules.AuthorizeOversee(by, item.Path) is null ? item : null;
+    public async Task<WorkingItem?> Open(Actor actor, string id, CancellationToken cancellation = default) =>
+        await Find(id, cancellation) is { } item && StudyRules.AuthorizeOversee(actor, item.Path) is null ? item : null;
 
     /// <summary>Null if the officer may change the item's working text.</summary>
-    public async Task<Refusal?> AuthorizeEdit(Actor by, string id, CancellationToken cancellation = default) =>
-        await Open(by, id, cancellation) is not { } item
+    public async Task<Refusal?> AuthorizeEdit(Actor actor, string id, CancellationToken cancellation = default) =>
+        await Open(actor, id, cancellation) is not { } item
             ? Rulebook.NotFound
-            : StudyRules.AuthorizePublish(by, item.Node) ?? (item.IsClosed ? StudyRefusals.Stage : null);
+            : StudyRules.AuthorizePublish(actor, item.Node) ?? (item.IsClosed ? StudyRefusals.Stage : null);
 
     /// <summary>
     /// Everything of a node that belongs to the week: planned, waiting, shown, withdrawn; and what has no day yet.
@@ -541,26 +541,26 @@ public sealed class StudyService(
         $"select s.id, s.node, n.name as node_name, s.name, s.about from study_studio s join node n on n.id = s.node";
 
     private async Task<Refusal?> Do(
-        Actor by,
+        Actor actor,
         string? request,
         string subject,
         Func<DateTimeOffset, Task<Changes>> decide
     )
     {
-        var refusal = await commands.Run(by.Member, request, subject, decide);
+        var refusal = await commands.Run(actor.Member, request, subject, decide);
         shelves.Forget();
         return refusal;
     }
 
     /// <param name="revision">The one that was on the screen; null where the working text does not matter.</param>
     private Task<Refusal?> Step(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         long? revision,
         Func<WorkingItem, DateTimeOffset, Task<Changes>> decide,
         [System.Runtime.CompilerServices.CallerMemberName] string step = ""
-    ) => Do(by, request, $"{id}/{step}", async now => await Open(by, id) is not { } item ? Rulebook.NotFound
+    ) => Do(actor, request, $"{id}/{step}", async now => await Open(actor, id) is not { } item ? Rulebook.NotFound
             : revision is { } seen && seen != item.Revision ? StudyRefusals.Overtaken
             : await decide(item, now));
 
@@ -574,7 +574,7 @@ public sealed class StudyService(
         new(Flow.Article, StudyRefusals.Own)
         {
             Authors = [item.UrgentBy, item.Member],
-            Officer = by => StudyRules.AuthorizeOversee(by, item.Path),
+            Officer = actor => StudyRules.AuthorizeOversee(actor, item.Path),
         };
 
     internal async Task<(Approval Approval, bool IsLast)> ReviewOf(WorkingItem item)
@@ -594,10 +594,10 @@ public sealed class StudyService(
         var approval = new Approval(Flow.Article, StudyRefusals.Own)
         {
             Authors = needed == 0 ? [] : [item.Member, .. people["wrote"]],
-            Officer = by =>
-                StudyRules.AuthorizeOversee(by, item.Path)
+            Officer = actor =>
+                StudyRules.AuthorizeOversee(actor, item.Path)
                 ?? (
-                    !isOpen || (approvers.Length < needed && approvers.Contains(by.Member)) ? StudyRefusals.Stage : null
+                    !isOpen || (approvers.Length < needed && approvers.Contains(actor.Member)) ? StudyRefusals.Stage : null
                 ),
         };
         return (approval, approvers.Length + 1 >= needed);
@@ -624,7 +624,7 @@ public sealed class StudyService(
             : null;
 
     /// <param name="urgent">Why one officer publishes it alone; null: it goes the usual way.</param>
-    private async Task<Changes> Publish(WorkingItem item, Actor by, DateTimeOffset now, string? urgent)
+    private async Task<Changes> Publish(WorkingItem item, Actor actor, DateTimeOffset now, string? urgent)
     {
         // What readers have seen stays where it is.
         var at =
@@ -658,7 +658,7 @@ public sealed class StudyService(
                 $"""
                 update study_item set stage = {StudyStage.Released}, version = {version}, answer = '',
                     urgent_at = coalesce(urgent_at, {(urgent is null ? null : (DateTimeOffset?)now)}),
-                    urgent_by = coalesce(urgent_by, {(urgent is null ? null : by.Member)}),
+                    urgent_by = coalesce(urgent_by, {(urgent is null ? null : actor.Member)}),
                     urgent_why = coalesce(urgent_why, {urgent})
                 where id = {item.Id} and revision = {item.Revision} and stage = {item.Stage}
                     and withdrawn_at is null
@@ -666,7 +666,7 @@ public sealed class StudyService(
                 """
             )
             .May($"delete from study_text where item = {item.Id} and version = {version}")
-            .Must(TextOf(item.Id, item.Column, item.Body, author, by.Name, now))
+            .Must(TextOf(item.Id, item.Column, item.Body, author, actor.Name, now))
             .Must(
                 $"""
                 insert into study_place (node, item, col, at) values ({item.Node}, {item.Id}, {item.Column}, {at})
@@ -755,14 +755,14 @@ public sealed class StudyService(
             .Must($"update study_item set changed = (select version from study_state where id = 1) where id = {item}");
 
     /// <param name="why">Why it is sent back; null if it is released.</param>
-    private async Task<Changes> TellWriters(WorkingItem item, Actor by, DateTimeOffset now, string? why)
+    private async Task<Changes> TellWriters(WorkingItem item, Actor actor, DateTimeOffset now, string? why)
     {
         var title = item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body);
         var notice = new FlowNotice(Flow.Article, why is null, title, "/study/articles") { Note = why };
         var writers = await database.Query<string>($"select member from study_writer where item = {item.Id}");
         return notice
-            .Send([item.Member], by.Member, now)
-            .Then((notice with { Page = "/org/study" }).Send(writers.Where(it => it != item.Member), by.Member, now));
+            .Send([item.Member], actor.Member, now)
+            .Then((notice with { Page = "/org/study" }).Send(writers.Where(it => it != item.Member), actor.Member, now));
     }
 
     private static Changes TellAuthor(Changes changes, WorkingItem item) =>

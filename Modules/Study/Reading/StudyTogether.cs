@@ -36,12 +36,12 @@ public sealed class StudyTogether(
     /// </summary>
     private const string Topic = "一起学";
 
-    public Task<IReadOnlyList<StudyGroup>> Groups(Actor by, CancellationToken cancellation = default)
+    public Task<IReadOnlyList<StudyGroup>> Groups(Actor actor, CancellationToken cancellation = default)
     {
         string[] nodes =
         [
-            .. OwnGroups(by)
-                .Where(group => Rights.AuthorizeSummon(by, group.Path) is null)
+            .. OwnGroups(actor)
+                .Where(group => Rights.AuthorizeSummon(actor, group.Path) is null)
                 .Select(static group => group.Node),
         ];
         return database.Query<StudyGroup>(
@@ -50,11 +50,11 @@ public sealed class StudyTogether(
         );
     }
 
-    public async Task<CommandOutcome> Start(Actor by, string item, StartTogether request)
+    public async Task<CommandOutcome> Start(Actor actor, string item, StartTogether request)
     {
         if (
-            await readers.Enter(by, item) is null
-            || OwnGroups(by).All(group => group.Node != request.Node)
+            await readers.Enter(actor, item) is null
+            || OwnGroups(actor).All(group => group.Node != request.Node)
             || await organisation.Node(request.Node!, default) is not { } node
         )
         {
@@ -63,9 +63,9 @@ public sealed class StudyTogether(
 
         // The link is stored first, so that the first to arrive see the item. A repeated request gets the same gathering.
         var id = RoomId.New(RoomKind.Meeting);
-        var linked = await commands.RunFor(by.Member, request.RequestId, $"together {item} {node.Id}", _ =>
+        var linked = await commands.RunFor(actor.Member, request.RequestId, $"together {item} {node.Id}", _ =>
             Task.FromResult(
-                Rights.AuthorizeSummon(by, node.Path) is { } refusal
+                Rights.AuthorizeSummon(actor, node.Path) is { } refusal
                     ? refusal
                     : new Changes().Must(ThreadRows.Link(id, item)).Answer(id)
             )
@@ -86,29 +86,29 @@ public sealed class StudyTogether(
             GatheringType.Flash,
             Topic,
             Activists: true,
-            by.Member,
-            by.Name,
+            actor.Member,
+            actor.Name,
             now,
             now
         );
         return linked with
         {
             Refusal = (
-                await grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, RoomLimits.DefaultLength)
+                await grains.GetGrain<IGatheringGrain>(charter.Id).Summon(actor, charter, RoomLimits.DefaultLength)
             ).Refusal,
         };
     }
 
-    public async Task<StudiedItem> ItemOf(Actor by, string gathering, CancellationToken cancellation = default) =>
+    public async Task<StudiedItem> ItemOf(Actor actor, string gathering, CancellationToken cancellation = default) =>
         await database.First<string>($"select item from study_gathering where gathering = {gathering}", cancellation)
             is { } item
-            ? new StudiedItem(true, await readers.Item(by, item, cancellation) is { Text: not null } page ? page : null)
+            ? new StudiedItem(true, await readers.Item(actor, item, cancellation) is { Text: not null } page ? page : null)
             : new StudiedItem(false, null);
 
-    private static IEnumerable<(string Node, string Path)> OwnGroups(Actor by) =>
-        by
+    private static IEnumerable<(string Node, string Path)> OwnGroups(Actor actor) =>
+        actor
             .Memberships.Select(static it => (it.Node, it.Path))
-            .Concat(by.Offices.Select(static it => (it.Node, it.Path)))
-            .Append((by.Node, by.Path))
-            .Append((by.Branch.Id, by.Branch.Path));
+            .Concat(actor.Offices.Select(static it => (it.Node, it.Path)))
+            .Append((actor.Node, actor.Path))
+            .Append((actor.Branch.Id, actor.Branch.Path));
 }

@@ -15,8 +15,8 @@ internal sealed record ThreadDoor(bool Officer)
 public sealed class ThreadDoors(Readership readers, Topics topics) : IFeature
 {
     /// <summary>Null: there is nothing for them.</summary>
-    internal async ValueTask<ThreadDoor?> Enter(Actor by, string id) =>
-        RoomId.IsTopic(id) ? await topics.Enter(by, id)
-        : await readers.Enter(by, id) is { } item ? new ThreadDoor(item.Officer) { Article = item.Text }
+    internal async ValueTask<ThreadDoor?> Enter(Actor actor, string id) =>
+        RoomId.IsTopic(id) ? await topics.Enter(actor, id)
+        : await readers.Enter(actor, id) is { } item ? new ThreadDoor(item.Officer) { Article = item.Text }
         : null;
 }

@@ -13,8 +13,8 @@ public sealed class TogetherRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/study/groups", async (Acting by, StudyTogether together, CancellationToken cancellation) =>
-            Answers.Ok(await together.Groups(by, cancellation))
+        api.MapLazyGet("/study/groups", async (Acting acting, StudyTogether together, CancellationToken cancellation) =>
+            Answers.Ok(await together.Groups(acting, cancellation))
         );
         api.MapLazyPost("/study/items/{id}/together", Start);
         api.MapLazyGet(
@@ -34,11 +34,11 @@ public sealed class TogetherRoutes : IRoutes
     private static async Task<Answer<StartedTogether>> Start(
         string id,
         StartTogether request,
-        Acting by,
+        Acting acting,
         StudyTogether together
     )
     {
-        var (refusal, gathering) = await together.Start(by, id, request);
+        var (refusal, gathering) = await together.Start(acting, id, request);
         return refusal is null ? new StartedTogether(gathering) : refusal;
     }
 }

@@ -57,16 +57,16 @@ public sealed class BranchHours(
 {
     private const int BatchSize = 400;
 
-    public static bool ShowsNames(Actor by, string node) => TrainingRights.HasPostAt(by, node);
+    public static bool ShowsNames(Actor actor, string node) => TrainingRights.HasPostAt(actor, node);
 
-    public async Task<BranchMonth?> Of(Actor by, string node, Month month)
+    public async Task<BranchMonth?> Of(Actor actor, string node, Month month)
     {
-        if (!ShowsNames(by, node))
+        if (!ShowsNames(actor, node))
         {
             return null;
         }
 
-        var open = await classes.OpenTo(by, node);
+        var open = await classes.OpenTo(actor, node);
         var offered = await Offers(node, [.. open.Select(static it => it.Id)]);
         var disputed = await disputes.OfHours(month.First.Year);
         var people = new List<MemberHours>();
@@ -102,12 +102,12 @@ public sealed class BranchHours(
     }
 
     /// <summary>Each member hears about a class once, however often it is offered.</summary>
-    public Task<Refusal?> Offer(Actor by, string node, OfferClass request) =>
-        commands.Run(by.Member, request.RequestId, $"offer {node} {request.Class}", async now =>
+    public Task<Refusal?> Offer(Actor actor, string node, OfferClass request) =>
+        commands.Run(actor.Member, request.RequestId, $"offer {node} {request.Class}", async now =>
         {
             if (
-                !TrainingRights.HasPostAt(by, node)
-                || (await classes.OpenTo(by, node)).FirstOrDefault(it => it.Id == request.Class) is not { Id: var id }
+                !TrainingRights.HasPostAt(actor, node)
+                || (await classes.OpenTo(actor, node)).FirstOrDefault(it => it.Id == request.Class) is not { Id: var id }
             )
             {
                 return Rulebook.NotFound;
@@ -131,13 +131,13 @@ public sealed class BranchHours(
         });
 
     // The ground is health data, so it stays out of the audit.
-    public Task<Refusal?> Exempt(Actor by, string node, ExemptMember request) =>
-        commands.Run(by.Member, request.RequestId, $"exempt {request.Member}", async now => !TrainingRights.HasPostAt(
-                by,
+    public Task<Refusal?> Exempt(Actor actor, string node, ExemptMember request) =>
+        commands.Run(actor.Member, request.RequestId, $"exempt {request.Member}", async now => !TrainingRights.HasPostAt(
+                actor,
                 node
             ) || await database.First<string>($"{Members(node)} and m.id = {request.Member ?? ""}") is not { } member
                 ? Rulebook.NotFound
-            : Approval.Bars(by, member) ? TrainingRefusals.Own
+            : Approval.Bars(actor, member) ? TrainingRefusals.Own
             : new Changes()
                 .Audit(TrainingActions.Exempt, member)
                 .Tell(member, TrainingNotices.Changed, node)

@@ -65,9 +65,9 @@ public sealed class Certificates(
             )
             : null;
 
-    public Task<Refusal?> Revoke(Actor by, string id, RevokeCertificate request) =>
-        commands.Run(by.Member, request.RequestId, $"revoke {id} {request.Member}", async now => await store.Organised(
-                by,
+    public Task<Refusal?> Revoke(Actor actor, string id, RevokeCertificate request) =>
+        commands.Run(actor.Member, request.RequestId, $"revoke {id} {request.Member}", async now => await store.Organised(
+                actor,
                 id
             )
                 is null

@@ -39,9 +39,9 @@ public sealed class CheckIns(
     private const int MaxTries = 10;
     private const long CodeMs = RollingCode.CodeSeconds * 1_000;
 
-    public async Task<HallCode?> Hall(Actor by, string id)
+    public async Task<HallCode?> Hall(Actor actor, string id)
     {
-        if (await store.Organised(by, id) is not { Online: false } row)
+        if (await store.Organised(actor, id) is not { Online: false } row)
         {
             return null;
         }
@@ -60,33 +60,33 @@ public sealed class CheckIns(
             };
     }
 
-    public Task<Refusal?> ByCode(Actor by, string id, CheckInByCode request) =>
-        commands.Run(by.Member, request.RequestId, $"check in {id}", async now => await store.Visible(by, id)
+    public Task<Refusal?> ByCode(Actor actor, string id, CheckInByCode request) =>
+        commands.Run(actor.Member, request.RequestId, $"check in {id}", async now => await store.Visible(actor, id)
                 is not { } row
                 ? Rulebook.NotFound
-            : await store.IsPlaced(id, by.Member) != true ? TrainingRefusals.NoPlace
+            : await store.IsPlaced(id, actor.Member) != true ? TrainingRefusals.NoPlace
             : !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth
                 ? TrainingRefusals.CheckInTime
-            : await CountTry(id, by.Member, nth) is { } refusal ? refusal
+            : await CountTry(id, actor.Member, nth) is { } refusal ? refusal
             : !RollingCode.IsCode(row.Secret, request.Code, now) ? TrainingRefusals.Code
-            : await Add(row, by.Member, nth, null, now));
+            : await Add(row, actor.Member, nth, null, now));
 
     /// <summary>Also works afterwards, for a list that was kept on paper.</summary>
-    public Task<Refusal?> ByName(Actor by, string id, CheckInByName request) =>
+    public Task<Refusal?> ByName(Actor actor, string id, CheckInByName request) =>
         commands.Run(
-            by.Member,
+            actor.Member,
             request.RequestId,
             $"check in {id} {request.Member} {request.HalfDay} {request.Present}",
             async now =>
-                await store.Organised(by, id) is not { } row ? Rulebook.NotFound
+                await store.Organised(actor, id) is not { } row ? Rulebook.NotFound
                 : request.Member is not { } member || await store.IsPlaced(id, member) != true ? TrainingRefusals.NoPlace
-                : Approval.Bars(by, member) ? TrainingRefusals.Own
+                : Approval.Bars(actor, member) ? TrainingRefusals.Own
                 : row.State != ClassState.Open
                 || row.HalfDays.ElementAtOrDefault(request.HalfDay) is not { } halfDay
                 || !ClassRules.CheckInHasOpened(halfDay, now)
                     ? TrainingRefusals.CheckInTime
                 : request.Present
-                    ? (await Add(row, member, request.HalfDay, by.Member, now)).Audit(TrainingActions.CheckIn, member, id)
+                    ? (await Add(row, member, request.HalfDay, actor.Member, now)).Audit(TrainingActions.CheckIn, member, id)
                 : await Undo(id, member, request.HalfDay)
         );
 

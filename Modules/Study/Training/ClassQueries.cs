@@ -107,38 +107,38 @@ public sealed class ClassQueries(
     private Sql IsOpen => $"c.state = {ClassState.Open} and (c.online = 1 or c.ends_at > {clock.Now()})";
 
     /// <summary>What the person can join, and what they have joined.</summary>
-    public Task<IReadOnlyList<ClassBrief>> Catalogue(Actor by) =>
-        Briefs(by, $"({IsOpen} and {TrainingRights.IsFor(by)}) or c.id in ({ClassStore.Joined(by)})");
+    public Task<IReadOnlyList<ClassBrief>> Catalogue(Actor actor) =>
+        Briefs(actor, $"({IsOpen} and {TrainingRights.IsFor(actor)}) or c.id in ({ClassStore.Joined(actor)})");
 
-    public async Task<ClassView?> View(Actor by, string id) =>
-        await store.Visible(by, id) is not { } row
+    public async Task<ClassView?> View(Actor actor, string id) =>
+        await store.Visible(actor, id) is not { } row
             ? null
             : new ClassView(
-                (await Briefs(by, $"c.id = {id}"))[0],
+                (await Briefs(actor, $"c.id = {id}"))[0],
                 row.Plan,
                 row.BaseName,
                 row.CancelReason,
                 await database.First<long>(
                     $"""
                     select count(*) from training_enrolment where class = {id} and placed = 0
-                        and nth <= (select nth from training_enrolment where class = {id} and member = {by.Member}
+                        and nth <= (select nth from training_enrolment where class = {id} and member = {actor.Member}
                             and placed = 0)
                     """
                 ),
                 await database.Query<long>(
-                    $"select nth from training_check_in where class = {id} and member = {by.Member} order by nth"
+                    $"select nth from training_check_in where class = {id} and member = {actor.Member} order by nth"
                 ),
                 ClassRules.CurrentHalfDay(row.HalfDays, clock.Now()),
-                await exams.View(row, by.Member),
-                (await certificates.OfMember(by.Member)).FirstOrDefault(it => it.Class == id)
+                await exams.View(row, actor.Member),
+                (await certificates.OfMember(actor.Member)).FirstOrDefault(it => it.Class == id)
             )
             {
                 Amendments = await amendments.Of(id),
             };
 
-    public async Task<ClassDesk?> Desk(Actor by, string id)
+    public async Task<ClassDesk?> Desk(Actor actor, string id)
     {
-        if (await store.Organised(by, id) is not { } row || await Briefs(by, $"c.id = {id}") is not [var brief])
+        if (await store.Organised(actor, id) is not { } row || await Briefs(actor, $"c.id = {id}") is not [var brief])
         {
             return null;
         }
@@ -158,7 +158,7 @@ public sealed class ClassQueries(
         ).ToLookup(static it => it.Member, static it => it.Nth);
         var issued = (await certificates.OfClass(id)).ToDictionary(static it => it.Member);
         var named = await shown.To(
-            TrainingRights.ReaderOf(by, row.Node),
+            TrainingRights.ReaderOf(actor, row.Node),
             people
                 .Select(it => new Participant(
                     it.Id,
@@ -171,7 +171,7 @@ public sealed class ClassQueries(
         );
         var lines = people.Zip(named).ToLookup(static it => it.First.Placed, static it => it.Second);
         var questions = QuizRules.Read(row.Questions);
-        var showsKey = row.IsEditable && (questions.Length == 0 || await store.IsExaminer(id, by.Member));
+        var showsKey = row.IsEditable && (questions.Length == 0 || await store.IsExaminer(id, actor.Member));
         return new ClassDesk(
             brief,
             row.Node,
@@ -192,13 +192,13 @@ public sealed class ClassQueries(
 
     public async Task<ClassList?> List(Actor caller, string node, int offset = 0)
     {
-        if (await archive.Open(caller, node) is not ({ Path: var path }, var by) || !TrainingRights.Organises(by, path))
+        if (await archive.Open(caller, node) is not ({ Path: var path }, var actor) || !TrainingRights.Organises(actor, path))
         {
             return null;
         }
 
         Sql below = $"n.path >= {path} and n.path < {Paths.End(path)}";
-        var page = await Briefs(by, below, Paging.Default + 1, offset);
+        var page = await Briefs(actor, below, Paging.Default + 1, offset);
         return new ClassList(
             await Totals(below, DateTimeOffset.UnixEpoch),
             await Totals(below, hours.Span(hours.ThisYear).From),
@@ -208,8 +208,8 @@ public sealed class ClassQueries(
     }
 
     /// <summary>What the members of a branch can join now.</summary>
-    internal Task<IReadOnlyList<ClassBrief>> OpenTo(Actor by, string node) =>
-        Briefs(by, $"{IsOpen} and c.node in ({NodeLines.Of([node])})");
+    internal Task<IReadOnlyList<ClassBrief>> OpenTo(Actor actor, string node) =>
+        Briefs(actor, $"{IsOpen} and c.node in ({NodeLines.Of([node])})");
 
     private async Task<ClassTotals> Totals(Sql below, DateTimeOffset since) =>
         (
@@ -228,7 +228,7 @@ public sealed class ClassQueries(
             )
         )!;
 
-    private Task<IReadOnlyList<ClassBrief>> Briefs(Actor by, Sql condition, int limit = Paging.Max, int offset = 0) =>
+    private Task<IReadOnlyList<ClassBrief>> Briefs(Actor actor, Sql condition, int limit = Paging.Max, int offset = 0) =>
         database.Query<ClassBrief>(
             $"""
             select c.id, c.title, n.name as node_name, c.online, c.state, c.starts_at, c.ends_at, c.course_minutes,
@@ -237,10 +237,10 @@ public sealed class ClassQueries(
                 (select count(*) from training_enrolment where class = c.id and placed = 0) as waiting,
                 coalesce(
                     (select case when placed = 1 then 'Placed' else 'Waiting' end from training_enrolment
-                        where class = c.id and member = {by.Member}),
-                    (select 'Passed' from training_attempt where class = c.id and c.online = 1 and member = {by.Member}
+                        where class = c.id and member = {actor.Member}),
+                    (select 'Passed' from training_attempt where class = c.id and c.online = 1 and member = {actor.Member}
                         and score >= {ClassRules.PassMark}),
-                    (select 'Offered' from training_notice where member = {by.Member} and subject = c.id
+                    (select 'Offered' from training_notice where member = {actor.Member} and subject = c.id
                         and kind = {TrainingNoticeKind.Offered}),
                     'None') as standing
             from training_class c join node n on n.id = c.node

@@ -11,10 +11,10 @@ public sealed class ClassRestoring(
     TrainingNotices notices
 ) : IFeature
 {
-    public Task<Refusal?> Restore(Actor by, string id, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"restore {id}", async now =>
+    public Task<Refusal?> Restore(Actor actor, string id, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"restore {id}", async now =>
         {
-            if (await store.Organised(by, id) is not { } row)
+            if (await store.Organised(actor, id) is not { } row)
             {
                 return Rulebook.NotFound;
             }
@@ -41,7 +41,7 @@ public sealed class ClassRestoring(
                 .Audit(TrainingActions.Restore, row.Node, id)
                 .Then(await notices.Refresh(id, Classes.Enrolled(id)))
                 .Then(await notices.RefreshDesk(id))
-                .Then(record.By(by, request.Reason, now));
+                .Then(record.By(actor, request.Reason, now));
         });
 
     internal async Task<Refusal?> Check(ClassRow row, DateTimeOffset now)

@@ -117,15 +117,15 @@ public sealed class ClassStore(HubDatabase database) : IFeature, INodeEnds
     internal static Sql HasRecords(string id) =>
         $"(exists (select 1 from training_check_in where class = {id}) or exists (select 1 from training_attempt where class = {id}))";
 
-    internal async Task<ClassRow?> Organised(Actor by, string id) =>
-        await Find(id, $"1 = 1") is { } row && TrainingRights.Organises(by, row.Path) ? row : null;
+    internal async Task<ClassRow?> Organised(Actor actor, string id) =>
+        await Find(id, $"1 = 1") is { } row && TrainingRights.Organises(actor, row.Path) ? row : null;
 
     /// <summary>A class that is meant for the person, or that they took part in before they moved.</summary>
-    internal Task<ClassRow?> Visible(Actor by, string id) =>
-        Find(id, $"c.state <> {ClassState.Draft} and ({TrainingRights.IsFor(by)} or c.id in ({Joined(by)}))");
+    internal Task<ClassRow?> Visible(Actor actor, string id) =>
+        Find(id, $"c.state <> {ClassState.Draft} and ({TrainingRights.IsFor(actor)} or c.id in ({Joined(actor)}))");
 
-    internal static Sql Joined(Actor by) =>
-        $"select class from training_enrolment where member = {by.Member} union select class from training_attempt where member = {by.Member}";
+    internal static Sql Joined(Actor actor) =>
+        $"select class from training_enrolment where member = {actor.Member} union select class from training_attempt where member = {actor.Member}";
 
     internal static Sql Examiner(string id, string member) =>
         $"select member from training_examiner where class = {id} and member = {member}";

@@ -25,15 +25,15 @@ public sealed class Classes(
     private const int SecretDigits = 64;
 
     /// <summary>Stores a draft and returns its id.</summary>
-    public Task<CommandOutcome> Create(Actor by, string node, SaveClass request) =>
-        commands.RunFor(by.Member, request.RequestId, $"create class {node}", async now =>
+    public Task<CommandOutcome> Create(Actor actor, string node, SaveClass request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"create class {node}", async now =>
         {
             var id = Ids.New("tc-");
-            return await organisation.Node(node, default) is not { } found || !TrainingRights.Organises(by, found.Path)
+            return await organisation.Node(node, default) is not { } found || !TrainingRights.Organises(actor, found.Path)
                 ? Rulebook.NotFound
                 : await Validate(node, request, now, (plan, questions) =>
                     Task.FromResult(
-                        Insert(id, node, ClassState.Draft, plan, questions, by.Member, now)
+                        Insert(id, node, ClassState.Draft, plan, questions, actor.Member, now)
                             .Audit(TrainingActions.Save, node, id)
                             .Answer(id)
                     )
@@ -44,8 +44,8 @@ public sealed class Classes(
     /// A plan can change until someone checks in or starts the exam, because hours and certificates rest on it from
     /// then on.
     /// </summary>
-    public Task<Refusal?> Save(Actor by, string id, SaveClass request) =>
-        commands.Run(by.Member, request.RequestId, $"save {id}", async now => await store.Organised(by, id) is not { } row
+    public Task<Refusal?> Save(Actor actor, string id, SaveClass request) =>
+        commands.Run(actor.Member, request.RequestId, $"save {id}", async now => await store.Organised(actor, id) is not { } row
                 ? Rulebook.NotFound
             : !row.IsEditable ? TrainingRefusals.Started
             : request.Version != row.Version ? TrainingRefusals.Version
@@ -65,7 +65,7 @@ public sealed class Classes(
                                 $"update training_class set version = version + 1 where id = {id} and version = {row.Version} and not {ClassStore.HasRecords(id)}"
                             )
                             .Audit(TrainingActions.Save, row.Node, id)
-                            .Then(Write(id, plan, questions, request.Questions is null ? null : by.Member))
+                            .Then(Write(id, plan, questions, request.Questions is null ? null : actor.Member))
                             .Then(
                                 plan.HalfDays.SequenceEqual(row.HalfDays)
                                     ? new Changes()
@@ -77,15 +77,15 @@ public sealed class Classes(
     /// <summary>
     /// Puts the questions and their key on this organiser's desk. In return, they can no longer sit the exam.
     /// </summary>
-    public Task<Refusal?> ShowKey(Actor by, string id, TrainingRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"show key {id}", async _ => await store.Organised(by, id)
+    public Task<Refusal?> ShowKey(Actor actor, string id, TrainingRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"show key {id}", async _ => await store.Organised(actor, id)
                 is not { } row
                 ? Rulebook.NotFound
             : !row.IsEditable ? TrainingRefusals.Started
-            : row.Lock().May(AddExaminer(id, by.Member)));
+            : row.Lock().May(AddExaminer(id, actor.Member)));
 
-    public Task<Refusal?> Open(Actor by, string id, TrainingRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"open {id}", async now => await store.Organised(by, id) is not { } row
+    public Task<Refusal?> Open(Actor actor, string id, TrainingRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"open {id}", async now => await store.Organised(actor, id) is not { } row
                 ? Rulebook.NotFound
             : row.State != ClassState.Draft ? TrainingRefusals.Version
             : ClassRules.ValidateOpen(row.Plan, QuizRules.Read(row.Questions), now) is { } refusal ? refusal
@@ -96,8 +96,8 @@ public sealed class Classes(
                 .Audit(TrainingActions.Open, row.Node, id));
 
     /// <summary>A draft is deleted, since nobody else has seen it.</summary>
-    public Task<Refusal?> Cancel(Actor by, string id, CancelClass request) =>
-        commands.Run(by.Member, request.RequestId, $"cancel {id}", async now => await store.Organised(by, id)
+    public Task<Refusal?> Cancel(Actor actor, string id, CancelClass request) =>
+        commands.Run(actor.Member, request.RequestId, $"cancel {id}", async now => await store.Organised(actor, id)
                 is not { } row
                 ? Rulebook.NotFound
             : row.State == ClassState.Draft
@@ -118,7 +118,7 @@ public sealed class Classes(
                     """
                 )
                 .Audit(TrainingActions.Cancel, row.Node, id)
-                .Then(new DecisionRecord(AmendmentKind.ClassCancelled, id, row.Title).Store(by, reason, now))
+                .Then(new DecisionRecord(AmendmentKind.ClassCancelled, id, row.Title).Store(actor, reason, now))
                 .Then(await notices.SendAll(TrainingNoticeKind.Cancelled, id, Enrolled(id), now)));
 
     /// <summary>The rows of a new class. The demo writes its classes with this too.</summary>

@@ -15,31 +15,31 @@ public sealed record SetClassPlaces(string? RequestId, int Places, FieldValues? 
 public sealed class Enrolments(CommandRunner commands, HubDatabase database, ClassStore store, TrainingNotices notices)
     : IFeature
 {
-    public Task<Refusal?> Enrol(Actor by, string id, TrainingRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"enrol {id}", async now => await store.Visible(by, id)
+    public Task<Refusal?> Enrol(Actor actor, string id, TrainingRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"enrol {id}", async now => await store.Visible(actor, id)
                 is not { Online: false } row
                 ? Rulebook.NotFound
             : !row.IsOpen(now) ? TrainingRefusals.Closed
             : row.Lock()
-                .Tell(by.Member, TrainingNotices.Changed, id)
+                .Tell(actor.Member, TrainingNotices.Changed, id)
                 .Then(await notices.RefreshDesk(id))
                 .May(
                     $"""
                     insert into training_enrolment (class, member, nth, placed, at)
-                    values ({id}, {by.Member}, (select coalesce(max(nth), 0) + 1 from training_enrolment
+                    values ({id}, {actor.Member}, (select coalesce(max(nth), 0) + 1 from training_enrolment
                         where class = {id}), case when {FreePlaces(id)} > 0 then 1 else 0 end, {now})
                     on conflict do nothing
                     """
                 ));
 
-    public Task<Refusal?> Leave(Actor by, string id, TrainingRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"leave {id}", async now =>
-            await store.Visible(by, id) is { } row ? await Drop(row, by.Member, now) : Rulebook.NotFound
+    public Task<Refusal?> Leave(Actor actor, string id, TrainingRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"leave {id}", async now =>
+            await store.Visible(actor, id) is { } row ? await Drop(row, actor.Member, now) : Rulebook.NotFound
         );
 
-    public Task<Refusal?> Remove(Actor by, string id, RemoveParticipant request) =>
-        commands.Run(by.Member, request.RequestId, $"remove {id} {request.Member}", async now =>
-            await store.Organised(by, id) is { } row && request.Member is { } member
+    public Task<Refusal?> Remove(Actor actor, string id, RemoveParticipant request) =>
+        commands.Run(actor.Member, request.RequestId, $"remove {id} {request.Member}", async now =>
+            await store.Organised(actor, id) is { } row && request.Member is { } member
                 ? TrainingNotices
                     .Send(TrainingNoticeKind.Removed, id, member, now)
                     .Audit(TrainingActions.Remove, member, id)
@@ -47,9 +47,9 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
                 : Rulebook.NotFound
         );
 
-    public Task<Refusal?> SetPlaces(Actor by, string id, SetClassPlaces request) =>
-        commands.Run(by.Member, request.RequestId, $"places {id} {request.Places}", async now => await store.Organised(
-                by,
+    public Task<Refusal?> SetPlaces(Actor actor, string id, SetClassPlaces request) =>
+        commands.Run(actor.Member, request.RequestId, $"places {id} {request.Places}", async now => await store.Organised(
+                actor,
                 id
             )
                 is not { Online: false } row

@@ -62,36 +62,36 @@ public sealed class Exams(
     public Job Job { get; } = new("exams", "考试到时自动交卷", "Hand in exams when time is up");
 
     /// <summary>Starts an attempt. A running one simply continues, so a second device gains no time.</summary>
-    public Task<Refusal?> Start(Actor by, string id, TrainingRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"start exam {id}", async now =>
+    public Task<Refusal?> Start(Actor actor, string id, TrainingRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"start exam {id}", async now =>
         {
-            if (await store.Visible(by, id) is not { Questions.Length: > 0 } row)
+            if (await store.Visible(actor, id) is not { Questions.Length: > 0 } row)
             {
                 return Rulebook.NotFound;
             }
 
-            var attempts = await Attempts(id, by.Member);
+            var attempts = await Attempts(id, actor.Member);
             var blank = new string(Unanswered, QuizRules.Read(row.Questions).Length);
             return attempts is [.., { Score: null }] ? new Changes()
-                : await ValidateStart(row, by.Member, attempts, now) is { } refusal ? refusal
+                : await ValidateStart(row, actor.Member, attempts, now) is { } refusal ? refusal
                 : row.Lock()
-                    .Tell(by.Member, TrainingNotices.Changed, id)
+                    .Tell(actor.Member, TrainingNotices.Changed, id)
                     .Must(
                         $"""
                         insert into training_attempt (class, member, nth, started_at, ends_at, answers)
-                        select {id}, {by.Member}, {attempts.Count}, {now}, {now.AddMinutes(row.ExamMinutes)},
-                            {blank} where not exists ({ClassStore.Examiner(id, by.Member)})
+                        select {id}, {actor.Member}, {attempts.Count}, {now}, {now.AddMinutes(row.ExamMinutes)},
+                            {blank} where not exists ({ClassStore.Examiner(id, actor.Member)})
                         """
                     );
         });
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerExam request) =>
+    public Task<Refusal?> Answer(Actor actor, string id, AnswerExam request) =>
         commands.Run(
-            by.Member,
+            actor.Member,
             request.RequestId,
             $"answer {id} {request.Question} {string.Join(' ', request.Choices ?? [request.Choice])}",
             async now =>
-                await Attempts(id, by.Member) is not [.., var attempt] ? Rulebook.NotFound
+                await Attempts(id, actor.Member) is not [.., var attempt] ? Rulebook.NotFound
                 : attempt.Score is not null || attempt.EndsAt <= now ? TrainingRefusals.HandedIn
                 : Stored(await Questions(id), request) is not { } stored ? Rulebook.Invalid
                 // Replaces one character in place, so answers that arrive together don't overwrite each other.
@@ -105,8 +105,8 @@ public sealed class Exams(
                 )
         );
 
-    public Task<Refusal?> HandIn(Actor by, string id, TrainingRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"hand in {id}", async now => await Attempts(id, by.Member)
+    public Task<Refusal?> HandIn(Actor actor, string id, TrainingRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"hand in {id}", async now => await Attempts(id, actor.Member)
                 is not [.., var attempt]
                 ? Rulebook.NotFound
             : attempt.Score is null ? await Mark(attempt, now)

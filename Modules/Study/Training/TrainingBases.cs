@@ -70,15 +70,15 @@ public sealed class TrainingBases(
 {
     private const int MaxHosts = 20;
 
-    public Task<IReadOnlyList<BaseBrief>> For(Actor by) => List(NodeLines.Of(by));
+    public Task<IReadOnlyList<BaseBrief>> For(Actor actor) => List(NodeLines.Of(actor));
 
     /// <summary>The bases where a node can hold classes: its own and those above it.</summary>
-    public async Task<IReadOnlyList<BaseBrief>?> OfNode(Actor by, string node) =>
-        await Organises(by, node) ? await List(NodeLines.Of([node])) : null;
+    public async Task<IReadOnlyList<BaseBrief>?> OfNode(Actor actor, string node) =>
+        await Organises(actor, node) ? await List(NodeLines.Of([node])) : null;
 
-    public async Task<BaseView?> View(Actor by, string id)
+    public async Task<BaseView?> View(Actor actor, string id)
     {
-        if (await Find(by, id) is not { } row)
+        if (await Find(actor, id) is not { } row)
         {
             return null;
         }
@@ -106,7 +106,7 @@ public sealed class TrainingBases(
             row.CanManage,
             [.. visits.Select(Show)]
         );
-        return await shown.To(TrainingRights.ReaderOf(by, row.Node), view);
+        return await shown.To(TrainingRights.ReaderOf(actor, row.Node), view);
 
         BaseVisit Show(VisitRow visit)
         {
@@ -118,21 +118,21 @@ public sealed class TrainingBases(
                 visit.Host,
                 visit.Places,
                 parties.Sum(static it => it.People),
-                parties.Find(it => it.Member == by.Member).People,
+                parties.Find(it => it.Member == actor.Member).People,
                 row.CanManage ? [.. named] : []
             );
         }
     }
 
-    public Task<CommandOutcome> Create(Actor by, string node, SaveBase request) =>
-        commands.RunFor(by.Member, request.RequestId, $"create base {node}", async _ =>
-            await Organises(by, node) ? Write(Ids.New("tb-"), node, request) : Rulebook.NotFound
+    public Task<CommandOutcome> Create(Actor actor, string node, SaveBase request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"create base {node}", async _ =>
+            await Organises(actor, node) ? Write(Ids.New("tb-"), node, request) : Rulebook.NotFound
         );
 
-    public Task<Refusal?> Save(Actor by, string id, SaveBase request) =>
-        commands.Run(by.Member, request.RequestId, $"save {id}", async _ =>
+    public Task<Refusal?> Save(Actor actor, string id, SaveBase request) =>
+        commands.Run(actor.Member, request.RequestId, $"save {id}", async _ =>
         {
-            if (await Find(by, id) is not { CanManage: true } row)
+            if (await Find(actor, id) is not { CanManage: true } row)
             {
                 return Rulebook.NotFound;
             }
@@ -156,8 +156,8 @@ public sealed class TrainingBases(
         });
 
     /// <summary>Earlier classes and visits keep its name.</summary>
-    public Task<Refusal?> Remove(Actor by, string id, TrainingRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"remove {id}", async now =>
+    public Task<Refusal?> Remove(Actor actor, string id, TrainingRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"remove {id}", async now =>
         {
             Sql coming = $"""
                 select (select count(*) from training_visit where base = {id} and cancelled_at is null
@@ -165,18 +165,18 @@ public sealed class TrainingBases(
                     + (select count(*) from training_class where base = {id}
                         and (state = 'Draft' or (state = 'Open' and ends_at > {now})))
                 """;
-            return await Find(by, id) is not { CanManage: true } row ? Rulebook.NotFound
+            return await Find(actor, id) is not { CanManage: true } row ? Rulebook.NotFound
                 : await database.First<long>(coming) > 0 ? TrainingRefusals.BaseUsed
                 : new Changes()
                     .Must($"update training_base set removed_at = {now} where id = {id} and ({coming}) = 0")
                     .Audit(TrainingActions.RemoveBase, row.Node, id);
         });
 
-    public Task<CommandOutcome> AddVisit(Actor by, string id, AddVisit request) =>
-        commands.RunFor(by.Member, request.RequestId, $"add visit {id}", async now =>
+    public Task<CommandOutcome> AddVisit(Actor actor, string id, AddVisit request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"add visit {id}", async now =>
         {
             var visit = Ids.New("tv-");
-            return await Find(by, id) is not { CanManage: true } row ? Rulebook.NotFound
+            return await Find(actor, id) is not { CanManage: true } row ? Rulebook.NotFound
                 : request.StartsAt <= now.Ms()
                 || !ClassRules.IsPlausible(request.StartsAt, now)
                 || !row.Hosts.Split('\n').Contains(request.Host)
@@ -190,9 +190,9 @@ public sealed class TrainingBases(
                     );
         });
 
-    public Task<Refusal?> CancelVisit(Actor by, string id, TrainingRequest request) =>
-        commands.Run(by.Member, request.RequestId, $"cancel {id}", async now => await FindVisit(id) is not { } visit
-            || await Find(by, visit.Base) is not { CanManage: true } row
+    public Task<Refusal?> CancelVisit(Actor actor, string id, TrainingRequest request) =>
+        commands.Run(actor.Member, request.RequestId, $"cancel {id}", async now => await FindVisit(id) is not { } visit
+            || await Find(actor, visit.Base) is not { CanManage: true } row
                 ? Rulebook.NotFound
             : visit.StartsAt <= now ? TrainingRefusals.Closed
             : new Changes()
@@ -200,12 +200,12 @@ public sealed class TrainingBases(
                 .Audit(TrainingActions.Base, row.Node, visit.Base)
                 .Then(await notices.SendAll(TrainingNoticeKind.VisitCancelled, visit.Base, VisitorsOf(id), now)));
 
-    public Task<Refusal?> Book(Actor by, string id, BookVisit request) =>
-        commands.Run(by.Member, request.RequestId, $"book {id} {request.People}", async now =>
+    public Task<Refusal?> Book(Actor actor, string id, BookVisit request) =>
+        commands.Run(actor.Member, request.RequestId, $"book {id} {request.People}", async now =>
         {
             Sql others =
-                $"select cast(coalesce(sum(people), 0) as bigint) from training_booking where visit = {id} and member <> {by.Member}";
-            return await FindVisit(id) is not { } visit || await Find(by, visit.Base) is null ? Rulebook.NotFound
+                $"select cast(coalesce(sum(people), 0) as bigint) from training_booking where visit = {id} and member <> {actor.Member}";
+            return await FindVisit(id) is not { } visit || await Find(actor, visit.Base) is null ? Rulebook.NotFound
                 : request.People < 0 ? Rulebook.Invalid
                 : visit.StartsAt <= now ? TrainingRefusals.Closed
                 : await database.First<long>(others) + request.People > visit.Places ? TrainingRefusals.VisitFull
@@ -213,9 +213,9 @@ public sealed class TrainingBases(
                     .Must(
                         $"update training_visit set places = places where id = {id} and cancelled_at is null and ({others}) + {request.People} <= places"
                     )
-                    .May($"delete from training_booking where visit = {id} and member = {by.Member}")
+                    .May($"delete from training_booking where visit = {id} and member = {actor.Member}")
                     .May(
-                        $"insert into training_booking (visit, member, people, at) select {id}, {by.Member}, {request.People}, {now} where {request.People} > 0"
+                        $"insert into training_booking (visit, member, people, at) select {id}, {actor.Member}, {request.People}, {now} where {request.People} > 0"
                     );
         });
 
@@ -246,8 +246,8 @@ public sealed class TrainingBases(
                 );
     }
 
-    private async Task<bool> Organises(Actor by, string node) =>
-        await organisation.Node(node, default) is { } found && TrainingRights.Organises(by, found.Path);
+    private async Task<bool> Organises(Actor actor, string node) =>
+        await organisation.Node(node, default) is { } found && TrainingRights.Organises(actor, found.Path);
 
     private Task<IReadOnlyList<BaseBrief>> List(Sql nodes) =>
         database.Query<BaseBrief>(
@@ -257,17 +257,17 @@ public sealed class TrainingBases(
             """
         );
 
-    private async Task<BaseRow?> Find(Actor by, string id)
+    private async Task<BaseRow?> Find(Actor actor, string id)
     {
         var row = await database.First<BaseRow>(
             $"""
             select b.node, n.name as node_name, n.path, b.name, b.address, b.about, b.hosts,
-                case when b.node in ({NodeLines.Of(by)}) then 1 else 0 end as can_visit
+                case when b.node in ({NodeLines.Of(actor)}) then 1 else 0 end as can_visit
             from training_base b join node n on n.id = b.node where b.id = {id} and b.removed_at is null
             """
         );
         return row is null ? null
-            : TrainingRights.Organises(by, row.Path) ? row with { CanManage = true }
+            : TrainingRights.Organises(actor, row.Path) ? row with { CanManage = true }
             : row.CanVisit ? row
             : null;
     }

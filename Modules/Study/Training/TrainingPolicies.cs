@@ -50,8 +50,8 @@ public sealed class TrainingPolicies(CommandRunner commands, HubDatabase databas
     /// <summary>The last version, which may not apply yet.</summary>
     public Task<TrainingPolicy> Latest() => On(DateOnly.MaxValue);
 
-    public Task<Refusal?> Set(Actor by, SetTrainingPolicy request) =>
-        commands.Run(by.Member, request.RequestId, $"training-policy {request.Version}", async now => Rights.AuthorizePolicy(by)
+    public Task<Refusal?> Set(Actor actor, SetTrainingPolicy request) =>
+        commands.Run(actor.Member, request.RequestId, $"training-policy {request.Version}", async now => Rights.AuthorizePolicy(actor)
                 is { } refusal
                 ? refusal
             : Texts.Required(() => request.Reason) is not { } reason

@@ -26,8 +26,8 @@ public sealed class TrainingRoutes : IRoutes
         MapBases(api);
         api.MapLazyPost(
             "/training/bases/{id}/remove",
-            async (string id, TrainingRequest request, Acting by, TrainingBases bases) =>
-                Answers.Done(await bases.Remove(by, id, request))
+            async (string id, TrainingRequest request, Acting acting, TrainingBases bases) =>
+                Answers.Done(await bases.Remove(acting, id, request))
         );
     }
 
@@ -35,12 +35,12 @@ public sealed class TrainingRoutes : IRoutes
     {
         api.MapLazyGet(
                 "/me/hours",
-                async Task<Answer<OwnTraining>> (int? year, Acting by, Hours hours, Certificates certificates) =>
+                async Task<Answer<OwnTraining>> (int? year, Acting acting, Hours hours, Certificates certificates) =>
                     year is { } requested && !hours.IsYear(requested)
                         ? Rulebook.Invalid
                         : new OwnTraining(
-                            await hours.Of(by.Actor.Member, year ?? hours.ThisYear),
-                            await certificates.OfMember(by.Actor.Member)
+                            await hours.Of(acting.Actor.Member, year ?? hours.ThisYear),
+                            await certificates.OfMember(acting.Actor.Member)
                         )
             )
             .Shows(Shown.SignUp);
@@ -48,12 +48,12 @@ public sealed class TrainingRoutes : IRoutes
                 "/corrections/{id}/hours",
                 async Task<Answer<HourFigure>> (
                     string id,
-                    Acting by,
+                    Acting acting,
                     CorrectionService corrections,
                     Hours hours,
                     Showing showing
                 ) =>
-                    await corrections.Deciding(by, id) is { Field: CorrectionField.Hours } found
+                    await corrections.Deciding(acting, id) is { Field: CorrectionField.Hours } found
                     && hours.ParseFigure(found.About) is var (year, kind)
                         ? showing.Look(await hours.Figure(found.MemberId, year, kind), found.MemberId)
                         : Rulebook.NotFound
@@ -64,72 +64,72 @@ public sealed class TrainingRoutes : IRoutes
                 async Task<Answer<BranchMonth>> (
                     string id,
                     string? month,
-                    Acting by,
+                    Acting acting,
                     MonthLines months,
                     BranchHours branch
                 ) =>
                     months.Shown(month) is not { } shown ? Rulebook.Invalid
-                    : await branch.Of(by, id, shown) is { } found ? found
+                    : await branch.Of(acting, id, shown) is { } found ? found
                     : Rulebook.NotFound
             )
             .Shows(Shown.Attendance, TrainingActions.Look);
         api.MapLazyPost(
                 "/nodes/{id}/training/offers",
-                async (string id, OfferClass request, Acting by, BranchHours branch) =>
-                    Answers.Done(await branch.Offer(by, id, request))
+                async (string id, OfferClass request, Acting acting, BranchHours branch) =>
+                    Answers.Done(await branch.Offer(acting, id, request))
             )
             .PartOf(OptionalPart.Training);
         api.MapLazyPost(
             "/nodes/{id}/training/exemptions",
-            async (string id, ExemptMember request, Acting by, BranchHours branch) =>
-                Answers.Done(await branch.Exempt(by, id, request))
+            async (string id, ExemptMember request, Acting acting, BranchHours branch) =>
+                Answers.Done(await branch.Exempt(acting, id, request))
         );
-        api.MapLazyGet("/training/policy", async (Acting by, TrainingPolicies policies) =>
-            Answers.Ok(new TrainingPolicyView(await policies.Latest(), Rights.AuthorizePolicy(by) is null))
+        api.MapLazyGet("/training/policy", async (Acting acting, TrainingPolicies policies) =>
+            Answers.Ok(new TrainingPolicyView(await policies.Latest(), Rights.AuthorizePolicy(acting) is null))
         );
-        api.MapLazyPost("/training/policy", async (SetTrainingPolicy request, Acting by, TrainingPolicies policies) =>
-            Answers.Done(await policies.Set(by, request))
+        api.MapLazyPost("/training/policy", async (SetTrainingPolicy request, Acting acting, TrainingPolicies policies) =>
+            Answers.Done(await policies.Set(acting, request))
         );
     }
 
     private static void MapParticipants(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/training", async (Acting by, ClassQueries classes, TrainingBases bases) =>
-            Answers.Ok(new TrainingCatalogue(await classes.Catalogue(by), await bases.For(by)))
+        api.MapLazyGet("/training", async (Acting acting, ClassQueries classes, TrainingBases bases) =>
+            Answers.Ok(new TrainingCatalogue(await classes.Catalogue(acting), await bases.For(acting)))
         );
-        api.MapLazyGet("/training/classes/{id}", async (string id, Acting by, ClassQueries classes) =>
-                Found(await classes.View(by, id))
+        api.MapLazyGet("/training/classes/{id}", async (string id, Acting acting, ClassQueries classes) =>
+                Found(await classes.View(acting, id))
             )
             .Shows(Shown.SignUp);
         api.MapLazyPost(
             "/training/classes/{id}/enrol",
-            async (string id, TrainingRequest request, Acting by, Enrolments enrolments) =>
-                Answers.Done(await enrolments.Enrol(by, id, request))
+            async (string id, TrainingRequest request, Acting acting, Enrolments enrolments) =>
+                Answers.Done(await enrolments.Enrol(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/leave",
-            async (string id, TrainingRequest request, Acting by, Enrolments enrolments) =>
-                Answers.Done(await enrolments.Leave(by, id, request))
+            async (string id, TrainingRequest request, Acting acting, Enrolments enrolments) =>
+                Answers.Done(await enrolments.Leave(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/check-in",
-            async (string id, CheckInByCode request, Acting by, CheckIns checkIns) =>
-                Answers.Done(await checkIns.ByCode(by, id, request))
+            async (string id, CheckInByCode request, Acting acting, CheckIns checkIns) =>
+                Answers.Done(await checkIns.ByCode(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/exam/start",
-            async (string id, TrainingRequest request, Acting by, Exams exams) =>
-                Answers.Done(await exams.Start(by, id, request))
+            async (string id, TrainingRequest request, Acting acting, Exams exams) =>
+                Answers.Done(await exams.Start(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/exam/answer",
-            async (string id, AnswerExam request, Acting by, Exams exams) =>
-                Answers.Done(await exams.Answer(by, id, request))
+            async (string id, AnswerExam request, Acting acting, Exams exams) =>
+                Answers.Done(await exams.Answer(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/exam/hand-in",
-            async (string id, TrainingRequest request, Acting by, Exams exams) =>
-                Answers.Done(await exams.HandIn(by, id, request))
+            async (string id, TrainingRequest request, Acting acting, Exams exams) =>
+                Answers.Done(await exams.HandIn(acting, id, request))
         );
         api.MapLazyGet("/training/certificates/{id}", async (string id, Certificates certificates) =>
                 Found(await certificates.Verify(id))
@@ -142,106 +142,106 @@ public sealed class TrainingRoutes : IRoutes
     {
         api.MapLazyGet(
             "/nodes/{id}/training/classes",
-            async Task<Answer<ClassList>> (string id, int? offset, Acting by, ClassQueries classes) =>
-                offset < 0 ? Rulebook.Invalid : Found(await classes.List(by, id, offset ?? 0))
+            async Task<Answer<ClassList>> (string id, int? offset, Acting acting, ClassQueries classes) =>
+                offset < 0 ? Rulebook.Invalid : Found(await classes.List(acting, id, offset ?? 0))
         );
         api.MapLazyPost(
                 "/nodes/{id}/training/classes",
-                async (string id, SaveClass request, Acting by, Classes classes) =>
-                    Created(await classes.Create(by, id, request))
+                async (string id, SaveClass request, Acting acting, Classes classes) =>
+                    Created(await classes.Create(acting, id, request))
             )
             .WithMetadata(PlanSize)
             .Creates();
         api.MapLazyGet(
                 "/training/classes/{id}/desk",
-                async Task<Answer<ClassDesk>> (string id, Acting by, ClassQueries classes, Showing showing) =>
-                    await classes.Desk(by, id) is { } desk ? showing.Look(desk, desk.Node) : Rulebook.NotFound
+                async Task<Answer<ClassDesk>> (string id, Acting acting, ClassQueries classes, Showing showing) =>
+                    await classes.Desk(acting, id) is { } desk ? showing.Look(desk, desk.Node) : Rulebook.NotFound
             )
             .Shows(Shown.SignUp, TrainingActions.Look);
-        api.MapLazyGet("/training/classes/{id}/code", async (string id, Acting by, CheckIns checkIns) =>
-            Found(await checkIns.Hall(by, id))
+        api.MapLazyGet("/training/classes/{id}/code", async (string id, Acting acting, CheckIns checkIns) =>
+            Found(await checkIns.Hall(acting, id))
         );
-        api.MapLazyPost("/training/classes/{id}", async (string id, SaveClass request, Acting by, Classes classes) =>
-                Answers.Done(await classes.Save(by, id, request))
+        api.MapLazyPost("/training/classes/{id}", async (string id, SaveClass request, Acting acting, Classes classes) =>
+                Answers.Done(await classes.Save(acting, id, request))
             )
             .WithMetadata(PlanSize);
         api.MapLazyPost(
             "/training/classes/{id}/show-key",
-            async (string id, TrainingRequest request, Acting by, Classes classes) =>
-                Answers.Done(await classes.ShowKey(by, id, request))
+            async (string id, TrainingRequest request, Acting acting, Classes classes) =>
+                Answers.Done(await classes.ShowKey(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/open",
-            async (string id, TrainingRequest request, Acting by, Classes classes) =>
-                Answers.Done(await classes.Open(by, id, request))
+            async (string id, TrainingRequest request, Acting acting, Classes classes) =>
+                Answers.Done(await classes.Open(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/restore",
-            async (string id, TakeStepBack request, Acting by, ClassRestoring classes) =>
-                Answers.Done(await classes.Restore(by, id, request))
+            async (string id, TakeStepBack request, Acting acting, ClassRestoring classes) =>
+                Answers.Done(await classes.Restore(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/cancel",
-            async (string id, CancelClass request, Acting by, Classes classes) =>
-                Answers.Done(await classes.Cancel(by, id, request))
+            async (string id, CancelClass request, Acting acting, Classes classes) =>
+                Answers.Done(await classes.Cancel(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/places",
-            async (string id, SetClassPlaces request, Acting by, Enrolments enrolments) =>
-                Answers.Done(await enrolments.SetPlaces(by, id, request))
+            async (string id, SetClassPlaces request, Acting acting, Enrolments enrolments) =>
+                Answers.Done(await enrolments.SetPlaces(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/remove",
-            async (string id, RemoveParticipant request, Acting by, Enrolments enrolments) =>
-                Answers.Done(await enrolments.Remove(by, id, request))
+            async (string id, RemoveParticipant request, Acting acting, Enrolments enrolments) =>
+                Answers.Done(await enrolments.Remove(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/attendance",
-            async (string id, CheckInByName request, Acting by, CheckIns checkIns) =>
-                Answers.Done(await checkIns.ByName(by, id, request))
+            async (string id, CheckInByName request, Acting acting, CheckIns checkIns) =>
+                Answers.Done(await checkIns.ByName(acting, id, request))
         );
         api.MapLazyPost(
             "/training/classes/{id}/revoke",
-            async (string id, RevokeCertificate request, Acting by, Certificates certificates) =>
-                Answers.Done(await certificates.Revoke(by, id, request))
+            async (string id, RevokeCertificate request, Acting acting, Certificates certificates) =>
+                Answers.Done(await certificates.Revoke(acting, id, request))
         );
     }
 
     private static void MapBases(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/nodes/{id}/training/bases", async (string id, Acting by, TrainingBases bases) =>
-            Found(await bases.OfNode(by, id) is { } found ? new BaseList(found) : null)
+        api.MapLazyGet("/nodes/{id}/training/bases", async (string id, Acting acting, TrainingBases bases) =>
+            Found(await bases.OfNode(acting, id) is { } found ? new BaseList(found) : null)
         );
         api.MapLazyPost(
                 "/nodes/{id}/training/bases",
-                async (string id, SaveBase request, Acting by, TrainingBases bases) =>
-                    Created(await bases.Create(by, id, request))
+                async (string id, SaveBase request, Acting acting, TrainingBases bases) =>
+                    Created(await bases.Create(acting, id, request))
             )
             .Creates();
-        api.MapLazyGet("/training/bases/{id}", async (string id, Acting by, TrainingBases bases, Showing showing) =>
-                await bases.View(by, id) is { } view
+        api.MapLazyGet("/training/bases/{id}", async (string id, Acting acting, TrainingBases bases, Showing showing) =>
+                await bases.View(acting, id) is { } view
                     ? Answers.Ok(showing.Look(view, view.CanManage ? view.Node : null))
                     : Rulebook.NotFound
             )
             .Shows(Shown.SignUp, TrainingActions.Look);
-        api.MapLazyPost("/training/bases/{id}", async (string id, SaveBase request, Acting by, TrainingBases bases) =>
-            Answers.Done(await bases.Save(by, id, request))
+        api.MapLazyPost("/training/bases/{id}", async (string id, SaveBase request, Acting acting, TrainingBases bases) =>
+            Answers.Done(await bases.Save(acting, id, request))
         );
         api.MapLazyPost(
                 "/training/bases/{id}/visits",
-                async (string id, AddVisit request, Acting by, TrainingBases bases) =>
-                    Created(await bases.AddVisit(by, id, request))
+                async (string id, AddVisit request, Acting acting, TrainingBases bases) =>
+                    Created(await bases.AddVisit(acting, id, request))
             )
             .Creates();
         api.MapLazyPost(
             "/training/visits/{id}/book",
-            async (string id, BookVisit request, Acting by, TrainingBases bases) =>
-                Answers.Done(await bases.Book(by, id, request))
+            async (string id, BookVisit request, Acting acting, TrainingBases bases) =>
+                Answers.Done(await bases.Book(acting, id, request))
         );
         api.MapLazyPost(
             "/training/visits/{id}/cancel",
-            async (string id, TrainingRequest request, Acting by, TrainingBases bases) =>
-                Answers.Done(await bases.CancelVisit(by, id, request))
+            async (string id, TrainingRequest request, Acting acting, TrainingBases bases) =>
+                Answers.Done(await bases.CancelVisit(acting, id, request))
         );
     }
 

@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 public sealed class UnseenLists(DutyBooks books, UnseenQueries queries, UnseenService service, TimeProvider clock)
     : IWebFeature
 {
-    public async Task<UnseenView> Read(Acting by, NodeRow node)
+    public async Task<UnseenView> Read(Acting acting, NodeRow node)
     {
         await books.Settle(node.Id);
         var (lines, absent) = (await queries.Of(node.Id, clock.Now()), await queries.Absent([node.Id], clock.Now()));
@@ -17,7 +17,7 @@ public sealed class UnseenLists(DutyBooks books, UnseenQueries queries, UnseenSe
             [.. lines],
             [.. absent],
             await service.Policy(node.Id),
-            Rights.LeadsDesk(by, node.Id)
+            Rights.LeadsDesk(acting, node.Id)
         )
         {
             Leaves = [.. leaves],

@@ -24,22 +24,22 @@ public sealed class UnseenRoutes : IRoutes
                 Answers.Done(await on.Do(node => unseen.Set(on.By, node, request)))
         );
         api.MapLazyGet("/unseen/{id}/name", Name).Shows(Shown.Attendance, UnseenActions.Look, "desk");
-        api.MapLazyPost("/unseen/{id}/answer", async (string id, AnswerUnseen request, Acting by, UnseenService unseen) =>
-            Answers.Done(await unseen.Answer(by, id, request))
+        api.MapLazyPost("/unseen/{id}/answer", async (string id, AnswerUnseen request, Acting acting, UnseenService unseen) =>
+            Answers.Done(await unseen.Answer(acting, id, request))
         );
         api.MapLazyPost(
             "/unseen/{id}/transfer",
-            async (string id, BeginTransfer request, Acting by, UnseenService unseen) =>
-                Answers.Done(await unseen.Move(by, id, request))
+            async (string id, BeginTransfer request, Acting acting, UnseenService unseen) =>
+                Answers.Done(await unseen.Move(acting, id, request))
         );
         api.MapLazyPost(
             "/unseen/{id}/withdraw-leave",
-            async (string id, TakeStepBack request, Acting by, UnseenService unseen) =>
-                Answers.Done(await unseen.WithdrawLeave(by, id, request))
+            async (string id, TakeStepBack request, Acting acting, UnseenService unseen) =>
+                Answers.Done(await unseen.WithdrawLeave(acting, id, request))
         );
         api.MapLazyGet("/me/life", Own).Shows(Shown.TalkNote | Shown.Office).GuardsPrivateTexts();
-        api.MapLazyPost("/me/life/contact", async (RequestContact request, Acting by, UnseenService unseen) =>
-            Answers.Done(await unseen.RequestContact(by, request))
+        api.MapLazyPost("/me/life/contact", async (RequestContact request, Acting acting, UnseenService unseen) =>
+            Answers.Done(await unseen.RequestContact(acting, request))
         );
     }
 
@@ -68,21 +68,21 @@ public sealed class UnseenRoutes : IRoutes
     // The desk is read all day for its badge. The name is asked for apart, so that only a line that is shown counts as a look.
     private static async Task<Answer<UnseenName>> Name(
         string id,
-        Acting by,
+        Acting acting,
         IOrganisationStore organisation,
         UnseenQueries queries,
         NameRule names,
         Showing showing,
         TimeProvider clock
     ) =>
-        await organisation.Actor(id, default) is not { } member || Rights.AuthorizePersonnel(by, member.Path) is not null
+        await organisation.Actor(id, default) is not { } member || Rights.AuthorizePersonnel(acting, member.Path) is not null
             ? Rulebook.NotFound
-        : await queries.One(id, clock.Now()) is not { } line || !await names.Shows(by, id)
+        : await queries.One(id, clock.Now()) is not { } line || !await names.Shows(acting, id)
             ? showing.Look(new UnseenName(""), subject: null)
         : new UnseenName(line.Name);
 
     private static async Task<Answer<OwnLifeView>> Own(
-        Acting by,
+        Acting acting,
         UnseenQueries queries,
         PersonalDuties duties,
         GatheringQueries gatherings,
@@ -90,10 +90,10 @@ public sealed class UnseenRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var member = by.Actor.Member;
+        var member = acting.Actor.Member;
         var line = await queries.One(member, clock.Now());
         return new OwnLifeView(
-            await queries.LastPresent(by),
+            await queries.LastPresent(acting),
             line,
             line is null ? [] : await queries.Missed(line),
             (await gatherings.OfMember(member, GatheringScope.Planned, cancellation: cancellation))

@@ -38,17 +38,17 @@ public sealed class UnseenService(
     private const int MaxLeaveYears = 2;
     private static readonly TimeSpan Quiet = TimeSpan.FromDays(30);
 
-    public Task<Refusal?> Answer(Actor by, string member, AnswerUnseen request) =>
-        commands.Run(by.Member, request.RequestId, $"unseen {member} {request.Answer}", async now =>
+    public Task<Refusal?> Answer(Actor actor, string member, AnswerUnseen request) =>
+        commands.Run(actor.Member, request.RequestId, $"unseen {member} {request.Answer}", async now =>
         {
             var today = calendar.DateOf(now);
-            if (await Find(by, member) is not var (_, branch))
+            if (await Find(actor, member) is not var (_, branch))
             {
                 return Rulebook.NotFound;
             }
 
             var line = await queries.One(member, now);
-            return Approval.Bars(by, member) ? DutyRefusals.Self
+            return Approval.Bars(actor, member) ? DutyRefusals.Self
                 : request.Answer is not (UnseenAnswer.Contacted or UnseenAnswer.Leave or UnseenAnswer.Searching)
                     ? Rulebook.Invalid
                 : request.Answer == UnseenAnswer.Leave
@@ -59,7 +59,7 @@ public sealed class UnseenService(
                     ? UnseenRefusals.Over
                 : (
                     await Record(
-                        by,
+                        actor,
                         member,
                         branch,
                         request.Answer.Value,
@@ -72,10 +72,10 @@ public sealed class UnseenService(
         });
 
     /// <summary>The count goes on as if the leave had never been entered.</summary>
-    public Task<Refusal?> WithdrawLeave(Actor by, string member, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw-leave {member}", async now =>
+    public Task<Refusal?> WithdrawLeave(Actor actor, string member, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw-leave {member}", async now =>
         {
-            if (await Find(by, member) is not var (_, branch))
+            if (await Find(actor, member) is not var (_, branch))
             {
                 return Rulebook.NotFound;
             }
@@ -85,7 +85,7 @@ public sealed class UnseenService(
             var leave = await database.First<(string Id, DateTimeOffset Until)?>(
                 $"select id, until from unseen_answer where id = ({last}) and answer = 'Leave' and until > {now}"
             );
-            return Approval.Bars(by, member) ? DutyRefusals.Self
+            return Approval.Bars(actor, member) ? DutyRefusals.Self
                 : leave is not var (id, until) ? AmendmentRefusals.Nothing
                 : Changed(member, branch)
                     .TouchDuties(branch)
@@ -95,24 +95,24 @@ public sealed class UnseenService(
                         new DecisionRecord(AmendmentKind.Leave, member, calendar.DateOf(until).Text())
                         {
                             Members = [member],
-                        }.By(by, request.Reason, now)
+                        }.By(actor, request.Reason, now)
                     );
         });
 
     /// <summary>联系我. It wakes a line that was quiet; asking again adds nothing.</summary>
-    public Task<Refusal?> RequestContact(Actor by, RequestContact request) =>
-        commands.Run(by.Member, request.RequestId, "contact me", async now => await queries.One(by.Member, now)
+    public Task<Refusal?> RequestContact(Actor actor, RequestContact request) =>
+        commands.Run(actor.Member, request.RequestId, "contact me", async now => await queries.One(actor.Member, now)
                 is not { } line
                 ? UnseenRefusals.Over
             : line.Answer == UnseenAnswer.ContactMe ? new Changes()
-            : await Record(by, by.Member, line.Node, UnseenAnswer.ContactMe, now, now));
+            : await Record(actor, actor.Member, line.Node, UnseenAnswer.ContactMe, now, now));
 
     /// <summary>Drafts the member's transfer, which they send off or withdraw.</summary>
-    public async Task<Refusal?> Move(Actor by, string member, BeginTransfer request) =>
-        await Find(by, member) is not var (person, branch) ? Rulebook.NotFound
-        : Approval.Bars(by, member) ? DutyRefusals.Self
+    public async Task<Refusal?> Move(Actor actor, string member, BeginTransfer request) =>
+        await Find(actor, member) is not var (person, branch) ? Rulebook.NotFound
+        : Approval.Bars(actor, member) ? DutyRefusals.Self
         : await queries.One(member, clock.Now()) is null ? UnseenRefusals.Over
-        : await transfers.Draft(by, person, request) ?? await commands.Run(Changed(member, branch), by.Member);
+        : await transfers.Draft(actor, person, request) ?? await commands.Run(Changed(member, branch), actor.Member);
 
     /// <summary>The last version, which may not apply yet.</summary>
     public Task<SeenPolicy?> Policy(string branch) =>
@@ -120,11 +120,11 @@ public sealed class UnseenService(
             $"select version, declines, source, since from seen_policy where node = {branch} order by version desc limit 1"
         );
 
-    public Task<Refusal?> Set(Actor by, NodeRow branch, SetSeenPolicy request) =>
-        commands.Run(by.Member, request.RequestId, $"seen-policy {branch.Id} {request.Version}", async now =>
+    public Task<Refusal?> Set(Actor actor, NodeRow branch, SetSeenPolicy request) =>
+        commands.Run(actor.Member, request.RequestId, $"seen-policy {branch.Id} {request.Version}", async now =>
         {
             var source = Texts.Required(() => request.Source);
-            return !Rights.LeadsDesk(by, branch.Id) || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch)
+            return !Rights.LeadsDesk(actor, branch.Id) || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch)
                     ? UnseenRefusals.SeenPolicyOwn
                 : source is null ? DutyRefusals.PolicySource
                 : request.Version != ((await Policy(branch.Id))?.Version ?? 0) ? DutyRefusals.PolicyVersion
@@ -147,7 +147,7 @@ public sealed class UnseenService(
 
     // Answers are numbered, so of two at once the second is decided again.
     private async Task<Changes> Record(
-        Actor by,
+        Actor actor,
         string member,
         string branch,
         UnseenAnswer answer,
@@ -160,14 +160,14 @@ public sealed class UnseenService(
         return Changed(member, branch)
             .TouchDuties(branch)
             .Must(
-                $"insert into unseen_answer (id, member, answer, at, until, actor) values ({id}, {member}, {answer}, {now}, {until}, {by.Member})"
+                $"insert into unseen_answer (id, member, answer, at, until, actor) values ({id}, {member}, {answer}, {now}, {until}, {actor.Member})"
             );
     }
 
-    private async Task<(Actor Person, string Branch)?> Find(Actor by, string member) =>
+    private async Task<(Actor Person, string Branch)?> Find(Actor actor, string member) =>
         await organisation.Actor(member, default) is { } person
         && await organisation.Node(person.Node, default) is { } home
-        && Rights.AuthorizePersonnel(by, person.Path) is null
+        && Rights.AuthorizePersonnel(actor, person.Path) is null
             ? (person, home.Kind == NodeKind.Group ? home.Parent! : home.Id)
             : null;
 }

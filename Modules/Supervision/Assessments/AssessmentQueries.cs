@@ -93,14 +93,14 @@ public sealed class AssessmentQueries(
     /// By default the last half-year while it waits or is confirmed, else the one that runs.
     /// </param>
     public async Task<AssessmentView?> Read(
-        Actor by,
+        Actor actor,
         string id,
         Period? request,
         int from,
         CancellationToken cancellation = default
     )
     {
-        if (await archive.Open(by, id, cancellation) is not var (node, reader) || !Oversight.Reads(reader, node.Path))
+        if (await archive.Open(actor, id, cancellation) is not var (node, reader) || !Oversight.Reads(reader, node.Path))
         {
             return null;
         }
@@ -117,19 +117,19 @@ public sealed class AssessmentQueries(
         var (asOf, all) = await Assess(node, rows, period, exact: false, cancellation);
         var (own, below) = (all.FirstOrDefault(it => it.Node == id), all.Where(it => it.Node != id).ToArray());
         var waiting =
-            period == last && Rights.AuthorizePersonnel(by, node.Path) is null
+            period == last && Rights.AuthorizePersonnel(actor, node.Path) is null
                 ? below.Where(static it => it.ConfirmedAt is null).ToArray()
                 : [];
-        var isAbove = own is not null && node.EndedAt is null && Rights.AuthorizeSuperior(by, node.Path) is null;
+        var isAbove = own is not null && node.EndedAt is null && Rights.AuthorizeSuperior(actor, node.Path) is null;
         return new AssessmentView(
             id,
             node.Name,
-            node.Parent is { } parent && await oversight.Open(by, parent) is not null ? parent : null,
+            node.Parent is { } parent && await oversight.Open(actor, parent) is not null ? parent : null,
             period.Id,
             asOf,
             ConfirmBy(period),
             own,
-            isAbove && own!.ConfirmedAt is null && IsOpen(period) && by.Offices.All(it => it.Node != id),
+            isAbove && own!.ConfirmedAt is null && IsOpen(period) && actor.Offices.All(it => it.Node != id),
             isAbove,
             await Sectors(node, period, cancellation),
             [.. below.Skip(from).Take(Paging.Default)],
@@ -140,19 +140,19 @@ public sealed class AssessmentQueries(
         {
             Amendments = await amendments.Of(AssessmentReopening.Subject(id, period)),
             MayReopen =
-                isAbove && own!.ConfirmedAt is not null && period == last && AssessmentReopening.Validate(by, node) is null,
+                isAbove && own!.ConfirmedAt is not null && period == last && AssessmentReopening.Validate(actor, node) is null,
         };
     }
 
     public async Task<SectorView?> ReadSector(
-        Actor by,
+        Actor actor,
         string sector,
         Period? request,
         int from,
         CancellationToken cancellation = default
     )
     {
-        if (await oversight.Open(by, sector) is not { } office)
+        if (await oversight.Open(actor, sector) is not { } office)
         {
             return null;
         }
@@ -169,7 +169,7 @@ public sealed class AssessmentQueries(
         return new SectorView(
             period.Id,
             clock.Now(),
-            IsOpen(period) && DeskScope.NodesOf(by).Contains(sector),
+            IsOpen(period) && DeskScope.NodesOf(actor).Contains(sector),
             named.Count,
             [.. scores]
         );

@@ -19,16 +19,16 @@ public sealed class AssessmentReopening(
     Schemes schemes
 ) : IFeature
 {
-    public Task<Refusal?> Reopen(Actor by, string id, ReopenAssessment request) =>
-        commands.Run(by.Member, request.RequestId, $"reopen-assessment {id} {request.Period}", async now =>
+    public Task<Refusal?> Reopen(Actor actor, string id, ReopenAssessment request) =>
+        commands.Run(actor.Member, request.RequestId, $"reopen-assessment {id} {request.Period}", async now =>
         {
-            if (await oversight.Open(by, id) is not { } node)
+            if (await oversight.Open(actor, id) is not { } node)
             {
                 return Rulebook.NotFound;
             }
 
             var period = schemes.Running.Previous;
-            if ((Validate(by, node) ?? (request.Period == period.Id ? null : AssessmentRefusals.ReopenPeriod)) is { } refusal)
+            if ((Validate(actor, node) ?? (request.Period == period.Id ? null : AssessmentRefusals.ReopenPeriod)) is { } refusal)
             {
                 return refusal;
             }
@@ -53,18 +53,18 @@ public sealed class AssessmentReopening(
             return await IsModelSince(id, at, now)
                 ? AssessmentRefusals.ModelSince
                 : Oversight
-                    .Tell([id], by.Member)
+                    .Tell([id], actor.Member)
                     .Must($"delete from assessment where {key} and confirmed_at = {at}")
                     .Audit(AssessmentActions.Reopen, id, period.Id)
-                    .Then(await TakeBackRise(by, id, period, at, now))
-                    .Then(note.By(by, request.Reason, now));
+                    .Then(await TakeBackRise(actor, id, period, at, now))
+                    .Then(note.By(actor, request.Reason, now));
         });
 
     internal static string Subject(string node, Period period) => $"{node}/{period.Id}";
 
-    internal static Refusal? Validate(Actor by, NodeRow node) =>
-        Rights.AuthorizeSuperior(by, node.Path)
-        ?? (by.Offices.Any(it => it.Node == node.Id) ? AssessmentRefusals.JudgementOwn : null);
+    internal static Refusal? Validate(Actor actor, NodeRow node) =>
+        Rights.AuthorizeSuperior(actor, node.Path)
+        ?? (actor.Offices.Any(it => it.Node == node.Id) ? AssessmentRefusals.JudgementOwn : null);
 
     private async Task<bool> IsModelSince(string node, DateTimeOffset confirmed, DateTimeOffset now) =>
         await database.First<long>(
@@ -75,7 +75,7 @@ public sealed class AssessmentReopening(
         ) > 0;
 
     private async Task<Changes> TakeBackRise(
-        Actor by,
+        Actor actor,
         string node,
         Period period,
         DateTimeOffset confirmed,
@@ -88,7 +88,7 @@ public sealed class AssessmentReopening(
         return rise < 0 || stars[rise].Stars <= before ? new Changes()
             : stars[^1].Stars != stars[rise].Stars ? AssessmentRefusals.StarsSince
             : new Changes()
-                .Must(AssessmentService.Starred(node, stars[^1].Version + 1, before, period, null, by.Member, now))
+                .Must(AssessmentService.Starred(node, stars[^1].Version + 1, before, period, null, actor.Member, now))
                 .TellPage(node, "organisation", node);
     }
 }

@@ -19,12 +19,12 @@ public sealed class AssessmentRoutes : IRoutes
             "/nodes/{id}/stars",
             async Task<Answer<StarsView>> (
                 string id,
-                Acting by,
+                Acting acting,
                 NodeArchive archive,
                 StarQueries stars,
                 CancellationToken cancellation
             ) =>
-                await archive.Open(by, id, cancellation) is var (node, reader)
+                await archive.Open(acting, id, cancellation) is var (node, reader)
                 && !OutsideTree.IsOutside(node.Path)
                 && (node.EndedAt is null || Oversight.Reads(reader, node.Path))
                     ? new StarsView(
@@ -39,30 +39,30 @@ public sealed class AssessmentRoutes : IRoutes
                     string id,
                     string? period,
                     int? from,
-                    Acting by,
+                    Acting acting,
                     AssessmentQueries scores,
                     Schemes schemes,
                     CancellationToken cancellation
                 ) =>
                     IsHalfYear(period, schemes)
-                        ? Answers.Found(await scores.Read(by, id, Period.Parse(period), from ?? 0, cancellation))
+                        ? Answers.Found(await scores.Read(acting, id, Period.Parse(period), from ?? 0, cancellation))
                         : Rulebook.Invalid
             )
             .Shows(Shown.Office);
         api.MapLazyPost(
             "/nodes/{id}/assessment/judgements",
-            async (string id, JudgeCriterion request, Acting by, AssessmentService scores) =>
-                Answers.Done(await scores.Judge(by, id, request))
+            async (string id, JudgeCriterion request, Acting acting, AssessmentService scores) =>
+                Answers.Done(await scores.Judge(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/assessment/confirm",
-            async (string id, ConfirmAssessments request, Acting by, AssessmentService scores) =>
-                Answers.Done(await scores.Confirm(by, id, request))
+            async (string id, ConfirmAssessments request, Acting acting, AssessmentService scores) =>
+                Answers.Done(await scores.Confirm(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/assessment/decline-audit",
-            async (string id, DeclineAudit request, Acting by, AssessmentService scores) =>
-                Answers.Done(await scores.Decline(by, id, request))
+            async (string id, DeclineAudit request, Acting acting, AssessmentService scores) =>
+                Answers.Done(await scores.Decline(acting, id, request))
         );
         api.MapLazyGet(
                 "/nodes/{id}/sector-scores",
@@ -70,26 +70,26 @@ public sealed class AssessmentRoutes : IRoutes
                     string id,
                     string? period,
                     int? from,
-                    Acting by,
+                    Acting acting,
                     AssessmentQueries scores,
                     Schemes schemes,
                     CancellationToken cancellation
                 ) =>
                     IsHalfYear(period, schemes)
-                        ? Answers.Found(await scores.ReadSector(by, id, Period.Parse(period), from ?? 0, cancellation))
+                        ? Answers.Found(await scores.ReadSector(acting, id, Period.Parse(period), from ?? 0, cancellation))
                         : Rulebook.Invalid
             )
             .Shows(Shown.Office);
-        api.MapLazyGet("/assessment/criteria", async (string? sector, Acting by, Schemes schemes) =>
-            Answers.Found(await schemes.Read(by, sector ?? Schemes.Territorial))
+        api.MapLazyGet("/assessment/criteria", async (string? sector, Acting acting, Schemes schemes) =>
+            Answers.Found(await schemes.Read(acting, sector ?? Schemes.Territorial))
         );
-        api.MapLazyPost("/assessment/criteria", async (string? sector, SetScheme request, Acting by, Schemes schemes) =>
-            Answers.Done(await schemes.Set(by, sector ?? Schemes.Territorial, request))
+        api.MapLazyPost("/assessment/criteria", async (string? sector, SetScheme request, Acting acting, Schemes schemes) =>
+            Answers.Done(await schemes.Set(acting, sector ?? Schemes.Territorial, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/assessment/reopen",
-            async (string id, ReopenAssessment request, Acting by, AssessmentReopening amendments) =>
-                Answers.Done(await amendments.Reopen(by, id, request))
+            async (string id, ReopenAssessment request, Acting acting, AssessmentReopening amendments) =>
+                Answers.Done(await amendments.Reopen(acting, id, request))
         );
     }
 

@@ -34,8 +34,8 @@ public sealed class AssessmentService(
 {
     private const int MaxScore = 100;
 
-    public Task<Refusal?> Judge(Actor by, string id, JudgeCriterion request) =>
-        commands.Run(by.Member, request.RequestId, $"judge {id} {request.Period} {request.Version}", async now =>
+    public Task<Refusal?> Judge(Actor actor, string id, JudgeCriterion request) =>
+        commands.Run(actor.Member, request.RequestId, $"judge {id} {request.Period} {request.Version}", async now =>
         {
             var (sector, period) = (request.Sector ?? Schemes.Territorial, Period.Parse(request.Period) ?? schemes.Running);
             var scheme = await schemes.Of(sector, period);
@@ -48,7 +48,7 @@ public sealed class AssessmentService(
             Sql confirmed =
                 $"select count(*) from assessment where node = {id} and period = {period.Id} and {sector} = ''";
             var fact = Texts.Required(() => request.Fact);
-            var refusal = await AuthorizeJudge(by, node, sector, scheme)
+            var refusal = await AuthorizeJudge(actor, node, sector, scheme)
                 ?? (
                     period.Id != request.Period || !queries.IsOpen(period) ? AssessmentRefusals.Period
                     : !scheme.Criteria.Any(it => it.Name == request.Criterion && it.Figures.Length == 0)
@@ -64,14 +64,14 @@ public sealed class AssessmentService(
             return refusal is not null
                 ? refusal
                 : Oversight
-                    .Tell([id], by.Member)
+                    .Tell([id], actor.Member)
                     .Audit(AssessmentActions.Judge, id, period.Id)
                     .Must(
                         $"""
                         insert into assessment_judgement (node, period, sector, criterion, version, score, fact,
                             judged_by, at)
                         select {id}, {period.Id}, {sector}, {request.Criterion}, {request.Version + 1},
-                            {request.Score!.Value}, {fact}, {by.Member}, {now} where ({confirmed}) = 0
+                            {request.Score!.Value}, {fact}, {actor.Member}, {now} where ({confirmed}) = 0
                         on conflict (node, period, sector, criterion) do update
                         set version = excluded.version, score = excluded.score, fact = excluded.fact,
                             judged_by = excluded.judged_by, at = excluded.at
@@ -80,16 +80,16 @@ public sealed class AssessmentService(
                     );
         });
 
-    public Task<Refusal?> Confirm(Actor by, string id, ConfirmAssessments request) =>
-        commands.Run(by.Member, request.RequestId, $"confirm {id} {request.Period}", async now =>
+    public Task<Refusal?> Confirm(Actor actor, string id, ConfirmAssessments request) =>
+        commands.Run(actor.Member, request.RequestId, $"confirm {id} {request.Period}", async now =>
         {
             var period = schemes.Running.Previous;
-            var node = await oversight.Open(by, id);
+            var node = await oversight.Open(actor, id);
             if (
                 (
                     node is null
                         ? Rulebook.NotFound
-                        : Rights.AuthorizePersonnel(by, node.Path)
+                        : Rights.AuthorizePersonnel(actor, node.Path)
                             ?? (request.Period == period.Id ? null : AssessmentRefusals.Period)
                 ) is
                 { } refusal
@@ -105,17 +105,17 @@ public sealed class AssessmentService(
             }
 
             var changes = Oversight
-                .Tell([.. rows.Select(static it => it.Id)], by.Member)
+                .Tell([.. rows.Select(static it => it.Id)], actor.Member)
                 .Audit(AssessmentActions.Confirm, id, $"{period.Id} {rows.Length}");
             foreach (var (row, it) in rows.Zip((await queries.Assess(node!, rows, period, exact: true)).All))
             {
                 changes
                     .May(Settled(row.Id))
-                    .Must(Confirmed(row.Id, period, it.Score, it.Earned < it.Stars, by.Member, now));
+                    .Must(Confirmed(row.Id, period, it.Score, it.Earned < it.Stars, actor.Member, now));
                 if (it.Rises)
                 {
                     changes
-                        .Must(Starred(row.Id, row.StarVersion + 1, it.Earned!.Value, period, null, by.Member, now))
+                        .Must(Starred(row.Id, row.StarVersion + 1, it.Earned!.Value, period, null, actor.Member, now))
                         .TellPage(row.Id, "organisation", row.Id);
                 }
             }
@@ -123,25 +123,25 @@ public sealed class AssessmentService(
             return changes;
         });
 
-    public Task<Refusal?> Decline(Actor by, string id, DeclineAudit request) =>
-        commands.Run(by.Member, request.RequestId, $"decline-audit {id}", async _ => await oversight.Open(by, id)
+    public Task<Refusal?> Decline(Actor actor, string id, DeclineAudit request) =>
+        commands.Run(actor.Member, request.RequestId, $"decline-audit {id}", async _ => await oversight.Open(actor, id)
                 is not { } node
                 ? Rulebook.NotFound
-            : Rights.AuthorizeSuperior(by, node.Path) is { } refusal ? refusal
-            : Oversight.Tell([id], by.Member).May(Settled(id)).Audit(AssessmentActions.Decline, id));
+            : Rights.AuthorizeSuperior(actor, node.Path) is { } refusal ? refusal
+            : Oversight.Tell([id], actor.Member).May(Settled(id)).Audit(AssessmentActions.Decline, id));
 
     public static Sql Confirmed(
         string node,
         Period period,
         Score score,
         bool proposesAudit,
-        string by,
+        string actorId,
         DateTimeOffset at
     ) =>
         $"""
             insert into assessment (node, period, tenths, body, proposes_audit, confirmed_by, confirmed_at)
             values ({node}, {period.Id}, {(long?)score.Tenths}, {JsonSerializer.Serialize(score)}, {proposesAudit},
-                {by}, {at}) on conflict do nothing
+                {actorId}, {at}) on conflict do nothing
             """;
 
     /// <summary>Changes no row where somebody else was first, or a star was already taken in that half-year.</summary>
@@ -151,29 +151,29 @@ public sealed class AssessmentService(
         int stars,
         Period period,
         string? finding,
-        string by,
+        string actorId,
         DateTimeOffset at
     ) =>
         $"""
             insert into star (node, version, stars, period, finding, set_by, at)
-                values ({node}, {version}, {stars}, {period.Id}, {finding}, {by}, {at}) on conflict do nothing
+                values ({node}, {version}, {stars}, {period.Id}, {finding}, {actorId}, {at}) on conflict do nothing
             """;
 
     /// <summary>No earlier score proposes an audit any more.</summary>
     internal static Sql Settled(string node) =>
         $"update assessment set proposes_audit = 0 where node = {node} and proposes_audit = 1";
 
-    private async Task<Refusal?> AuthorizeJudge(Actor by, NodeRow node, string sector, Scheme scheme) =>
+    private async Task<Refusal?> AuthorizeJudge(Actor actor, NodeRow node, string sector, Scheme scheme) =>
         (
             sector != Schemes.Territorial
-                ? DeskScope.NodesOf(by).Contains(sector)
+                ? DeskScope.NodesOf(actor).Contains(sector)
                 && (await queries.Named(sector, scheme)).Any(it => it.Id == node.Id)
                     ? null
                     : Rulebook.NotFound
-                : Oversight.Reads(by, node.Path) && Oversight.IsOrganisation(node)
-                    ? Rights.AuthorizeSuperior(by, node.Path)
+                : Oversight.Reads(actor, node.Path) && Oversight.IsOrganisation(node)
+                    ? Rights.AuthorizeSuperior(actor, node.Path)
                     : Rulebook.NotFound
-        ) ?? (by.Offices.Any(it => it.Node == node.Id) ? AssessmentRefusals.JudgementOwn : null);
+        ) ?? (actor.Offices.Any(it => it.Node == node.Id) ? AssessmentRefusals.JudgementOwn : null);
 }
 
 /// <summary>The audit trail's names for what is done here. They are stored: never rename one.</summary>

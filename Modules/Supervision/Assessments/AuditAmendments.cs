@@ -14,10 +14,10 @@ public sealed class AuditAmendments(
 ) : IFeature
 {
     /// <summary>The audit runs again, so that the auditor can add findings and report anew.</summary>
-    public Task<Refusal?> ReopenReport(Actor by, string id, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"reopen-audit {id}", async now =>
+    public Task<Refusal?> ReopenReport(Actor actor, string id, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"reopen-audit {id}", async now =>
         {
-            if (await audits.Open(by, id) is not var (audit, sides))
+            if (await audits.Open(actor, id) is not var (audit, sides))
             {
                 return Rulebook.NotFound;
             }
@@ -30,7 +30,7 @@ public sealed class AuditAmendments(
                 : audit.ReportedAt is null ? AmendmentRefusals.Nothing
                 : await oversight.Node(audit.Node) is null ? AssessmentRefusals.NodeEnded
                 : await database.First<long>(later) > 0 ? AssessmentRefusals.LaterAudit
-                : Told(by, audit, BranchAuditActions.Reopen, id)
+                : Told(actor, audit, BranchAuditActions.Reopen, id)
                     .Must(
                         $"""
                         update branch_audit set reported_at = null, summary = ''
@@ -39,15 +39,15 @@ public sealed class AuditAmendments(
                     )
                     .Then(
                         (Note(AmendmentKind.AuditReport, audit, audit.NodeName) with { Was = audit.Summary }).By(
-                            by,
+                            actor,
                             request.Reason,
                             now
                         )
                     );
         });
 
-    public Task<Refusal?> Withdraw(Actor by, string id, TakeStepBack request) =>
-        Run(by, id, request, AmendmentKind.FindingWithdrawn, BranchAuditActions.Withdraw, async (finding, sides, now) =>
+    public Task<Refusal?> Withdraw(Actor actor, string id, TakeStepBack request) =>
+        Run(actor, id, request, AmendmentKind.FindingWithdrawn, BranchAuditActions.Withdraw, async (finding, sides, now) =>
         {
             var next = rules.Take(finding, FindingStep.Withdraw, null, now);
             return !BranchAuditQueries.IsAuditor(sides) ? AssessmentRefusals.AuditorOnly
@@ -56,12 +56,12 @@ public sealed class AuditAmendments(
                     ? AssessmentRefusals.StarStands
                 : new Changes()
                     .Must(BranchAuditService.Stored(next))
-                    .Must(BranchAuditService.Stepped(next, FindingStep.Withdraw, "", "", by.Member, now));
+                    .Must(BranchAuditService.Stepped(next, FindingStep.Withdraw, "", "", actor.Member, now));
         });
 
-    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack request) =>
+    public Task<Refusal?> Reopen(Actor actor, string id, TakeStepBack request) =>
         Run(
-            by,
+            actor,
             id,
             request,
             AmendmentKind.FindingReopened,
@@ -80,8 +80,8 @@ public sealed class AuditAmendments(
         );
 
     /// <summary>The loss no longer names its finding, so it holds up neither a rise nor another decision.</summary>
-    public Task<Refusal?> ReturnStar(Actor by, string id, TakeStepBack request) =>
-        Run(by, id, request, AmendmentKind.Star, AssessmentActions.StarReturned, async (finding, sides, now) =>
+    public Task<Refusal?> ReturnStar(Actor actor, string id, TakeStepBack request) =>
+        Run(actor, id, request, AmendmentKind.Star, AssessmentActions.StarReturned, async (finding, sides, now) =>
         {
             var (node, stars) = (finding.Node, await database.Query<StarRow>(StarRow.Of(finding.Node)));
             return !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
@@ -98,7 +98,7 @@ public sealed class AuditAmendments(
                             loss.Stars + 1,
                             schemes.Running,
                             null,
-                            by.Member,
+                            actor.Member,
                             now
                         )
                     )
@@ -112,28 +112,28 @@ public sealed class AuditAmendments(
             : BranchAuditQueries.IsAbove(sides)
                 && (closing != FindingStep.Withdraw || !sides.HasFlag(AuditSides.Auditor));
 
-    private static Changes Told(Actor by, BranchAudit audit, string action, string detail) =>
-        Oversight.Tell([audit.Node], audit.Auditor, by.Member).Audit(action, audit.Node, detail);
+    private static Changes Told(Actor actor, BranchAudit audit, string action, string detail) =>
+        Oversight.Tell([audit.Node], audit.Auditor, actor.Member).Audit(action, audit.Node, detail);
 
     private static DecisionRecord Note(AmendmentKind kind, BranchAudit audit, string what) =>
         new(kind, audit.Id, what) { Node = audit.Node };
 
     private Task<Refusal?> Run(
-        Actor by,
+        Actor actor,
         string id,
         TakeStepBack request,
         AmendmentKind kind,
         string action,
         Func<Finding, AuditSides, DateTimeOffset, Task<Changes>> decide
-    ) => commands.Run(by.Member, request.RequestId, $"{action} {id}", async now => await audits.Findings(
+    ) => commands.Run(actor.Member, request.RequestId, $"{action} {id}", async now => await audits.Findings(
                 $"id = {id}",
                 now
             )
                 is not [var finding]
-            || await audits.Open(by, finding.Audit) is not var (audit, sides)
+            || await audits.Open(actor, finding.Audit) is not var (audit, sides)
                 ? Rulebook.NotFound
             : await decide(finding, sides, now) is var decided && decided.Refusal is not null ? decided
             : decided
-                .Then(Told(by, audit, action, id))
-                .Then(Note(kind, audit, finding.Text).By(by, request.Reason, now)));
+                .Then(Told(actor, audit, action, id))
+                .Then(Note(kind, audit, finding.Text).By(actor, request.Reason, now)));
 }

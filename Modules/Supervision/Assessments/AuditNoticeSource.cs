@@ -7,11 +7,11 @@ namespace Modules.Supervision;
 public sealed class AuditNoticeSource(BranchAuditQueries audits) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
-        $"{request.By.Offices.Length} > 0 and exists (select 1 from branch_audit where announced_at > {request.Since})";
+        $"{request.Actor.Offices.Length} > 0 and exists (select 1 from branch_audit where announced_at > {request.Since})";
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
-        var announced = await audits.AnnouncedTo(request.By, request.Since, cancellation);
+        var announced = await audits.AnnouncedTo(request.Actor, request.Since, cancellation);
         return announced.Select(static audit => new NoticeView(
             NoticeKind.BranchAudit,
             audit.Id,

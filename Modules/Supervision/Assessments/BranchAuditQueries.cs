@@ -105,15 +105,15 @@ public sealed class BranchAuditQueries(
     /// Unfinished ones come first.
     /// </summary>
     public async Task<IReadOnlyList<BranchAudit>?> List(
-        Actor by,
+        Actor actor,
         string? node,
         int from,
         CancellationToken cancellation = default
     )
     {
-        var place = node is null ? null : await oversight.Open(by, node);
+        var place = node is null ? null : await oversight.Open(actor, node);
         Sql own =
-            $"(a.auditor = {by.Member} or a.node in ({DeskScope.Near(DeskScope.NodesOf(by, Oversight.AuthorizeReads))}))";
+            $"(a.auditor = {actor.Member} or a.node in ({DeskScope.Near(DeskScope.NodesOf(actor, Oversight.AuthorizeReads))}))";
         return node is not null && place is null
             ? null
             : await database.Query<BranchAudit>(
@@ -128,9 +128,9 @@ public sealed class BranchAuditQueries(
             );
     }
 
-    public async Task<BranchAuditView?> Read(Actor by, string id)
+    public async Task<BranchAuditView?> Read(Actor actor, string id)
     {
-        if (await Open(by, id) is not var (audit, sides))
+        if (await Open(actor, id) is not var (audit, sides))
         {
             return null;
         }
@@ -153,12 +153,12 @@ public sealed class BranchAuditQueries(
             [
                 .. Enum.GetValues<FindingStep>()
                     .Where(step =>
-                        CheckStep(by, audit, it, step, now).LeavesOpen()
+                        CheckStep(actor, audit, it, step, now).LeavesOpen()
                         && (mayLoseStar || step != FindingStep.TakeStar)
                     ),
             ],
             rules.Turn(it).Due,
-            IsTurnOf(by, audit, it, now)
+            IsTurnOf(actor, audit, it, now)
         )
         {
             MayAmend = [.. WaysBack(it)],
@@ -168,8 +168,8 @@ public sealed class BranchAuditQueries(
             [.. findings],
             audit.IsRunning && IsAuditor(sides) && audit.Day <= calendar.DateOf(now),
             IsAbove(sides) && (audit.IsRunning || audit.OpenFindings > 0),
-            Oversight.Reads(by, audit.Path),
-            Rights.AuthorizePersonnel(by, audit.Path) is null || await Conducts(by, audit.Node)
+            Oversight.Reads(actor, audit.Path),
+            Rights.AuthorizePersonnel(actor, audit.Path) is null || await Conducts(actor, audit.Node)
         )
         {
             Amendments = await amendments.Of(id),
@@ -203,17 +203,17 @@ public sealed class BranchAuditQueries(
     /// The audits that were announced lately to the officer's organisation, or that the officer is to conduct.
     /// </summary>
     public async Task<IReadOnlyList<BranchAudit>> AnnouncedTo(
-        Actor by,
+        Actor actor,
         DateTimeOffset since,
         CancellationToken cancellation
     ) =>
-        by.Offices.Length == 0
+        actor.Offices.Length == 0
             ? []
             : await database.Query<BranchAudit>(
                 Select(
                     $"""
                     a.announced_at > {since} and a.cancelled_at is null
-                        and (a.auditor = {by.Member} or a.node in {by.Offices.Where(static it =>
+                        and (a.auditor = {actor.Member} or a.node in {actor.Offices.Where(static it =>
                         Rights.CommitteeRoles.Contains(it.Role)
                     ).Select(static it => it.Node).ToArray()})
                     """
@@ -224,17 +224,17 @@ public sealed class BranchAuditQueries(
     /// <summary>
     /// The auditor reads the organisation's ledger from the announcement until the last finding is closed.
     /// </summary>
-    public async Task<bool> Conducts(Actor by, string node) =>
-        (await database.Query<BranchAudit>(Select($"a.auditor = {by.Member} and a.node = {node}"))).Any(it =>
-            (it.IsRunning || it.OpenFindings > 0) && IsOfficer(by)
+    public async Task<bool> Conducts(Actor actor, string node) =>
+        (await database.Query<BranchAudit>(Select($"a.auditor = {actor.Member} and a.node = {node}"))).Any(it =>
+            (it.IsRunning || it.OpenFindings > 0) && IsOfficer(actor)
         );
 
-    public async Task<AuditorsView> Auditors(Actor by, NodeRow node, string name, CancellationToken cancellation) =>
+    public async Task<AuditorsView> Auditors(Actor actor, NodeRow node, string name, CancellationToken cancellation) =>
         new(
             Earliest,
             await database.Query<Auditor>(
                 $"""
-                select m.id as member, m.name, min(p.name) as node_name {Officers(by, node)}
+                select m.id as member, m.name, min(p.name) as node_name {Officers(actor, node)}
                     and not {WasInside(node.Path)} and m.name like {Like.Word(name)} escape '!'
                 group by m.id, m.name order by min(length(p.path)), m.name, m.id limit {Paging.Default}
                 """,
@@ -242,11 +242,11 @@ public sealed class BranchAuditQueries(
             )
         );
 
-    internal async Task<Refusal?> AuthorizeAuditor(Actor by, NodeRow node, string? member) =>
+    internal async Task<Refusal?> AuthorizeAuditor(Actor actor, NodeRow node, string? member) =>
         await database.First<long>($"select count(*) from member m where m.id = {member} and {WasInside(node.Path)}")
         > 0
             ? AssessmentRefusals.AuditorInside
-        : await database.First<long>($"select count(*) {Officers(by, node)} and m.id = {member}") == 0
+        : await database.First<long>($"select count(*) {Officers(actor, node)} and m.id = {member}") == 0
             ? AssessmentRefusals.AuditorUnknown
         : null;
 
@@ -262,10 +262,10 @@ public sealed class BranchAuditQueries(
             : null;
 
     /// <summary>Null for somebody to whom it is not there.</summary>
-    internal async Task<(BranchAudit Audit, AuditSides Sides)?> Open(Actor by, string id) =>
+    internal async Task<(BranchAudit Audit, AuditSides Sides)?> Open(Actor actor, string id) =>
         await database.First<BranchAudit>(Select($"a.id = {id}")) is { } audit
-        && (Oversight.Reads(by, audit.Path) || (audit.Auditor == by.Member && IsOfficer(by)))
-            ? (audit, SidesOf(by, audit))
+        && (Oversight.Reads(actor, audit.Path) || (audit.Auditor == actor.Member && IsOfficer(actor)))
+            ? (audit, SidesOf(actor, audit))
             : null;
 
     internal async Task<Finding[]> Findings(Sql which, DateTimeOffset now) =>
@@ -276,12 +276,12 @@ public sealed class BranchAuditQueries(
         ];
 
     internal static Refusal? CheckStep(
-        Actor by,
+        Actor actor,
         BranchAudit audit,
         Finding finding,
         FindingStep step,
         DateTimeOffset now
-    ) => Flow.Finding.Check(by, officer => FindingRules.Validate(finding, step, SidesOf(officer, audit), now));
+    ) => Flow.Finding.Check(actor, officer => FindingRules.Validate(finding, step, SidesOf(officer, audit), now));
 
     internal static bool IsAuditor(AuditSides sides) =>
         sides.HasFlag(AuditSides.Auditor) && !sides.HasFlag(AuditSides.Inside);
@@ -330,13 +330,13 @@ public sealed class BranchAuditQueries(
             );
     }
 
-    private bool IsTurnOf(Actor by, BranchAudit audit, Finding it, DateTimeOffset now) =>
+    private bool IsTurnOf(Actor actor, BranchAudit audit, Finding it, DateTimeOffset now) =>
         rules.Turn(it).Side switch
         {
-            AuditSides.Branch => SidesOf(by, audit).HasFlag(AuditSides.Branch),
-            AuditSides.Auditor => IsAuditor(SidesOf(by, audit)),
+            AuditSides.Branch => SidesOf(actor, audit).HasFlag(AuditSides.Branch),
+            AuditSides.Auditor => IsAuditor(SidesOf(actor, audit)),
             AuditSides.Above => CheckStep(
-                    by,
+                    actor,
                     audit,
                     it,
                     it.DisputedAt is null ? FindingStep.Repeat : FindingStep.Sustain,
@@ -350,27 +350,27 @@ public sealed class BranchAuditQueries(
     /// The committee acts for its organisation. An officer from above who is one of its members does so only while it
     /// has neither secretary nor deputy.
     /// </summary>
-    private static AuditSides SidesOf(Actor by, BranchAudit audit)
+    private static AuditSides SidesOf(Actor actor, BranchAudit audit)
     {
-        var sits = by.Offices.Any(it => it.Node == audit.Node && Rights.CommitteeRoles.Contains(it.Role));
+        var sits = actor.Offices.Any(it => it.Node == audit.Node && Rights.CommitteeRoles.Contains(it.Role));
         var (isMember, isAbove) = (
             audit.IsBranch
-                && by.Member != OutsideDecision.Decider
-                && by.Path.StartsWith(audit.Path, StringComparison.Ordinal),
-            Rights.AuthorizeSuperior(by, audit.Path) is null
+                && actor.Member != OutsideDecision.Decider
+                && actor.Path.StartsWith(audit.Path, StringComparison.Ordinal),
+            Rights.AuthorizeSuperior(actor, audit.Path) is null
         );
         return (sits || (isMember && isAbove && !audit.IsLed) ? AuditSides.Branch : 0)
             | (sits || isMember ? AuditSides.Inside : 0)
-            | (audit.Auditor == by.Member ? AuditSides.Auditor : 0)
+            | (audit.Auditor == actor.Member ? AuditSides.Auditor : 0)
             | (isAbove ? AuditSides.Above : 0);
     }
 
     private static bool IsOfficer(Actor actor) => actor.Offices.Any(static it => Rights.IsOfficer(it.Role));
 
     /// <summary>The officers <c>m</c> below the highest post from which the actor decides about the node.</summary>
-    private static Sql Officers(Actor by, NodeRow node)
+    private static Sql Officers(Actor actor, NodeRow node)
     {
-        var path = DeskScope.PathsOf(by).First(it => node.Path.StartsWith(it, StringComparison.Ordinal));
+        var path = DeskScope.PathsOf(actor).First(it => node.Path.StartsWith(it, StringComparison.Ordinal));
         string[] roles = [.. Oversight.CommitteeRoles, nameof(Role.Instructor)];
         return $"""
             from node p join office o on o.node = p.id join member m on m.id = o.member

@@ -28,16 +28,16 @@ public sealed class BranchAuditService(
     private const int MaxFindings = 50;
 
     /// <summary>Answers the id of the audit.</summary>
-    public Task<CommandOutcome> Announce(Actor by, string id, AnnounceAudit request) =>
-        commands.RunFor(by.Member, request.RequestId, $"announce {id}", async now =>
+    public Task<CommandOutcome> Announce(Actor actor, string id, AnnounceAudit request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"announce {id}", async now =>
         {
-            if (await oversight.Open(by, id) is not { } node || !Oversight.IsOrganisation(node))
+            if (await oversight.Open(actor, id) is not { } node || !Oversight.IsOrganisation(node))
             {
                 return Rulebook.NotFound;
             }
 
-            var refusal = Rights.AuthorizeSuperior(by, node.Path)
-                ?? await audits.AuthorizeAuditor(by, node, request.Auditor)
+            var refusal = Rights.AuthorizeSuperior(actor, node.Path)
+                ?? await audits.AuthorizeAuditor(actor, node, request.Auditor)
                 ?? (
                     !(request.Day >= audits.Earliest && request.Day <= calendar.DateOf(now).AddMonths(AheadMonths))
                         ? AssessmentRefusals.AuditDay
@@ -55,26 +55,26 @@ public sealed class BranchAuditService(
                     .Aggregate(Oversight.Tell([id], request.Auditor!), (all, member) =>
                         all.May(new Word(member, Urgency.Digest, now, AuditNoticeTarget.Kind).Line)
                     )
-                    .Must(Announced(audit, id, request.Auditor!, request.Day!.Value, by.Member, now))
+                    .Must(Announced(audit, id, request.Auditor!, request.Day!.Value, actor.Member, now))
                     .May(AssessmentService.Settled(id))
                     .Audit(BranchAuditActions.Announce, id, audit)
                     .Answer(audit);
         });
 
-    public Task<Refusal?> Replace(Actor by, string id, ReplaceAuditor request) =>
-        Run(by, id, request.RequestId, BranchAuditActions.Replace, async (audit, sides, _) => !BranchAuditQueries.IsAbove(
+    public Task<Refusal?> Replace(Actor actor, string id, ReplaceAuditor request) =>
+        Run(actor, id, request.RequestId, BranchAuditActions.Replace, async (audit, sides, _) => !BranchAuditQueries.IsAbove(
                 sides
             )
                 ? RightRefusals.SuperiorOnly
             : (!audit.IsRunning && audit.OpenFindings == 0) || await oversight.Node(audit.Node) is not { } node
                 ? AssessmentRefusals.AuditOver
-            : await audits.AuthorizeAuditor(by, node, request.Auditor) is { } refusal ? refusal
+            : await audits.AuthorizeAuditor(actor, node, request.Auditor) is { } refusal ? refusal
             : new Changes()
                 .Must($"update branch_audit set auditor = {request.Auditor} where id = {id}")
                 .Tell(request.Auditor!, Oversight.Notice, audit.Node));
 
-    public Task<Refusal?> Cancel(Actor by, string id, EndAudit request) =>
-        Run(by, id, request.RequestId, BranchAuditActions.Cancel, (audit, sides, now) => Task.FromResult(
+    public Task<Refusal?> Cancel(Actor actor, string id, EndAudit request) =>
+        Run(actor, id, request.RequestId, BranchAuditActions.Cancel, (audit, sides, now) => Task.FromResult(
                 !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
                 : !audit.IsRunning ? AssessmentRefusals.AuditOver
                 : audit.Findings > 0 ? AssessmentRefusals.AuditFindings
@@ -84,8 +84,8 @@ public sealed class BranchAuditService(
                 )
             ));
 
-    public Task<Refusal?> Report(Actor by, string id, EndAudit request) =>
-        Run(by, id, request.RequestId, BranchAuditActions.Report, (audit, sides, now) =>
+    public Task<Refusal?> Report(Actor actor, string id, EndAudit request) =>
+        Run(actor, id, request.RequestId, BranchAuditActions.Report, (audit, sides, now) =>
             Task.FromResult(
                 ValidateAuditing(audit, sides, () => request.Text, now) is { } refusal
                     ? refusal
@@ -95,8 +95,8 @@ public sealed class BranchAuditService(
             )
         );
 
-    public Task<Refusal?> Raise(Actor by, string id, RaiseFinding request) =>
-        Run(by, id, request.RequestId, BranchAuditActions.Finding, (audit, sides, now) =>
+    public Task<Refusal?> Raise(Actor actor, string id, RaiseFinding request) =>
+        Run(actor, id, request.RequestId, BranchAuditActions.Finding, (audit, sides, now) =>
             Task.FromResult(
                 (
                     ValidateAuditing(audit, sides, () => request.Text, now)
@@ -121,11 +121,11 @@ public sealed class BranchAuditService(
             )
         );
 
-    public async Task<Refusal?> Step(Actor by, string id, StepFinding request) =>
+    public async Task<Refusal?> Step(Actor actor, string id, StepFinding request) =>
         await database.First<string>($"select audit from finding where id = {id}") is not { } found
             ? Rulebook.NotFound
             : await Run(
-                by,
+                actor,
                 found,
                 request.RequestId,
                 BranchAuditActions.Step,
@@ -141,7 +141,7 @@ public sealed class BranchAuditService(
                     var refusal =
                         request.Step is not { } step ? Rulebook.Invalid
                         : finding.Version != request.Version ? AssessmentRefusals.Second
-                        : BranchAuditQueries.CheckStep(by, audit, finding, step, now)
+                        : BranchAuditQueries.CheckStep(actor, audit, finding, step, now)
                             ?? (
                                 (text is null && step != FindingStep.Agree) || (isPlan && cause is null)
                                     ? AssessmentRefusals.Text
@@ -158,7 +158,7 @@ public sealed class BranchAuditService(
                     var next = rules.Take(finding, request.Step!.Value, request.Day, now);
                     var changes = new Changes()
                         .Must(Stored(next))
-                        .Must(Stepped(next, request.Step.Value, text ?? "", isPlan ? cause! : "", by.Member, now));
+                        .Must(Stepped(next, request.Step.Value, text ?? "", isPlan ? cause! : "", actor.Member, now));
                     if (request.Step is not (FindingStep.Plan or FindingStep.AskReaudit or FindingStep.Dispute))
                     {
                         var isAccepted =
@@ -171,10 +171,10 @@ public sealed class BranchAuditService(
                         {
                             Note = text,
                         };
-                        changes.Then(notice.Send(await Committee(audit.Node), by.Member, now));
+                        changes.Then(notice.Send(await Committee(audit.Node), actor.Member, now));
                     }
 
-                    return request.Step == FindingStep.TakeStar ? changes.Then(await TakeStar(by, next, now)) : changes;
+                    return request.Step == FindingStep.TakeStar ? changes.Then(await TakeStar(actor, next, now)) : changes;
                 },
                 $"{id} {request.Step}"
             );
@@ -196,10 +196,10 @@ public sealed class BranchAuditService(
                 """
             );
 
-    public static Sql Announced(string id, string node, string auditor, DateOnly day, string by, DateTimeOffset at) =>
+    public static Sql Announced(string id, string node, string auditor, DateOnly day, string actorId, DateTimeOffset at) =>
         $"""
             insert into branch_audit (id, node, auditor, day, announced_by, announced_at)
-                values ({id}, {node}, {auditor}, {day}, {by}, {at}) on conflict do nothing
+                values ({id}, {node}, {auditor}, {day}, {actorId}, {at}) on conflict do nothing
             """;
 
     /// <summary>Changes no row unless the version before it is the stored one.</summary>
@@ -218,11 +218,11 @@ public sealed class BranchAuditService(
             where finding.version = excluded.version - 1
             """;
 
-    public static Sql Stepped(Finding it, FindingStep step, string text, string cause, string by, DateTimeOffset at) =>
+    public static Sql Stepped(Finding it, FindingStep step, string text, string cause, string actorId, DateTimeOffset at) =>
         $"""
             insert into finding_step (finding, version, step, text, cause, day, actor, at)
             values ({it.Id}, {it.Version}, {step}, {text}, {cause},
-                {(step == FindingStep.Plan ? it.PlannedFor : null)}, {by}, {at})
+                {(step == FindingStep.Plan ? it.PlannedFor : null)}, {actorId}, {at})
             """;
 
     private static Sql Running(string id) => $"id = {id} and reported_at is null and cancelled_at is null";
@@ -237,7 +237,7 @@ public sealed class BranchAuditService(
             $"select member from office where node = {node} and role in {Oversight.CommitteeRoles} and ended_at is null"
         );
 
-    private async Task<Changes> TakeStar(Actor by, Finding finding, DateTimeOffset now)
+    private async Task<Changes> TakeStar(Actor actor, Finding finding, DateTimeOffset now)
     {
         var (version, stars) = await database.First<(long, int)>(
             $"select version, stars from star where node = {finding.Node} order by version desc limit 1"
@@ -252,7 +252,7 @@ public sealed class BranchAuditService(
                     stars - 1,
                     Period.Of(Cycle.HalfYear, calendar.DateOf(now)),
                     finding.Id,
-                    by.Member,
+                    actor.Member,
                     now
                 )
             );
@@ -271,18 +271,18 @@ public sealed class BranchAuditService(
         : null;
 
     private Task<Refusal?> Run(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string action,
         Func<BranchAudit, AuditSides, DateTimeOffset, Task<Changes>> decide,
         string detail = ""
     ) =>
-        commands.Run(by.Member, request, $"{action} {id} {detail}", async now =>
-            await audits.Open(by, id) is not var (audit, sides)
+        commands.Run(actor.Member, request, $"{action} {id} {detail}", async now =>
+            await audits.Open(actor, id) is not var (audit, sides)
                 ? Rulebook.NotFound
                 : Oversight
-                    .Tell([audit.Node], audit.Auditor, by.Member)
+                    .Tell([audit.Node], audit.Auditor, actor.Member)
                     .Audit(action, audit.Node, detail.Length > 0 ? detail : id)
                     .Then(await decide(audit, sides, now))
         );

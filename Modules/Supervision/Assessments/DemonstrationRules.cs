@@ -31,12 +31,12 @@ public sealed class DemonstrationRules(HubDatabase database) : IFeature
     /// <summary>
     /// A title stays within an enterprise if it comes from the enterprise's own organisation, or from one below that.
     /// </summary>
-    internal async Task<Refusal?> AuthorizeProgramme(Actor by, NodeRow node, string programme)
+    internal async Task<Refusal?> AuthorizeProgramme(Actor actor, NodeRow node, string programme)
     {
         string[] line =
         [
-            .. by
-                .Offices.Where(it => Rights.AuthorizeSuperior(by with { Offices = [it] }, node.Path) is null)
+            .. actor
+                .Offices.Where(it => Rights.AuthorizeSuperior(actor with { Offices = [it] }, node.Path) is null)
                 .SelectMany(static it => NodePaths.Upwards(it.Path)),
         ];
         return

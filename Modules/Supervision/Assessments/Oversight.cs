@@ -41,8 +41,8 @@ public sealed class Oversight(HubDatabase database) : IFeature
         );
 
     /// <summary>Null for somebody who doesn't read the node's scores, to whom it is not there.</summary>
-    public async Task<NodeRow?> Open(Actor by, string id) =>
-        await Node(id) is { } node && Reads(by, node.Path) ? node : null;
+    public async Task<NodeRow?> Open(Actor actor, string id) =>
+        await Node(id) is { } node && Reads(actor, node.Path) ? node : null;
 
     /// <summary>Tells the officers of these nodes and of the level above each, and <paramref name="others"/>.</summary>
     public static Changes Tell(string[] nodes, params IEnumerable<string> others) =>

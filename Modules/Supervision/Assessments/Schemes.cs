@@ -44,10 +44,10 @@ public sealed class Schemes(
     public async Task<Scheme?> Of(string sector, Period period) =>
         (await Versions(sector)).FirstOrDefault(it => string.CompareOrdinal(it.Since, period.Id) <= 0);
 
-    public async Task<SchemesView?> Read(Actor by, string sector)
+    public async Task<SchemesView?> Read(Actor actor, string sector)
     {
-        var office = sector == Territorial ? null : await oversight.Open(by, sector);
-        if (sector == Territorial ? !by.Offices.Any(it => Oversight.Reads(by, it.Path)) : office is null)
+        var office = sector == Territorial ? null : await oversight.Open(actor, sector);
+        if (sector == Territorial ? !actor.Offices.Any(it => Oversight.Reads(actor, it.Path)) : office is null)
         {
             return null;
         }
@@ -56,7 +56,7 @@ public sealed class Schemes(
         return new SchemesView(
             versions,
             Running.Id,
-            Validate(by, office) is null,
+            Validate(actor, office) is null,
             [.. figures.OrderBy(static feature => feature.Position).SelectMany(static it => it.Defines)],
             [
                 .. await database.Query<string>(
@@ -71,11 +71,11 @@ public sealed class Schemes(
         );
     }
 
-    public Task<Refusal?> Set(Actor by, string sector, SetScheme request) =>
-        commands.Run(by.Member, request.RequestId, $"scheme {sector} {request.Version}", async now =>
+    public Task<Refusal?> Set(Actor actor, string sector, SetScheme request) =>
+        commands.Run(actor.Member, request.RequestId, $"scheme {sector} {request.Version}", async now =>
         {
-            var office = sector == Territorial ? null : await oversight.Open(by, sector);
-            if ((sector != Territorial && office is null ? Rulebook.NotFound : Validate(by, office)) is { } forbidden)
+            var office = sector == Territorial ? null : await oversight.Open(actor, sector);
+            if ((sector != Territorial && office is null ? Rulebook.NotFound : Validate(actor, office)) is { } forbidden)
             {
                 return forbidden;
             }
@@ -111,7 +111,7 @@ public sealed class Schemes(
                     $"""
                     insert into assessment_scheme (sector, version, since, body, source, set_by, at)
                     values ({sector}, {scheme.Version}, {scheme.Since}, {JsonSerializer.Serialize(scheme)},
-                        {source}, {by.Member}, {now}) on conflict do nothing
+                        {source}, {actor.Member}, {now}) on conflict do nothing
                     """
                 )
                 .Insert($"assessment_named (node, sector, version)", named, node =>
@@ -132,9 +132,9 @@ public sealed class Schemes(
                 select id from line)
             """;
 
-    private static Refusal? Validate(Actor by, NodeRow? office) =>
-        office is null ? Rights.AuthorizePolicy(by)
-        : DeskScope.NodesOf(by).Contains(office.Id) ? null
+    private static Refusal? Validate(Actor actor, NodeRow? office) =>
+        office is null ? Rights.AuthorizePolicy(actor)
+        : DeskScope.NodesOf(actor).Contains(office.Id) ? null
         : RightRefusals.PersonnelOnly;
 
     private async Task<Refusal?> ValidateNamed(string sector, string[] named) =>

@@ -44,11 +44,11 @@ public sealed class AttestationQueries(
     }
 
     /// <summary>Those of the organisations whose files the officer keeps, or of one of their enterprises.</summary>
-    public async Task<AttestationLine[]> Of(Actor by, string? enterprise, int skip)
+    public async Task<AttestationLine[]> Of(Actor actor, string? enterprise, int skip)
     {
         Sql which = enterprise is null ? (Sql)$"1 = 1" : $"a.enterprise = {enterprise}";
-        return await Lines(await Where($"{which} and ({Parties.Kept(by)})", Paging.Default, skip), secretaries =>
-            secretaries.Contains(by.Member) ? AttestationParty.Secretary : null
+        return await Lines(await Where($"{which} and ({Parties.Kept(actor)})", Paging.Default, skip), secretaries =>
+            secretaries.Contains(actor.Member) ? AttestationParty.Secretary : null
         );
     }
 

@@ -30,20 +30,20 @@ public sealed class AttestationService(
             Request(request, contact.Enterprise, contact.Node, contact.Path, contact.Id, null, now)
         );
 
-    public Task<Refusal?> Request(Actor by, RequestAttestation request) =>
-        commands.Run(by.Member, request.RequestId, $"ask-attestation {request.Enterprise}", async now => await registry.One(
+    public Task<Refusal?> Request(Actor actor, RequestAttestation request) =>
+        commands.Run(actor.Member, request.RequestId, $"ask-attestation {request.Enterprise}", async now => await registry.One(
                 request.Enterprise
             )
                 is not { } enterprise
                 ? Rulebook.NotFound
-            : await AuthorizeSecretary(by, enterprise.NodePath, now) is { } refusal ? refusal
+            : await AuthorizeSecretary(actor, enterprise.NodePath, now) is { } refusal ? refusal
             : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-            : !(await contacts.Of(by, enterprise.Id))!.Any(static it => it.IsValid) ? AttestationRefusals.Contact
-            : await Request(request, enterprise.Id, enterprise.Node, enterprise.NodePath, null, by.Member, now));
+            : !(await contacts.Of(actor, enterprise.Id))!.Any(static it => it.IsValid) ? AttestationRefusals.Contact
+            : await Request(request, enterprise.Id, enterprise.Node, enterprise.NodePath, null, actor.Member, now));
 
-    /// <param name="by">Null for the contact, who is known by the link.</param>
-    public Task<Refusal?> Consent(Actor? by, string id, AttestationStep request) =>
-        AsParty(by, id, request, "consent", async (it, party, who, now) =>
+    /// <param name="actor">Null for the contact, who is known by the link.</param>
+    public Task<Refusal?> Consent(Actor? actor, string id, AttestationStep request) =>
+        AsParty(actor, id, request, "consent", async (it, party, who, now) =>
         {
             var missing = it.Missing(await parties.Secretaries(it.Path, now));
             if (it.StateAt(now) != AttestationState.Waiting || !missing.Contains(party))
@@ -66,8 +66,8 @@ public sealed class AttestationService(
         });
 
     /// <summary>Before it is issued, this refuses or takes back a consent.</summary>
-    public Task<Refusal?> Revoke(Actor? by, string id, AttestationStep request) =>
-        AsParty(by, id, request, "revoke", (it, party, _, now) =>
+    public Task<Refusal?> Revoke(Actor? actor, string id, AttestationStep request) =>
+        AsParty(actor, id, request, "revoke", (it, party, _, now) =>
             Task.FromResult(
                 it.StateAt(now) is not (AttestationState.Valid or AttestationState.Waiting)
                     ? AttestationRefusals.Answered
@@ -147,7 +147,7 @@ public sealed class AttestationService(
     }
 
     private Task<Refusal?> AsParty(
-        Actor? by,
+        Actor? actor,
         string id,
         AttestationStep request,
         string step,
@@ -160,21 +160,21 @@ public sealed class AttestationService(
                 .TellDesk(it.Node)
                 .Then(await decide(it, party, who, now));
 
-        return by is null
+        return actor is null
             ? contacts.Run(request, request.RequestId, $"{step} {id}", async (contact, now) =>
                 await queries.Where($"a.id = {id} and a.enterprise = {contact.Enterprise}") is [var it]
                     ? await Told(it, AttestationParty.Contact, contact.Id, now)
                     : Rulebook.NotFound
             )
-            : commands.Run(by.Member, request.RequestId, $"{step} {id}", async now => await queries.Where($"a.id = {id}")
+            : commands.Run(actor.Member, request.RequestId, $"{step} {id}", async now => await queries.Where($"a.id = {id}")
                     is not [var it]
                     ? Rulebook.NotFound
-                : await AuthorizeSecretary(by, it.Path, now) is { } refusal ? refusal
-                : await Told(it, AttestationParty.Secretary, by.Member, now));
+                : await AuthorizeSecretary(actor, it.Path, now) is { } refusal ? refusal
+                : await Told(it, AttestationParty.Secretary, actor.Member, now));
     }
 
-    private async Task<Refusal?> AuthorizeSecretary(Actor by, string path, DateTimeOffset now) =>
-        Rights.AuthorizePersonnel(by, path) is not null ? Rulebook.NotFound
-        : (await parties.Secretaries(path, now)).Contains(by.Member) ? null
+    private async Task<Refusal?> AuthorizeSecretary(Actor actor, string path, DateTimeOffset now) =>
+        Rights.AuthorizePersonnel(actor, path) is not null ? Rulebook.NotFound
+        : (await parties.Secretaries(path, now)).Contains(actor.Member) ? null
         : AttestationRefusals.Secretary;
 }

@@ -25,23 +25,23 @@ public sealed class BulletinQueries(
         $"select b.id, b.title, n.name as node_name, b.published_at as at from bulletin b join node n on n.id = b.node where b.withdrawn_at is null";
 
     /// <summary>Those who keep the files, and the publicity officer.</summary>
-    public static bool MayWrite(Actor by, string path) =>
-        Rights.AuthorizePersonnel(by, path) is null || by.Offices.Any(it => it.Role == Role.Publicity && it.Path == path);
+    public static bool MayWrite(Actor actor, string path) =>
+        Rights.AuthorizePersonnel(actor, path) is null || actor.Offices.Any(it => it.Role == Role.Publicity && it.Path == path);
 
-    public async Task<BulletinView?> Read(Actor by, string id)
+    public async Task<BulletinView?> Read(Actor actor, string id)
     {
         if (await Row(id) is not { } row)
         {
             return null;
         }
 
-        var (names, writes) = (await Names(id), MayWrite(by, row.Path));
-        var mine = names.FirstOrDefault(it => it.Member == by.Member);
+        var (names, writes) = (await Names(id), MayWrite(actor, row.Path));
+        var mine = names.FirstOrDefault(it => it.Member == actor.Member);
         // Who is asked for their name may read what they are asked about.
         if (
             !writes
             && mine is null
-            && !(row.PublishedAt is not null && (Rights.Belongs(by, row.Path) || Rights.IsOfficerOf(by, row.Path)))
+            && !(row.PublishedAt is not null && (Rights.Belongs(actor, row.Path) || Rights.IsOfficerOf(actor, row.Path)))
         )
         {
             return null;
@@ -101,8 +101,8 @@ public sealed class BulletinQueries(
         Page($"(b.node = {node.Id} or b.merged_from = {node.Id})", offset);
 
     /// <summary>What the member's branch and the organisations above it have published.</summary>
-    public Task<BulletinList> OfMember(Actor by, int offset) =>
-        Page($"b.node in {by.Path.Split('/')} and b.published_at is not null", offset);
+    public Task<BulletinList> OfMember(Actor actor, int offset) =>
+        Page($"b.node in {actor.Path.Split('/')} and b.published_at is not null", offset);
 
     public Task<IReadOnlyList<Naming>> Namings(string member) =>
         database.Query<Naming>(
@@ -115,13 +115,13 @@ public sealed class BulletinQueries(
 
     /// <summary>Those of <see cref="OfMember"/> that were published in these days.</summary>
     public Task<IReadOnlyList<BulletinLine>> Between(
-        Actor by,
+        Actor actor,
         DateTimeOffset from,
         DateTimeOffset to,
         CancellationToken cancellation
     ) =>
         database.Query<BulletinLine>(
-            $"{Lines} and b.node in {by.Path.Split('/')} and b.published_at >= {from} and b.published_at < {to} order by b.published_at desc, b.id limit {Paging.Default}",
+            $"{Lines} and b.node in {actor.Path.Split('/')} and b.published_at >= {from} and b.published_at < {to} order by b.published_at desc, b.id limit {Paging.Default}",
             cancellation
         );
 

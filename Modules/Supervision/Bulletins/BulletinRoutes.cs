@@ -21,48 +21,48 @@ public sealed class BulletinRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/bulletins", OfNode);
         api.MapLazyPost(
             "/nodes/{id}/bulletins",
-            async (string id, DraftBulletin request, Acting by, BulletinService bulletins) =>
-                RecordId.Of(await bulletins.Draft(by, id, request))
+            async (string id, DraftBulletin request, Acting acting, BulletinService bulletins) =>
+                RecordId.Of(await bulletins.Draft(acting, id, request))
         );
         api.MapLazyGet(
             "/bulletins",
-            async Task<Answer<BulletinList>> (int? offset, Acting by, BulletinQueries bulletins) =>
-                offset < 0 ? Rulebook.Invalid : await bulletins.OfMember(by, offset ?? 0)
+            async Task<Answer<BulletinList>> (int? offset, Acting acting, BulletinQueries bulletins) =>
+                offset < 0 ? Rulebook.Invalid : await bulletins.OfMember(acting, offset ?? 0)
         );
-        api.MapLazyGet("/me/namings", async (Acting by, BulletinQueries bulletins) =>
-            Answers.Ok(await bulletins.Namings(by.Actor.Member))
+        api.MapLazyGet("/me/namings", async (Acting acting, BulletinQueries bulletins) =>
+            Answers.Ok(await bulletins.Namings(acting.Actor.Member))
         );
-        api.MapLazyGet("/bulletins/{id}", async (string id, Acting by, BulletinQueries bulletins) =>
-                Answers.Found(await bulletins.Read(by, id))
+        api.MapLazyGet("/bulletins/{id}", async (string id, Acting acting, BulletinQueries bulletins) =>
+                Answers.Found(await bulletins.Read(acting, id))
             )
             .Shows(Shown.Published);
         api.MapLazyPost(
                 "/bulletins/{id}",
-                async (string id, WriteBulletin request, Acting by, BulletinService bulletins) =>
-                    Answers.Done(await bulletins.Write(by, id, request))
+                async (string id, WriteBulletin request, Acting acting, BulletinService bulletins) =>
+                    Answers.Done(await bulletins.Write(acting, id, request))
             )
             .WithMetadata(WordsSize);
         api.MapLazyPost(
             "/bulletins/{id}/withdraw",
-            async (string id, WithdrawBulletin request, Acting by, BulletinService bulletins) =>
-                Answers.Done(await bulletins.Withdraw(by, id, request))
+            async (string id, WithdrawBulletin request, Acting acting, BulletinService bulletins) =>
+                Answers.Done(await bulletins.Withdraw(acting, id, request))
         );
         api.MapLazyPost(
             "/bulletins/{id}/name",
-            async (string id, AgreeToName request, Acting by, BulletinService bulletins) =>
-                Answers.Done(await bulletins.Agree(by, id, request))
+            async (string id, AgreeToName request, Acting acting, BulletinService bulletins) =>
+                Answers.Done(await bulletins.Agree(acting, id, request))
         );
     }
 
     private static async Task<Answer<BulletinList>> OfNode(
         string id,
         int? offset,
-        Acting by,
+        Acting acting,
         NodeArchive archive,
         BulletinQueries bulletins,
         CancellationToken cancellation
     ) =>
-        await archive.Open(by, id, cancellation) is not var (node, reader)
+        await archive.Open(acting, id, cancellation) is not var (node, reader)
         || !BulletinQueries.MayWrite(reader, node.Path)
             ? Rulebook.NotFound
         : offset < 0 ? Rulebook.Invalid

@@ -18,12 +18,12 @@ public sealed class BulletinService(
 {
     public const string Notice = "bulletin";
 
-    public Task<CommandOutcome> Draft(Actor by, string id, DraftBulletin request) =>
-        commands.RunFor(by.Member, request.RequestId, $"bulletin {id} {request.Period}", async now =>
+    public Task<CommandOutcome> Draft(Actor actor, string id, DraftBulletin request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"bulletin {id} {request.Period}", async now =>
         {
             if (
                 await organisation.Node(id, default) is not { Kind: not NodeKind.Group } node
-                || !BulletinQueries.MayWrite(by, node.Path)
+                || !BulletinQueries.MayWrite(actor, node.Path)
             )
             {
                 return Rulebook.NotFound;
@@ -49,10 +49,10 @@ public sealed class BulletinService(
                     );
         });
 
-    public Task<Refusal?> Write(Actor by, string id, WriteBulletin request) =>
-        commands.Run(by.Member, request.RequestId, $"write {id} {request.Version} {request.Publish}", async now =>
+    public Task<Refusal?> Write(Actor actor, string id, WriteBulletin request) =>
+        commands.Run(actor.Member, request.RequestId, $"write {id} {request.Version} {request.Publish}", async now =>
         {
-            if (await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(by, row.Path))
+            if (await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(actor, row.Path))
             {
                 return Rulebook.NotFound;
             }
@@ -95,9 +95,9 @@ public sealed class BulletinService(
         });
 
     /// <summary>Discards a draft, or takes a published bulletin back.</summary>
-    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawBulletin request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async now =>
-            await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(by, row.Path)
+    public Task<Refusal?> Withdraw(Actor actor, string id, WithdrawBulletin request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now =>
+            await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(actor, row.Path)
                 ? Rulebook.NotFound
                 : Told(new Changes(), row)
                     .TouchDuties(row.Node, calendar.DateOf(row.PostedAt ?? row.PublishedAt ?? now).Year)
@@ -108,16 +108,16 @@ public sealed class BulletinService(
                     )
         );
 
-    public async Task<Refusal?> Agree(Actor by, string id, AgreeToName request) =>
-        await bulletins.Row(id) is not { } row || (await bulletins.Names(id)).All(it => it.Member != by.Member)
+    public async Task<Refusal?> Agree(Actor actor, string id, AgreeToName request) =>
+        await bulletins.Row(id) is not { } row || (await bulletins.Names(id)).All(it => it.Member != actor.Member)
             ? Rulebook.NotFound
             : await commands.Run(
                 Told(new Changes(), row)
-                    .Tell(by.Member, Notice, id)
+                    .Tell(actor.Member, Notice, id)
                     .May(
-                        $"update bulletin_name set agreed = {request.Agreed} where bulletin = {id} and member = {by.Member}"
+                        $"update bulletin_name set agreed = {request.Agreed} where bulletin = {id} and member = {actor.Member}"
                     ),
-                by.Member
+                actor.Member
             );
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>

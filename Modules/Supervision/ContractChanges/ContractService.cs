@@ -36,41 +36,41 @@ public sealed class ContractService(
             return member is null ? filed : Parties.Call(member, node, now).Then(filed);
         });
 
-    public Task<Refusal?> File(Actor by, FileOwnContract request) =>
-        commands.Run(by.Member, request.RequestId, "file-contract", async now =>
-            OwnPost(by) is { } post
-                ? await File(request.Change, by.Member, post.Node, post.Path, null, "", now)
+    public Task<Refusal?> File(Actor actor, FileOwnContract request) =>
+        commands.Run(actor.Member, request.RequestId, "file-contract", async now =>
+            OwnPost(actor) is { } post
+                ? await File(request.Change, actor.Member, post.Node, post.Path, null, "", now)
                 : ContractRefusals.Secretary
         );
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerContract request) =>
-        commands.Run(by.Member, request.RequestId, $"answer-contract {id} {request.Objects}", async now => await Read(
+    public Task<Refusal?> Answer(Actor actor, string id, AnswerContract request) =>
+        commands.Run(actor.Member, request.RequestId, $"answer-contract {id} {request.Objects}", async now => await Read(
                 $"f.id = {id}"
             )
                 is not [var it]
-            || !Sees(by, it)
+            || !Sees(actor, it)
                 ? Rulebook.NotFound
-            : ApprovalOf(it).Check(by) is { } refusal ? refusal
+            : ApprovalOf(it).Check(actor) is { } refusal ? refusal
             : it.State != ContractState.Open ? ContractRefusals.Answered
             : Texts.Read(() => request.Text, required: request.Objects) is not { } text ? ContractRefusals.Answer
             : Parties
-                .Tell([by.Member, .. await parties.Above(it.Path, it.Member, now)], id)
+                .Tell([actor.Member, .. await parties.Above(it.Path, it.Member, now)], id)
                 .Then(it.Member is null ? new Changes() : Parties.Call(it.Member, id, now))
                 .Audit(request.Objects ? ContractActions.Objection : ContractActions.Acknowledge, it.Node, id)
                 .Must(
                     $"""
                     update contract_filing set state = {(
                         request.Objects ? ContractState.Objected : ContractState.Acknowledged
-                    )}, answer = {text}, answered_by = {by.Member}, answered_at = {now}
+                    )}, answer = {text}, answered_by = {actor.Member}, answered_at = {now}
                     where id = {id} and state = 'Open'
                     """
                 ));
 
     /// <summary>The filing waits for an answer again, by its first deadline, and holds the post again.</summary>
-    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"reopen-contract {id}", async now =>
+    public Task<Refusal?> Reopen(Actor actor, string id, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"reopen-contract {id}", async now =>
         {
-            if (await Read($"f.id = {id}") is not [var it] || !Sees(by, it))
+            if (await Read($"f.id = {id}") is not [var it] || !Sees(actor, it))
             {
                 return Rulebook.NotFound;
             }
@@ -85,11 +85,11 @@ public sealed class ContractService(
                 Word = $"{it.State}",
                 Members = it.Member is { } member ? [member] : [],
             };
-            return ApprovalOf(it).Check(by) is { } refusal ? refusal
+            return ApprovalOf(it).Check(actor) is { } refusal ? refusal
                 : it.State == ContractState.Open ? AmendmentRefusals.Nothing
                 : await database.First<long>(ended) > 0 ? ContractRefusals.PostEnded
                 : Parties
-                    .Tell([by.Member, it.Member, .. await parties.Above(it.Path, it.Member, now)], id)
+                    .Tell([actor.Member, it.Member, .. await parties.Above(it.Path, it.Member, now)], id)
                     .Audit(ContractActions.Reopen, it.Node, id)
                     .Must(
                         $"""
@@ -97,28 +97,28 @@ public sealed class ContractService(
                         where id = {id} and answered_at = {it.AnsweredAt} and ({ended}) = 0
                         """
                     )
-                    .Then(note.By(by, request.Reason, now));
+                    .Then(note.By(actor, request.Reason, now));
         });
 
     private static Approval ApprovalOf(ContractRow filing) =>
         new(Flow.Contract, ContractRefusals.Own)
         {
             Concerned = [filing.Member],
-            Officer = by => Parties.IsAbove(by, filing.Path) ? null : ContractRefusals.Own,
+            Officer = actor => Parties.IsAbove(actor, filing.Path) ? null : ContractRefusals.Own,
         };
 
     /// <summary>The lowest post in the tree as which the member may file.</summary>
-    public static Office? OwnPost(Actor by) =>
-        by
+    public static Office? OwnPost(Actor actor) =>
+        actor
             .Offices.Where(static it => it.Role == Role.Secretary && !OutsideTree.IsOutside(it.Path))
             .MaxBy(static it => it.Path.Length);
 
     /// <summary>The reader's own, and those of the organisations below. What waits comes first.</summary>
-    public async Task<ContractLine[]> Of(Actor by, int skip, CancellationToken cancellation = default)
+    public async Task<ContractLine[]> Of(Actor actor, int skip, CancellationToken cancellation = default)
     {
-        string[] own = [.. by.Offices.Where(it => !Parties.IsAbove(by, it.Path)).Select(static it => it.Node)];
+        string[] own = [.. actor.Offices.Where(it => !Parties.IsAbove(actor, it.Path)).Select(static it => it.Node)];
         var rows = await Read(
-            $"f.member = {by.Member} or (({Parties.Kept(by)}) and not (n.id in {own}))",
+            $"f.member = {actor.Member} or (({Parties.Kept(actor)}) and not (n.id in {own}))",
             Paging.Default,
             skip,
             cancellation
@@ -134,12 +134,12 @@ public sealed class ContractService(
                 it.Enterprise,
                 it.Contact,
                 it.AnsweredBy,
-                it.Member == by.Member,
-                it.State == ContractState.Open && ApprovalOf(it).Admits(by)
+                it.Member == actor.Member,
+                it.State == ContractState.Open && ApprovalOf(it).Admits(actor)
             )
             {
                 Amendments = [.. amended[it.Id]],
-                MayReopen = it.State != ContractState.Open && ApprovalOf(it).Admits(by),
+                MayReopen = it.State != ContractState.Open && ApprovalOf(it).Admits(actor),
             }),
         ];
     }
@@ -177,7 +177,7 @@ public sealed class ContractService(
             async at => (await policies.At(at)).AnswerDays
         );
 
-    private static bool Sees(Actor by, ContractRow it) => it.Member == by.Member || Parties.IsAbove(by, it.Path);
+    private static bool Sees(Actor actor, ContractRow it) => it.Member == actor.Member || Parties.IsAbove(actor, it.Path);
 
     private async Task<Changes> File(
         ContractChange? change,

@@ -58,16 +58,16 @@ public sealed class CoveragePolicies(CommandRunner commands, HubDatabase databas
             CoveragePolicy.Default,
         ];
 
-    public Task<Refusal?> Set(Actor by, SetCoveragePolicy request) =>
-        commands.Run(by.Member, request.RequestId, nameof(SetCoveragePolicy), async now =>
+    public Task<Refusal?> Set(Actor actor, SetCoveragePolicy request) =>
+        commands.Run(actor.Member, request.RequestId, nameof(SetCoveragePolicy), async now =>
         {
-            if (Rights.AuthorizePolicy(by) is { } refusal)
+            if (Rights.AuthorizePolicy(actor) is { } refusal)
             {
                 return refusal;
             }
 
             var (path, source, today) = (
-                by.Offices.MinBy(static it => it.Path.Length)!.Path,
+                actor.Offices.MinBy(static it => it.Path.Length)!.Path,
                 Texts.Required(() => request.Source),
                 calendar.DateOf(now)
             );
@@ -102,7 +102,7 @@ public sealed class CoveragePolicies(CommandRunner commands, HubDatabase databas
                             social_ties, mass_months, source, set_by, at)
                         values ({root}, {latest.Version + 1}, {(starts > latest.Starts ? starts : latest.Starts)},
                             {request.TiesMost}, {every}, {request.LargeTies}, {request.SocialTies},
-                            {request.MassMonths}, {source}, {by.Member}, {now})
+                            {request.MassMonths}, {source}, {actor.Member}, {now})
                         """
                     );
         });

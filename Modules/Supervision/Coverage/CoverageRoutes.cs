@@ -17,40 +17,40 @@ public sealed class CoverageRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/coverage/policy", Policy);
-        api.MapLazyPost("/coverage/policy", async (SetCoveragePolicy request, Acting by, CoveragePolicies policies) =>
-            Answers.Done(await policies.Set(by, request))
+        api.MapLazyPost("/coverage/policy", async (SetCoveragePolicy request, Acting acting, CoveragePolicies policies) =>
+            Answers.Done(await policies.Set(acting, request))
         );
         api.MapLazyGet("/nodes/{id}/targets", Targets);
         api.MapLazyPost(
             "/nodes/{id}/targets",
-            async (string id, SetTarget request, Acting by, CoverageService coverage) =>
-                Answers.Done(await coverage.Set(by, id, request))
+            async (string id, SetTarget request, Acting acting, CoverageService coverage) =>
+                Answers.Done(await coverage.Set(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/targets/drop",
-            async (string id, DropTarget request, Acting by, CoverageService coverage) =>
-                Answers.Done(await coverage.Drop(by, id, request))
+            async (string id, DropTarget request, Acting acting, CoverageService coverage) =>
+                Answers.Done(await coverage.Drop(acting, id, request))
         );
         api.MapLazyGet("/nodes/{id}/demonstrations", Demonstrations);
         api.MapLazyPost(
             "/nodes/{id}/demonstrations",
-            async (string id, AwardUnit request, Acting by, CoverageService coverage) =>
-                Answers.Done(await coverage.Award(by, id, request))
+            async (string id, AwardUnit request, Acting acting, CoverageService coverage) =>
+                Answers.Done(await coverage.Award(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/demonstrations/review",
-            async (string id, ReviewUnit request, Acting by, CoverageService coverage) =>
-                Answers.Done(await coverage.Review(by, id, request))
+            async (string id, ReviewUnit request, Acting acting, CoverageService coverage) =>
+                Answers.Done(await coverage.Review(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/demonstrations/revoke",
-            async (string id, RevokeUnit request, Acting by, CoverageService coverage) =>
-                Answers.Done(await coverage.Revoke(by, id, request))
+            async (string id, RevokeUnit request, Acting acting, CoverageService coverage) =>
+                Answers.Done(await coverage.Revoke(acting, id, request))
         );
     }
 
     private static async Task<Answer<CoveragePolicyView>> Policy(
-        Acting by,
+        Acting acting,
         CoverageDoor door,
         CoveragePolicies policies,
         HubCalendar calendar,
@@ -58,13 +58,13 @@ public sealed class CoverageRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var (top, refusal) = await door.Figures(by, null, cancellation);
+        var (top, refusal) = await door.Figures(acting, null, cancellation);
         return top is null
             ? refusal!
             : new CoveragePolicyView(
                 (await policies.On(top.Path, calendar.DateOf(clock.Now()), cancellation)).Version,
                 await policies.Versions(top.Path, cancellation),
-                Rights.AuthorizePolicy(by) is null
+                Rights.AuthorizePolicy(acting) is null
             );
     }
 

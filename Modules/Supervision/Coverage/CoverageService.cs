@@ -106,8 +106,8 @@ public sealed class CoverageService(
     public Job Job { get; } =
         new("coverage-targets", "统计覆盖目标进度", "Measure coverage targets") { Patience = TimeSpan.FromHours(1) };
 
-    public Task<Refusal?> Set(Actor by, string node, SetTarget request) =>
-        Run(by, node, request.RequestId, request.Id, nameof(SetTarget), CoverageActions.Target, async (place, now) =>
+    public Task<Refusal?> Set(Actor actor, string node, SetTarget request) =>
+        Run(actor, node, request.RequestId, request.Id, nameof(SetTarget), CoverageActions.Target, async (place, now) =>
         {
             var (today, source) = (calendar.DateOf(now), Texts.Required(() => request.Source));
             var taken = await database.First<string>(
@@ -145,7 +145,7 @@ public sealed class CoverageService(
                                 today,
                                 request.Until,
                                 source!,
-                                by.Member,
+                                actor.Member,
                                 now,
                                 figures.Numerator,
                                 figures.Denominator,
@@ -157,8 +157,8 @@ public sealed class CoverageService(
                 : CoverageRefusals.Empty;
         });
 
-    public Task<Refusal?> Drop(Actor by, string node, DropTarget request) =>
-        Run(by, node, request.RequestId, request.Id, nameof(DropTarget), CoverageActions.Drop, async (_, now) =>
+    public Task<Refusal?> Drop(Actor actor, string node, DropTarget request) =>
+        Run(actor, node, request.RequestId, request.Id, nameof(DropTarget), CoverageActions.Drop, async (_, now) =>
         {
             var why = Texts.Required(() => request.Why);
             var runs = await database.First<long?>(
@@ -169,14 +169,14 @@ public sealed class CoverageService(
                 : why is null ? CoverageRefusals.Text
                 : new Changes().Must(
                     $"""
-                    update coverage_target set next_at = null, dropped_by = {by.Member}, dropped_at = {now}, why = {why}
+                    update coverage_target set next_at = null, dropped_by = {actor.Member}, dropped_at = {now}, why = {why}
                     where id = {request.Id} and next_at is not null
                     """
                 );
         });
 
-    public Task<Refusal?> Award(Actor by, string node, AwardUnit request) =>
-        Run(by, node, request.RequestId, request.Id, nameof(AwardUnit), DemonstrationActions.Award, async (place, now) =>
+    public Task<Refusal?> Award(Actor actor, string node, AwardUnit request) =>
+        Run(actor, node, request.RequestId, request.Id, nameof(AwardUnit), DemonstrationActions.Award, async (place, now) =>
         {
             var (title, reason, programme) = (
                 Texts.Required(() => request.Title),
@@ -197,7 +197,7 @@ public sealed class CoverageService(
                 : ValidateUntil(request.Until, now)
                     ?? (taken is not null ? CoverageRefusals.DemonstrationHeld : null)
                     ?? await demonstrations.ValidateMerit(node)
-                    ?? await demonstrations.AuthorizeProgramme(by, place, programme);
+                    ?? await demonstrations.AuthorizeProgramme(actor, place, programme);
             return refusal is not null
                 ? refusal
                 : new Changes()
@@ -213,14 +213,14 @@ public sealed class CoverageService(
                             reason!,
                             now,
                             Midnight(request.Until.AddDays(1)),
-                            by.Member,
+                            actor.Member,
                             programme
                         )
                     );
         });
 
-    public Task<Refusal?> Review(Actor by, string node, ReviewUnit request) =>
-        Run(by, node, request.RequestId, request.Id, nameof(ReviewUnit), DemonstrationActions.Review, async (_, now) => (
+    public Task<Refusal?> Review(Actor actor, string node, ReviewUnit request) =>
+        Run(actor, node, request.RequestId, request.Id, nameof(ReviewUnit), DemonstrationActions.Review, async (_, now) => (
                 await ValidateRunning(node, request.Id, () => request.Review, now)
                 ?? ValidateUntil(request.Until, now)
                 ?? await demonstrations.ValidateMerit(node)
@@ -229,20 +229,20 @@ public sealed class CoverageService(
                 ? refusal
                 : new Changes().Must(
                     $"""
-                    update demonstration set until = {Midnight(request.Until.AddDays(1))}, reviewed_by = {by.Member},
+                    update demonstration set until = {Midnight(request.Until.AddDays(1))}, reviewed_by = {actor.Member},
                         reviewed_at = {now},
                         review = {PlainText.Clean(request.Review)}, version = version + 1
                     where id = {request.Id} and ended_at is null and until > {now}
                     """
                 ));
 
-    public Task<Refusal?> Revoke(Actor by, string node, RevokeUnit request) =>
-        Run(by, node, request.RequestId, request.Id, nameof(RevokeUnit), DemonstrationActions.Revoke, async (_, now) =>
+    public Task<Refusal?> Revoke(Actor actor, string node, RevokeUnit request) =>
+        Run(actor, node, request.RequestId, request.Id, nameof(RevokeUnit), DemonstrationActions.Revoke, async (_, now) =>
             await ValidateRunning(node, request.Id, () => request.Why, now) is { } refusal
                 ? refusal
                 : new Changes().Must(
                     $"""
-                    update demonstration set ended_by = {by.Member}, ended_at = {now},
+                    update demonstration set ended_by = {actor.Member}, ended_at = {now},
                         why = {PlainText.Clean(request.Why)}, version = version + 1
                     where id = {request.Id} and ended_at is null and until > {now}
                     """
@@ -289,7 +289,7 @@ public sealed class CoverageService(
     }
 
     /// <summary>Targets of the node, those that run first; null where the node is gone by now.</summary>
-    public async Task<CoverageTargets?> Targets(Actor by, NodeRow node, CancellationToken cancellation)
+    public async Task<CoverageTargets?> Targets(Actor actor, NodeRow node, CancellationToken cancellation)
     {
         var (asOf, ratios) = await Ratios(node);
         if (asOf is not { } at)
@@ -310,7 +310,7 @@ public sealed class CoverageService(
         return new CoverageTargets(
             node.Id,
             at.ToUnixTimeMilliseconds(),
-            Rights.AuthorizePersonnel(by, node.Path) is null,
+            Rights.AuthorizePersonnel(actor, node.Path) is null,
             [
                 .. CoverageMeasures
                     .All.Select(static it => it.Id)
@@ -344,7 +344,7 @@ public sealed class CoverageService(
 
     /// <summary>Demonstration units of the subtree that run, the latest first.</summary>
     public async Task<DemonstrationList> Demonstrations(
-        Actor by,
+        Actor actor,
         NodeRow node,
         CancellationToken cancellation = default
     )
@@ -375,7 +375,7 @@ public sealed class CoverageService(
         return new DemonstrationList(
             node.Id,
             now.ToUnixTimeMilliseconds(),
-            Rights.AuthorizeSuperior(by, node.Path) is null,
+            Rights.AuthorizeSuperior(actor, node.Path) is null,
             await database.First<long>($"select count(*) {below}", cancellation),
             units.FirstOrDefault(it => it.Node == node.Id),
             units,
@@ -408,12 +408,12 @@ public sealed class CoverageService(
         string reason,
         DateTimeOffset since,
         DateTimeOffset until,
-        string by,
+        string actorId,
         string programme = ""
     ) =>
         $"""
             insert into demonstration (id, node, title, reason, since, until, version, awarded_by, programme)
-            values ({id}, {node}, {title}, {reason}, {since}, {until}, 1, {by}, {programme})
+            values ({id}, {node}, {title}, {reason}, {since}, {until}, 1, {actorId}, {programme})
             """;
 
     private static Sql Columns =>
@@ -424,14 +424,14 @@ public sealed class CoverageService(
 
     /// <summary>What all commands have in common: <paramref name="id"/> is that of the target or the unit.</summary>
     private Task<Refusal?> Run(
-        Actor by,
+        Actor actor,
         string node,
         string? request,
         string? id,
         string command,
         string action,
         Func<NodeRow, DateTimeOffset, Task<Changes>> decide
-    ) => commands.Run(by.Member, request, $"{node}/{id}/{command}", async now =>
+    ) => commands.Run(actor.Member, request, $"{node}/{id}/{command}", async now =>
         {
             if (!RequestId.IsValid(id))
             {
@@ -439,22 +439,22 @@ public sealed class CoverageService(
             }
 
             var place = await organisation.Node(node, default);
-            return Validate(by, place, action) is { } refusal
+            return Validate(actor, place, action) is { } refusal
                 ? refusal
                 : (await decide(place!, now)).Audit(action, node, id!).Answer(id!).TellPage(node, "coverage", node);
         });
 
     // To a stranger the node is not there.
-    private static Refusal? Validate(Actor by, NodeRow? node, string action) =>
+    private static Refusal? Validate(Actor actor, NodeRow? node, string action) =>
         node?.Path.StartsWith("/b-", StringComparison.Ordinal) != true ? Rulebook.NotFound
         : (
             action is CoverageActions.Target or CoverageActions.Drop
-                ? Rights.AuthorizePersonnel(by, node.Path)
-                : Rights.AuthorizeSuperior(by, node.Path)
+                ? Rights.AuthorizePersonnel(actor, node.Path)
+                : Rights.AuthorizeSuperior(actor, node.Path)
         )
             is not { } refusal
             ? null
-        : Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) ? refusal
+        : Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path) ? refusal
         : Rulebook.NotFound;
 
     private async Task<Refusal?> ValidateRunning(

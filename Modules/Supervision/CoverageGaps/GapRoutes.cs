@@ -18,7 +18,7 @@ public sealed class GapRoutes : IRoutes
         api.MapLazyGet(
                 "/gaps/branches",
                 (
-                    Acting by,
+                    Acting acting,
                     CoverageDoor door,
                     GapLists gaps,
                     string? node,
@@ -26,7 +26,7 @@ public sealed class GapRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     door.List(
-                        by,
+                        acting,
                         node,
                         async top =>
                         {
@@ -44,7 +44,7 @@ public sealed class GapRoutes : IRoutes
     }
 
     private static async Task<Answer<EffectiveCoverageView>> Figures(
-        Acting by,
+        Acting acting,
         CoverageDoor door,
         EffectiveCoverage coverage,
         GapLists gaps,
@@ -53,7 +53,7 @@ public sealed class GapRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var (top, refusal) = await door.Figures(by, node, cancellation);
+        var (top, refusal) = await door.Figures(acting, node, cancellation);
         if (top is null)
         {
             return refusal!;
@@ -68,7 +68,7 @@ public sealed class GapRoutes : IRoutes
             top.Id,
             top.Name,
             tallied.AsOf,
-            Rights.AuthorizePersonnel(by, top.Path) is null,
+            Rights.AuthorizePersonnel(acting, top.Path) is null,
             coverage.LastQuarter(clock.Now()).Id,
             [Row(null, false), .. Enum.GetValues<UnitKind>().Select(kind => Row(kind, false)), Row(null, true)],
             new GapCounts(
@@ -96,7 +96,7 @@ public sealed class GapRoutes : IRoutes
     }
 
     private static async Task<Answer<UnitGapsView>> Units(
-        Acting by,
+        Acting acting,
         CoverageDoor door,
         GapLists gaps,
         string? node,
@@ -110,7 +110,7 @@ public sealed class GapRoutes : IRoutes
         || !EnterpriseRoutes.Choice<UnitKind>(kind, out var only)
             ? Rulebook.Invalid
             : await door.List(
-                by,
+                acting,
                 node,
                 async top =>
                 {
@@ -128,7 +128,7 @@ public sealed class GapRoutes : IRoutes
             );
 
     private static Task<Answer<MemberGapsView>> Members(
-        Acting by,
+        Acting acting,
         CoverageDoor door,
         GapLists gaps,
         string? node,
@@ -136,7 +136,7 @@ public sealed class GapRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         door.List(
-            by,
+            acting,
             node,
             async top =>
             {

@@ -33,14 +33,14 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
     public DecisionKind Kind => DecisionKind.WithdrawnReview;
 
     /// <summary>A talk that the member has denied stays, so that it cannot be recorded again.</summary>
-    public Task<Refusal?> Withdraw(Actor by, NodeRow branch, WithdrawTalk request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw-talk {request.Member} {request.Day:O}", async now =>
+    public Task<Refusal?> Withdraw(Actor actor, NodeRow branch, WithdrawTalk request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw-talk {request.Member} {request.Day:O}", async now =>
         {
             var (member, day) = (request.Member ?? "", request.Day.GetValueOrDefault());
             Sql own = $"""
-                member = {member} and day = {day} and officer = {by.Member} and node = {branch.Id} and denied_at is null
+                member = {member} and day = {day} and officer = {actor.Member} and node = {branch.Id} and denied_at is null
                 """;
-            return Rights.AuthorizePersonnel(by, branch.Path) is { } refusal ? refusal
+            return Rights.AuthorizePersonnel(actor, branch.Path) is { } refusal ? refusal
                 : await database.First<(string Id, int? ForYear)?>($"select id, for_year from talk where {own}")
                     is not var (id, forYear)
                     ? AmendmentRefusals.Nothing
@@ -50,17 +50,17 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
                     .Audit(DutyActions.WithdrawTalk, member)
                     .Then(
                         new DecisionRecord(AmendmentKind.Talk, id, day.Text()) { Members = [member] }.By(
-                            by,
+                            actor,
                             request.Reason,
                             now
                         )
                     );
         });
 
-    public Task<Refusal?> Withdraw(Actor by, NodeRow branch, WithdrawReview request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw-review {request.Review}", async now =>
+    public Task<Refusal?> Withdraw(Actor actor, NodeRow branch, WithdrawReview request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw-review {request.Review}", async now =>
         {
-            if (Rights.AuthorizePersonnel(by, branch.Path) is { } refusal)
+            if (Rights.AuthorizePersonnel(actor, branch.Path) is { } refusal)
             {
                 return refusal;
             }
@@ -76,7 +76,7 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
             );
             return branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch) || found is not var (member, day)
                     ? AmendmentRefusals.Nothing
-                : Approval.Bars(by, member) ? DutyRefusals.Self
+                : Approval.Bars(actor, member) ? DutyRefusals.Self
                 : PersonalDuties
                     .Changed(branch.Id, member, day.Year)
                     .Must($"update activist_review set withdrawn_at = {now} where id = {id} and withdrawn_at is null")
@@ -86,12 +86,12 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
                         {
                             Members = [member],
                             Page = branch.Id,
-                        }.By(by, request.Reason, now)
+                        }.By(actor, request.Reason, now)
                     );
         });
 
-    public Task<Refusal?> Withdraw(Actor by, NodeRow node, WithdrawMissedReason request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw-reason {node.Id} {request.Duty} {request.Period}", async now =>
+    public Task<Refusal?> Withdraw(Actor actor, NodeRow node, WithdrawMissedReason request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw-reason {node.Id} {request.Duty} {request.Period}", async now =>
         {
             var (duty, period) = (request.Duty ?? "", request.Period ?? "");
             Sql missed = $"node = {node.Id} and duty = {duty} and period = {period} and state = 'Missed'";
@@ -100,14 +100,14 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
                 Node = node.Id,
                 Page = node.Id,
             };
-            return Rights.AuthorizePersonnel(by, node.Path) is { } refusal ? refusal
+            return Rights.AuthorizePersonnel(actor, node.Path) is { } refusal ? refusal
                 : await database.First<string>($"select reason from duty where {missed}") is not { } was
                     ? AmendmentRefusals.Nothing
                 : new Changes()
                     .Must($"update duty set reason = null, reason_by = null where {missed} and reason = {was}")
                     .Audit(DutyActions.WithdrawReason, node.Id, $"{duty} {period} {was}")
                     .TellPage(node.Id, DutyReckoner.Notice, node.Id)
-                    .Then((note with { Word = was }).By(by, request.Reason, now));
+                    .Then((note with { Word = was }).By(actor, request.Reason, now));
         });
 
     public Task<IReadOnlyList<Decision>> Against(string member) =>

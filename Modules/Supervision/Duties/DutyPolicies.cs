@@ -38,8 +38,8 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, P
             Parts = await parts.Read(cancellation),
         };
 
-    public Task<Refusal?> Set(Actor by, SetDutyPolicy request) =>
-        commands.Run(by.Member, request.RequestId, $"duty-policy {request.Version}", async now =>
+    public Task<Refusal?> Set(Actor actor, SetDutyPolicy request) =>
+        commands.Run(actor.Member, request.RequestId, $"duty-policy {request.Version}", async now =>
         {
             var (versions, today) = (await Versions(), calendar.DateOf(now));
             var next = new DutyPolicy(
@@ -57,7 +57,7 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, P
                         .Select((it, place) => Clean(it, $"added-{request.Version + 1}-{place}")),
                 ]
             );
-            return Rights.AuthorizePolicy(by) is { } refusal ? refusal
+            return Rights.AuthorizePolicy(actor) is { } refusal ? refusal
                 : request.Version != versions.All[^1].Version ? DutyRefusals.PolicyVersion
                 : Texts.Required(() => request.Source) is null ? DutyRefusals.PolicySource
                 : request.Since.Day != 1 || request.Since <= today || request.Since > today.AddYears(2)

@@ -19,7 +19,7 @@ public sealed class DutyProofs(
     HubCalendar calendar
 ) : IFeature, IMeetingDuties
 {
-    public async Task<DutyProof> Of(Actor by, GatheringCharter charter)
+    public async Task<DutyProof> Of(Actor actor, GatheringCharter charter)
     {
         var (gathering, versions) = (await AsRecorded(charter.Id), await policies.Versions());
         var day = calendar.DateOf(gathering.OpensAt);
@@ -46,7 +46,7 @@ public sealed class DutyProofs(
             charter.Type.IsCommittee() ? turnout.HasHalf : turnout.IsEnough,
             versions.ShortestMinutes(day, gathering.Duties),
             gathering.Host is Hosted.Above or Hosted.Club,
-            await Kinds(by, charter, gathering)
+            await Kinds(actor, charter, gathering)
         )
         {
             ForYear = CountedYear.Check(gathering.ForYear, day) is null ? gathering.ForYear : null,
@@ -93,7 +93,7 @@ public sealed class DutyProofs(
     /// Without a list, it keeps the duties it has. With another kind, it gets those that are proposed for that one.
     /// </summary>
     public async Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(
-        Actor by,
+        Actor actor,
         GatheringCharter charter,
         GatheringType? kind,
         string[]? duties,
@@ -103,7 +103,7 @@ public sealed class DutyProofs(
         var (gathering, versions) = (await AsRecorded(charter.Id), await policies.Versions());
         if (kind is { } other && other != gathering.Type)
         {
-            if (!(await Kinds(by, charter, gathering)).Contains(other))
+            if (!(await Kinds(actor, charter, gathering)).Contains(other))
             {
                 return (DutyRefusals.Kind, null);
             }
@@ -179,7 +179,7 @@ public sealed class DutyProofs(
     /// Kinds with the same people expected. A vote belongs to its kind, and so does the secrecy of a 生活会's log, which only a late
     /// entry doesn't have.
     /// </summary>
-    private async Task<GatheringType[]> Kinds(Actor by, GatheringCharter charter, DutyGathering gathering)
+    private async Task<GatheringType[]> Kinds(Actor actor, GatheringCharter charter, DutyGathering gathering)
     {
         var isLate = await database.First<int>($"select count(*) from late_entry where gathering = {charter.Id}") > 0;
         GatheringType[] alike =
@@ -201,7 +201,7 @@ public sealed class DutyProofs(
                         it == gathering.Type
                         || (
                             it.ValidateOffered(gathering.NodeKind, 0) is null
-                            && RosterScope.AuthorizeCall(charter with { Type = it }, by) is null
+                            && RosterScope.AuthorizeCall(charter with { Type = it }, actor) is null
                             && (it.HasScope() || gathering.Subtree || gathering.Host != Hosted.Above)
                         )
                     )

@@ -13,22 +13,22 @@ public sealed class DutyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/duty-policy", async (Acting by, DutyPolicies policies, CancellationToken cancellation) =>
-            Answers.Ok(new DutyPolicyView((await policies.Versions(cancellation)).All, Rights.AuthorizePolicy(by) is null))
+        api.MapLazyGet("/duty-policy", async (Acting acting, DutyPolicies policies, CancellationToken cancellation) =>
+            Answers.Ok(new DutyPolicyView((await policies.Versions(cancellation)).All, Rights.AuthorizePolicy(acting) is null))
         );
-        api.MapLazyPost("/duty-policy", async (SetDutyPolicy request, Acting by, DutyPolicies policies) =>
-            Answers.Done(await policies.Set(by, request))
+        api.MapLazyPost("/duty-policy", async (SetDutyPolicy request, Acting acting, DutyPolicies policies) =>
+            Answers.Done(await policies.Set(acting, request))
         );
         api.MapLazyGet(
             "/nodes/{id}/this-month",
             async Task<Answer<BranchThisMonth>> (
                 string id,
-                Acting by,
+                Acting acting,
                 NodeDoor door,
                 ThisMonth month,
                 CancellationToken cancellation
             ) =>
-                await door.OpenAsync(id, by.Actor, cancellation) is { } place && !OutsideTree.IsOutside(place.Node.Path)
+                await door.OpenAsync(id, acting.Actor, cancellation) is { } place && !OutsideTree.IsOutside(place.Node.Path)
                     ? await month.Of(place.Node)
                     : Rulebook.NotFound
         );
@@ -72,8 +72,8 @@ public sealed class DutyRoutes : IRoutes
             async ([AsParameters] YearCall on, ReviewActivist request, PersonalDuties duties) =>
                 Answers.Done(await on.Do(node => duties.Review(on.By, node, request)))
         );
-        api.MapLazyPost("/me/talks/{id}/deny", async (string id, DenyTalk request, Acting by, PersonalDuties duties) =>
-                Answers.Done(await duties.Deny(by, id, request))
+        api.MapLazyPost("/me/talks/{id}/deny", async (string id, DenyTalk request, Acting acting, PersonalDuties duties) =>
+                Answers.Done(await duties.Deny(acting, id, request))
             )
             .AlwaysOn();
         api.MapLazyPost(

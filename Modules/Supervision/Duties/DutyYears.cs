@@ -101,7 +101,7 @@ public sealed class DutyYears(
     private const int UsualMinutes = 60;
 
     /// <summary>Null for a year that has not begun.</summary>
-    public async Task<DutyYear?> Read(Actor by, NodeRow node, int? requested)
+    public async Task<DutyYear?> Read(Actor actor, NodeRow node, int? requested)
     {
         var (now, versions) = (clock.Now(), await policies.Versions());
         var today = calendar.DateOf(now);
@@ -111,7 +111,7 @@ public sealed class DutyYears(
         }
 
         var (lines, planned) = (await list.Of([node.Id], year), await plans.Of([(node.Id, node.Path)], versions, now));
-        var (held, figuresOnly) = (await duties.InOrFor([node.Id], year), !Rights.IsOfficerOf(by, node.Path));
+        var (held, figuresOnly) = (await duties.InOrFor([node.Id], year), !Rights.IsOfficerOf(actor, node.Path));
         var reasons = (
             figuresOnly
                 ? []
@@ -162,8 +162,8 @@ select min(at) from (select created_at as at from node where id = {node.Id}
                 attended.Sum(static it => it.Expected)
             ),
             [.. rows],
-            node.EndedAt is null && (await responsible.Along([node.Path], now)).Acting(node.Path).Contains(by.Member),
-            node.EndedAt is null && Rights.AuthorizePersonnel(by, node.Path) is null,
+            node.EndedAt is null && (await responsible.Along([node.Path], now)).Acting(node.Path).Contains(actor.Member),
+            node.EndedAt is null && Rights.AuthorizePersonnel(actor, node.Path) is null,
             figuresOnly
         );
 
@@ -278,19 +278,19 @@ select min(at) from (select created_at as at from node where id = {node.Id}
     }
 
     /// <summary>The duty stays missed. Its line leaves the desks.</summary>
-    public Task<Refusal?> Explain(Actor by, NodeRow node, ExplainMissed request) =>
-        commands.Run(by.Member, request.RequestId, $"reason {node.Id} {request.Duty} {request.Period}", async _ =>
+    public Task<Refusal?> Explain(Actor actor, NodeRow node, ExplainMissed request) =>
+        commands.Run(actor.Member, request.RequestId, $"reason {node.Id} {request.Duty} {request.Period}", async _ =>
         {
             Sql missed =
                 $"node = {node.Id} and duty = {request.Duty ?? ""} and period = {request.Period ?? ""} and state = 'Missed'";
-            return Rights.AuthorizePersonnel(by, node.Path) is { } refusal ? refusal
+            return Rights.AuthorizePersonnel(actor, node.Path) is { } refusal ? refusal
                 : request.Reason is not { } reason || !Enum.IsDefined(reason) ? Rulebook.Invalid
                 : await database.First<string>($"select coalesce(reason, '') from duty where {missed}") is not { } given
                     ? DutyRefusals.NotMissed
                 : given.Length > 0 ? DutyRefusals.ReasonGiven
                 : new Changes()
                     .Must(
-                        $"update duty set reason = {reason}, reason_by = {by.Member} where {missed} and reason is null"
+                        $"update duty set reason = {reason}, reason_by = {actor.Member} where {missed} and reason is null"
                     )
                     .Audit(DutyActions.Reason, node.Id, $"{request.Duty} {request.Period} {reason}")
                     .TellPage(node.Id, DutyReckoner.Notice, node.Id)

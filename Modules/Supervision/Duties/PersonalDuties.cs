@@ -125,15 +125,15 @@ public sealed class PersonalDuties(
         ];
     }
 
-    public Task<Refusal?> Talk(Actor by, NodeRow branch, RecordTalk request) =>
-        commands.Run(by.Member, request.RequestId, $"talk {request.Member}", async now =>
+    public Task<Refusal?> Talk(Actor actor, NodeRow branch, RecordTalk request) =>
+        commands.Run(actor.Member, request.RequestId, $"talk {request.Member}", async now =>
         {
             var (day, member, note) = (
                 request.Day ?? calendar.DateOf(now),
                 request.Member ?? "",
                 Texts.Optional(() => request.Note)
             );
-            if (await CheckTalk(by, branch, member, day, request.ForYear, now) is { } refusal)
+            if (await CheckTalk(actor, branch, member, day, request.ForYear, now) is { } refusal)
             {
                 return refusal;
             }
@@ -145,7 +145,7 @@ public sealed class PersonalDuties(
 
             var forYear = CountedYear.IfEarlier(request.ForYear, day);
             var stored = await database.First<(string Id, long? DeniedAt, int? ForYear, string? Note)?>(
-                $"select id, denied_at, for_year, note from talk where member = {member} and day = {day} and officer = {by.Member}"
+                $"select id, denied_at, for_year, note from talk where member = {member} and day = {day} and officer = {actor.Member}"
             );
             if (stored is { DeniedAt: not null })
             {
@@ -167,34 +167,34 @@ public sealed class PersonalDuties(
                     insert into talk (id, node, officer, member, day, at, for_year, note)
                     values ({Ids.New(
                         "tk-"
-                    )}, {branch.Id}, {by.Member}, {member}, {day}, {now}, {forYear}, nullif({note}, ''))
+                    )}, {branch.Id}, {actor.Member}, {member}, {day}, {now}, {forYear}, nullif({note}, ''))
                     """
                 );
         });
 
-    public Task<Refusal?> Deny(Actor by, string id, DenyTalk request) =>
-        commands.Run(by.Member, request.RequestId, $"deny {id}", async now =>
+    public Task<Refusal?> Deny(Actor actor, string id, DenyTalk request) =>
+        commands.Run(actor.Member, request.RequestId, $"deny {id}", async now =>
             await database.First<(string Node, string Officer, DateOnly Day, int? ForYear)?>(
-                $"select node, officer, day, for_year from talk where id = {id} and member = {by.Member}"
+                $"select node, officer, day, for_year from talk where id = {id} and member = {actor.Member}"
             )
                 is var (node, officer, day, forYear)
-                ? Changed(node, by.Member, forYear ?? day.Year)
+                ? Changed(node, actor.Member, forYear ?? day.Year)
                     .Tell(officer, Notice, officer)
-                    .Audit(DutyActions.Deny, by.Member)
+                    .Audit(DutyActions.Deny, actor.Member)
                     .May($"update talk set denied_at = {now} where id = {id} and denied_at is null")
                 : Rulebook.NotFound
         );
 
-    public Task<Refusal?> Review(Actor by, NodeRow branch, ReviewActivist request) =>
-        commands.Run(by.Member, request.RequestId, $"review {request.Member}", async now =>
+    public Task<Refusal?> Review(Actor actor, NodeRow branch, ReviewActivist request) =>
+        commands.Run(actor.Member, request.RequestId, $"review {request.Member}", async now =>
         {
             var (text, member) = (Texts.Required(() => request.Text), request.Member ?? "");
-            return await Validate(by, branch, member, static it => it == Category.Activist) is { } refusal ? refusal
+            return await Validate(actor, branch, member, static it => it == Category.Activist) is { } refusal ? refusal
                 : text is null ? DutyRefusals.ReviewText
                 : Changed(branch.Id, member)
                     .Audit(DutyActions.Review, member)
                     .Must(
-                        $"insert into activist_review (id, member, day, text, officer) values ({Ids.New("ar-")}, {member}, {calendar.DateOf(now)}, {text}, {by.Member})"
+                        $"insert into activist_review (id, member, day, text, officer) values ({Ids.New("ar-")}, {member}, {calendar.DateOf(now)}, {text}, {actor.Member})"
                     );
         });
 
@@ -234,7 +234,7 @@ public sealed class PersonalDuties(
             .TellPage(branch, DutyReckoner.Notice, branch);
 
     private async Task<Refusal?> CheckTalk(
-        Actor by,
+        Actor actor,
         NodeRow branch,
         string member,
         DateOnly day,
@@ -244,7 +244,7 @@ public sealed class PersonalDuties(
     {
         var today = calendar.DateOf(now);
         if (
-            (Rights.AuthorizePersonnel(by, branch.Path) ?? (Approval.Bars(by, member) ? DutyRefusals.Self : null)) is
+            (Rights.AuthorizePersonnel(actor, branch.Path) ?? (Approval.Bars(actor, member) ? DutyRefusals.Self : null)) is
             { } refusal
         )
         {
@@ -262,7 +262,7 @@ public sealed class PersonalDuties(
         var countsOn = CountedYear.Day(forYear, day);
         if (countsOn == today || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch))
         {
-            return await Validate(by, branch, member, Rights.IsPartyMember);
+            return await Validate(actor, branch, member, Rights.IsPartyMember);
         }
 
         return await BelongedOn(day) && (countsOn == day || await BelongedOn(countsOn))
@@ -278,10 +278,10 @@ public sealed class PersonalDuties(
             (await yearTalks.MembersAt(branch, at)).Any(it => it.Member == member);
     }
 
-    private async Task<Refusal?> Validate(Actor by, NodeRow branch, string member, Func<Category, bool> isMeant) =>
-        Rights.AuthorizePersonnel(by, branch.Path)
+    private async Task<Refusal?> Validate(Actor actor, NodeRow branch, string member, Func<Category, bool> isMeant) =>
+        Rights.AuthorizePersonnel(actor, branch.Path)
         ?? (
-            Approval.Bars(by, member) ? DutyRefusals.Self
+            Approval.Bars(actor, member) ? DutyRefusals.Self
             : branch.Kind is NodeKind.Branch or NodeKind.JointBranch
             && await organisation.Actor(member, default) is { } person
             && isMeant(person.Category)

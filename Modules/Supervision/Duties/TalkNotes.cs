@@ -20,11 +20,11 @@ public sealed class TalkNotes(CommandRunner commands, HubDatabase database) : IF
             )
         ).ToDictionary(static it => it.Id, static it => (it.Note, it.At));
 
-    public Task<Refusal?> Correct(Actor by, string id, CorrectTalkNote request) =>
-        commands.Run(by.Member, request.RequestId, $"talk-note {id}", async _ =>
+    public Task<Refusal?> Correct(Actor actor, string id, CorrectTalkNote request) =>
+        commands.Run(actor.Member, request.RequestId, $"talk-note {id}", async _ =>
         {
             var talk = await database.First<(string Member, string Note)?>(
-                $"select member, coalesce(note, '') from talk where id = {id} and officer = {by.Member}"
+                $"select member, coalesce(note, '') from talk where id = {id} and officer = {actor.Member}"
             );
             if (talk is not var (member, stored))
             {

@@ -17,8 +17,8 @@ public sealed class TalkRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/talks", Read)
             .Shows(Shown.YearEnd | Shown.TalkNote, DutyActions.Look, DutyIds.Talks)
             .GuardsPrivateTexts();
-        api.MapLazyPost("/me/talks/{id}/note", async (string id, CorrectTalkNote request, Acting by, TalkNotes notes) =>
-                Answers.Done(await notes.Correct(by, id, request))
+        api.MapLazyPost("/me/talks/{id}/note", async (string id, CorrectTalkNote request, Acting acting, TalkNotes notes) =>
+                Answers.Done(await notes.Correct(acting, id, request))
             )
             .Shows(Shown.TalkNote)
             .AlwaysOn();
@@ -39,7 +39,7 @@ public sealed class TalkSheetReader(
     TimeProvider clock
 ) : IWebFeature
 {
-    public async Task<Answer<TalkSheet>> Read(Actor by, NodeRow branch, int? year)
+    public async Task<Answer<TalkSheet>> Read(Actor actor, NodeRow branch, int? year)
     {
         var today = calendar.DateOf(clock.Now());
         if (Period.Parse($"{year ?? today.Year}") is not { } period || period.First > today)
@@ -47,7 +47,7 @@ public sealed class TalkSheetReader(
             return Rulebook.Invalid;
         }
 
-        if (Rights.AuthorizePersonnel(by, branch.Path) is { } refusal)
+        if (Rights.AuthorizePersonnel(actor, branch.Path) is { } refusal)
         {
             return refusal;
         }
@@ -58,10 +58,10 @@ public sealed class TalkSheetReader(
             .Union(found.Talks.Select(static it => new TalkPerson(it.Member, it.MemberName)))
             .ToList();
         var withheld = await names.Withheld(
-            new NodeOnRecord(branch, by).AsReader(),
+            new NodeOnRecord(branch, actor).AsReader(),
             people.Select(static it => it.Member)
         );
-        var ownNotes = await notes.Of(by, [.. found.Talks.Select(static it => it.Id)]);
+        var ownNotes = await notes.Of(actor, [.. found.Talks.Select(static it => it.Id)]);
         var lines = found.Talks.ToLookup(
             static it => it.Member,
             it => new TalkSheetLine(

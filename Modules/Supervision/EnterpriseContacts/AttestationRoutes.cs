@@ -33,25 +33,25 @@ public sealed class AttestationRoutes : IRoutes
             async Task<Answer<AttestationLine[]>> (
                 string? enterprise,
                 int? skip,
-                Acting by,
+                Acting acting,
                 AttestationQueries attestations
             ) =>
-                DeskScope.PathsOf(by).Length == 0
+                DeskScope.PathsOf(acting).Length == 0
                     ? RightRefusals.PersonnelOnly
-                    : await attestations.Of(by, enterprise, skip ?? 0)
+                    : await attestations.Of(acting, enterprise, skip ?? 0)
         );
-        api.MapLazyPost("/attestations", async (RequestAttestation request, Acting by, AttestationService attestations) =>
-            Answers.Done(await attestations.Request(by, request))
+        api.MapLazyPost("/attestations", async (RequestAttestation request, Acting acting, AttestationService attestations) =>
+            Answers.Done(await attestations.Request(acting, request))
         );
         api.MapLazyPost(
             "/attestations/{id}/consent",
-            async (string id, AttestationStep request, Acting by, AttestationService attestations) =>
-                Answers.Done(await attestations.Consent(by, id, request))
+            async (string id, AttestationStep request, Acting acting, AttestationService attestations) =>
+                Answers.Done(await attestations.Consent(acting, id, request))
         );
         api.MapLazyPost(
             "/attestations/{id}/revoke",
-            async (string id, AttestationStep request, Acting by, AttestationService attestations) =>
-                Answers.Done(await attestations.Revoke(by, id, request))
+            async (string id, AttestationStep request, Acting acting, AttestationService attestations) =>
+                Answers.Done(await attestations.Revoke(acting, id, request))
         );
 
         var contact = api.MapGroup("/enterprise-contact/attestations").AllowAnonymous();

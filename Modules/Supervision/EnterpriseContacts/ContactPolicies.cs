@@ -41,8 +41,8 @@ public sealed class ContactPolicies(CommandRunner commands, HubDatabase database
     public async Task<ContactPolicy[]> Versions() =>
         [.. await database.Query<ContactPolicy>($"select * from contact_policy order by version desc"), Default];
 
-    public Task<Refusal?> Set(Actor by, SetContactPolicy request) =>
-        commands.Run(by.Member, request.RequestId, $"contact-policy {request.Version}", async now => Rights.AuthorizePolicy(by)
+    public Task<Refusal?> Set(Actor actor, SetContactPolicy request) =>
+        commands.Run(actor.Member, request.RequestId, $"contact-policy {request.Version}", async now => Rights.AuthorizePolicy(actor)
                 is { } refusal
                 ? refusal
             : Texts.Required(() => request.Reason) is not { } reason
@@ -54,7 +54,7 @@ public sealed class ContactPolicies(CommandRunner commands, HubDatabase database
                 ? ContactRefusals.Policy
             : request.Version != (await Versions())[0].Version ? SettingRefusals.Changed
             : new Changes()
-                .Audit(ContactActions.Policy, by.Node, $"version {request.Version + 1}")
+                .Audit(ContactActions.Policy, actor.Node, $"version {request.Version + 1}")
                 .Must(
                     $"""
                     insert into contact_policy (version, pass_mark, answer_days, reason, source, since)

@@ -82,14 +82,14 @@ public sealed class ContactService(
             );
 
     /// <summary>The latest first; null for whoever does not keep the files there.</summary>
-    public async Task<IReadOnlyList<GivenLink>?> Of(Actor by, string enterprise) =>
-        await Kept(by, enterprise) is null ? null : await Lines(enterprise);
+    public async Task<IReadOnlyList<GivenLink>?> Of(Actor actor, string enterprise) =>
+        await Kept(actor, enterprise) is null ? null : await Lines(enterprise);
 
-    public Task<Refusal?> Give(Actor by, string id, GiveContactLink request) =>
-        commands.Run(by.Member, request.RequestId, $"give-link {id} {PersonalLink.Hash(request.Link)}", async now =>
+    public Task<Refusal?> Give(Actor actor, string id, GiveContactLink request) =>
+        commands.Run(actor.Member, request.RequestId, $"give-link {id} {PersonalLink.Hash(request.Link)}", async now =>
         {
             var (today, contact, link) = (calendar.DateOf(now), Ids.New("ec-"), PersonalLink.Hash(request.Link));
-            return await Kept(by, id) is not { } enterprise ? Rulebook.NotFound
+            return await Kept(actor, id) is not { } enterprise ? Rulebook.NotFound
                 : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                 : !PersonalLink.IsSound(request.Link) ? Rulebook.Invalid
                 : Texts.Required(() => request.Name) is not { } name ? ContactRefusals.Name
@@ -104,14 +104,14 @@ public sealed class ContactService(
                     .Must(
                         $"""
                         insert into enterprise_contact (id, enterprise, name, link, given_by, given_at, until)
-                        values ({contact}, {id}, {name}, {link}, {by.Member}, {now},
+                        values ({contact}, {id}, {name}, {link}, {actor.Member}, {now},
                             {calendar.At(last.AddDays(1), TimeOnly.MinValue)})
                         """
                     );
         });
 
-    public Task<Refusal?> Revoke(Actor by, string id, RevokeContactLink request) =>
-        commands.Run(by.Member, request.RequestId, $"revoke-link {id}", async now => await Kept(by, id)
+    public Task<Refusal?> Revoke(Actor actor, string id, RevokeContactLink request) =>
+        commands.Run(actor.Member, request.RequestId, $"revoke-link {id}", async now => await Kept(actor, id)
                 is not { } enterprise
                 ? Rulebook.NotFound
             : !(await Lines(id)).Any(it => it.IsValid && it.Id == request.Contact) ? ContactRefusals.Gone
@@ -120,8 +120,8 @@ public sealed class ContactService(
                     $"update enterprise_contact set ended_at = {now} where id = {request.Contact} and ended_at is null"
                 ));
 
-    private async Task<Enterprise?> Kept(Actor by, string id) =>
-        await registry.One(id) is { } it && Rights.AuthorizePersonnel(by, it.NodePath) is null ? it : null;
+    private async Task<Enterprise?> Kept(Actor actor, string id) =>
+        await registry.One(id) is { } it && Rights.AuthorizePersonnel(actor, it.NodePath) is null ? it : null;
 
     private Task<IReadOnlyList<GivenLink>> Lines(string enterprise) =>
         database.Query<GivenLink>(

@@ -15,13 +15,13 @@ public sealed class ContractRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/contract-filings", List).Shows(Shown.Office, ContractActions.Look);
-        api.MapLazyPost("/contract-filings", async (FileOwnContract request, Acting by, ContractService contracts) =>
-            Answers.Done(await contracts.File(by, request))
+        api.MapLazyPost("/contract-filings", async (FileOwnContract request, Acting acting, ContractService contracts) =>
+            Answers.Done(await contracts.File(acting, request))
         );
         api.MapLazyPost(
             "/contract-filings/{id}/answer",
-            async (string id, AnswerContract request, Acting by, ContractService contracts) =>
-                Answers.Done(await contracts.Answer(by, id, request))
+            async (string id, AnswerContract request, Acting acting, ContractService contracts) =>
+                Answers.Done(await contracts.Answer(acting, id, request))
         );
         api.MapLazyPost("/enterprise-contact/filings", async (FileContract request, ContractService contracts) =>
                 Answers.Done(await contracts.File(request))
@@ -29,22 +29,22 @@ public sealed class ContractRoutes : IRoutes
             .AllowAnonymous();
         api.MapLazyPost(
             "/contract-filings/{id}/reopen",
-            async (string id, TakeStepBack request, Acting by, ContractService contracts) =>
-                Answers.Done(await contracts.Reopen(by, id, request))
+            async (string id, TakeStepBack request, Acting acting, ContractService contracts) =>
+                Answers.Done(await contracts.Reopen(acting, id, request))
         );
     }
 
     private static async Task<Answer<ContractsView>> List(
         int? skip,
-        Acting by,
+        Acting acting,
         ContractService contracts,
         Showing showing,
         CancellationToken cancellation
     )
     {
-        var lines = await contracts.Of(by, skip ?? 0, cancellation);
+        var lines = await contracts.Of(acting, skip ?? 0, cancellation);
         showing.LookAt(lines.Where(static it => !it.IsOwn).Select(static it => it.Member ?? it.Filing.Id));
-        return new ContractsView(lines, ContractService.OwnPost(by) is not null);
+        return new ContractsView(lines, ContractService.OwnPost(acting) is not null);
     }
 }
 

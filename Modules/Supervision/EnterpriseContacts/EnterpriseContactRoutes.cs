@@ -17,34 +17,34 @@ public sealed class EnterpriseContactRoutes : IRoutes
         api.MapLazyGet("/enterprises/{id}/contact", Read).Shows(Shown.Office, ContactActions.Look);
         api.MapLazyPost(
             "/enterprises/{id}/contact",
-            async (string id, GiveContactLink request, Acting by, ContactService contacts) =>
-                Answers.Done(await contacts.Give(by, id, request))
+            async (string id, GiveContactLink request, Acting acting, ContactService contacts) =>
+                Answers.Done(await contacts.Give(acting, id, request))
         );
         api.MapLazyPost(
             "/enterprises/{id}/contact/revoke",
-            async (string id, RevokeContactLink request, Acting by, ContactService contacts) =>
-                Answers.Done(await contacts.Revoke(by, id, request))
+            async (string id, RevokeContactLink request, Acting acting, ContactService contacts) =>
+                Answers.Done(await contacts.Revoke(acting, id, request))
         );
         api.MapLazyPost("/enterprise-contact", Page).AllowAnonymous();
-        api.MapLazyGet("/enterprise-contact/policy", async (Acting by, ContactPolicies policies, TimeProvider clock) =>
+        api.MapLazyGet("/enterprise-contact/policy", async (Acting acting, ContactPolicies policies, TimeProvider clock) =>
             Answers.Ok(
                 new ContactPolicyView(
                     await policies.At(clock.Now()),
                     await policies.Versions(),
-                    Rights.AuthorizePolicy(by) is null
+                    Rights.AuthorizePolicy(acting) is null
                 )
             )
         );
         api.MapLazyPost(
             "/enterprise-contact/policy",
-            async (SetContactPolicy request, Acting by, ContactPolicies policies) =>
-                Answers.Done(await policies.Set(by, request))
+            async (SetContactPolicy request, Acting acting, ContactPolicies policies) =>
+                Answers.Done(await policies.Set(acting, request))
         );
     }
 
     private static async Task<Answer<EnterpriseContactView>> Read(
         string id,
-        Acting by,
+        Acting acting,
         ContactService contacts,
         EnterpriseRegistry registry,
         AttestationQueries attestations,
@@ -53,19 +53,19 @@ public sealed class EnterpriseContactRoutes : IRoutes
         TimeProvider clock
     )
     {
-        if (await contacts.Of(by, id) is not { } links || await registry.One(id) is not { } enterprise)
+        if (await contacts.Of(acting, id) is not { } links || await registry.One(id) is not { } enterprise)
         {
             return Rulebook.NotFound;
         }
 
         var isRunning = enterprise.State == EnterpriseState.Active;
         var attests =
-            isRunning && (await parties.Secretaries(enterprise.NodePath, clock.Now())).Contains(by.Actor.Member);
+            isRunning && (await parties.Secretaries(enterprise.NodePath, clock.Now())).Contains(acting.Actor.Member);
         showing.LookAt(links.Count > 0 ? [id] : []);
         return new EnterpriseContactView(
             links,
             isRunning,
-            isRunning && SelectionService.HasOrganisation(enterprise) && Parties.IsAbove(by, enterprise.NodePath),
+            isRunning && SelectionService.HasOrganisation(enterprise) && Parties.IsAbove(acting, enterprise.NodePath),
             attests ? await attestations.Facts(id) : null
         );
     }

@@ -10,13 +10,13 @@ public sealed class Parties(OfficeService offices, Responsible responsible) : IF
     public const string Notice = "contact";
 
     /// <summary>Whoever appoints the node's secretary: the level above, or the root's own officers.</summary>
-    public static bool IsAbove(Actor by, string path) =>
-        (Rights.IsRoot(path) ? Rights.AuthorizePersonnel(by, path) : Rights.AuthorizeSuperior(by, path)) is null;
+    public static bool IsAbove(Actor actor, string path) =>
+        (Rights.IsRoot(path) ? Rights.AuthorizePersonnel(actor, path) : Rights.AuthorizeSuperior(actor, path)) is null;
 
     /// <summary>For a node <c>n</c>: the officer keeps its files.</summary>
-    internal static Sql Kept(Actor by) =>
+    internal static Sql Kept(Actor actor) =>
         DeskScope
-            .PathsOf(by)
+            .PathsOf(actor)
             .Aggregate((Sql)$"1 = 0", static (others, path) =>
                 $"{others} or (n.path >= {path} and n.path < {Paths.End(path)})"
             );

@@ -58,12 +58,12 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
 
     private DateTimeOffset Oldest => clock.Now() - CleanUp.Age;
 
-    public async Task<HandbookJob?> Of(Actor by, string node)
+    public async Task<HandbookJob?> Of(Actor actor, string node)
     {
         var job = await database.First<HandbookJob>(
             $"""
             select id, first_day as "from", last_day as "to", state, total, done, started_at, alive_at, media
-            from handbook_job where {Own(by, node)} and posts = {PostsOf(by)} and started_at > {Oldest}
+            from handbook_job where {Own(actor, node)} and posts = {PostsOf(actor)} and started_at > {Oldest}
             """
         );
         if (job is not { State: HandbookJobState.Done, Media: null })
@@ -91,19 +91,19 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
     public Task DropParts(string id) => commands.Run(DropPartsOf($"id = {id} and state <> {HandbookJobState.Done}"));
 
     /// <summary>Takes the place of the person's earlier one, and answers its id.</summary>
-    public Task<CommandOutcome> Start(Actor by, NodeRow node, string? request, HandbookSpan span, int branches) =>
-        commands.RunFor(by.Member, request, $"pack {node.Id} {span.From:O} {span.To:O}", now =>
+    public Task<CommandOutcome> Start(Actor actor, NodeRow node, string? request, HandbookSpan span, int branches) =>
+        commands.RunFor(actor.Member, request, $"pack {node.Id} {span.From:O} {span.To:O}", now =>
         {
             var id = Ids.New("j-");
             return Task.FromResult(
                 branches is 0 or > MaxBranches
                     ? HandbookRefusals.Branches
-                    : Drop($"({Own(by, node.Id)}) or started_at <= {Oldest}")
+                    : Drop($"({Own(actor, node.Id)}) or started_at <= {Oldest}")
                         .Must(
                             $"""
                             insert into handbook_job (id, node, requester, posts, first_day, last_day, state, total, done,
                                 started_at, alive_at)
-                            values ({id}, {node.Id}, {by.Member}, {PostsOf(by)}, {span.From}, {span.To},
+                            values ({id}, {node.Id}, {actor.Member}, {PostsOf(actor)}, {span.From}, {span.To},
                                 {HandbookJobState.Running}, {branches}, 0, {now}, {now})
                             """
                         )
@@ -112,7 +112,7 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
             );
         });
 
-    public Task<Refusal?> Cancel(Actor by, string node) => commands.Run(Drop(Own(by, node)), by.Member);
+    public Task<Refusal?> Cancel(Actor actor, string node) => commands.Run(Drop(Own(actor, node)), actor.Member);
 
     /// <summary>Who asked for the zip, and where. Nulls unless it is still to be made.</summary>
     public Task<(string? Requester, string? Node)> Unfinished(string id) =>
@@ -163,10 +163,10 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
             path[top.Path.Length..].Split('/', StringSplitOptions.RemoveEmptyEntries).SkipLast(1);
     }
 
-    private static Sql Own(Actor by, string node) => $"requester = {by.Member} and node = {node}";
+    private static Sql Own(Actor actor, string node) => $"requester = {actor.Member} and node = {node}";
 
-    private static string PostsOf(Actor by) =>
-        string.Join(' ', by.TrustedOffices.Select(static it => $"{it.Node}/{it.Role}").Order(StringComparer.Ordinal));
+    private static string PostsOf(Actor actor) =>
+        string.Join(' ', actor.TrustedOffices.Select(static it => $"{it.Node}/{it.Role}").Order(StringComparer.Ordinal));
 
     private static Sql FilesOf(Sql jobs) => $"id in (select media from handbook_job where {jobs})";
 

@@ -51,15 +51,15 @@ public sealed class HandbookPacker(
         work.Resume(Job, (id, _) => Restart(id, cancellation), id => jobs.Report(id, HandbookJobState.Failed, 0));
 
     public async Task<(Refusal? Refusal, HandbookJob? Job)> Start(
-        Actor by,
+        Actor actor,
         NodeRow node,
         string? request,
         HandbookSpan span
     )
     {
         var branches = await jobs.BranchesBelow(node, span);
-        var outcome = await jobs.Start(by, node, request, span, branches.Count);
-        if (outcome.Refusal is not null || await jobs.Of(by, node.Id) is not { } job)
+        var outcome = await jobs.Start(actor, node, request, span, branches.Count);
+        if (outcome.Refusal is not null || await jobs.Of(actor, node.Id) is not { } job)
         {
             return (outcome.Refusal ?? Rulebook.NotFound, null);
         }
@@ -67,14 +67,14 @@ public sealed class HandbookPacker(
         if (job is { State: HandbookJobState.Running, Done: 0 } && !work.IsRunningHere(job.Id))
         {
             await work.Record(Job, job.Id);
-            work.Start(job.Id, () => Run(job, by.Member, node, branches));
+            work.Start(job.Id, () => Run(job, actor.Member, node, branches));
         }
 
         return (null, job);
     }
 
-    public async Task<HandbookJob?> Read(Actor by, string node) =>
-        await jobs.Of(by, node) is var job
+    public async Task<HandbookJob?> Read(Actor actor, string node) =>
+        await jobs.Of(actor, node) is var job
         && job is { State: HandbookJobState.Running }
         && !work.IsRunningHere(job.Id)
         && job.AliveAt < clock.Now() - MaxSilence
@@ -101,9 +101,9 @@ public sealed class HandbookPacker(
     {
         if (
             await jobs.Unfinished(id) is ({ } requester, { } node)
-            && await organisation.Actor(requester, cancellation) is { } by
-            && await reader.Open(by, node, cancellation) is { } place
-            && await jobs.Of(by, node) is { } job
+            && await organisation.Actor(requester, cancellation) is { } actor
+            && await reader.Open(actor, node, cancellation) is { } place
+            && await jobs.Of(actor, node) is { } job
             && job.Id == id
             && await jobs.BranchesBelow(place.Node, new HandbookSpan(job.From, job.To)) is var branches
             && branches.Count == job.Total
@@ -258,8 +258,8 @@ public sealed class HandbookPacker(
     )
     {
         if (
-            await organisation.Actor(requester, stopping) is not { } by
-            || await reader.Open(by, branch, stopping) is not { } place
+            await organisation.Actor(requester, stopping) is not { } actor
+            || await reader.Open(actor, branch, stopping) is not { } place
             || await looks.NoteAsync(requester, HandbookActions.Export, branch, $"{span.From:O} {span.To:O}")
                 is not null
         )
@@ -267,7 +267,7 @@ public sealed class HandbookPacker(
             return null;
         }
 
-        var book = await reader.Read(by, place, span, stopping);
+        var book = await reader.Read(actor, place, span, stopping);
         return await files.Make(file => HandbookFile.Write(file, book, calendar), book.Pictures, stopping);
     }
 }

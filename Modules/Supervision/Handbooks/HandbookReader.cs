@@ -49,13 +49,13 @@ public sealed class HandbookReader(
         CancellationToken cancellation
     )
     {
-        var (branch, by) = place;
+        var (branch, actor) = place;
         var (at, parts) = (people.MomentOf(branch, span), await switches.Recent(cancellation));
         var (roster, changes) = (await people.Roster(branch, at), await peopleChanges.Of(branch, span));
         var posts = await people.Posts(branch, span, at);
         HandbookPerson[] inOrder =
         [
-            .. roster.Select(it => Kept(it, by)).OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal),
+            .. roster.Select(it => Kept(it, actor)).OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal),
         ];
         var years = new List<YearLedger>();
         foreach (var year in span.Years.Where(it => it.First <= calendar.DateOf(clock.Now())))
@@ -173,8 +173,8 @@ public sealed class HandbookReader(
     }
 
     /// <summary>The file of somebody who has left is no longer this reader's.</summary>
-    private static HandbookPerson Kept(HandbookPerson person, Actor by) =>
-        DataRights.AuthorizeRolls(by, person.Path) is not null
+    private static HandbookPerson Kept(HandbookPerson person, Actor actor) =>
+        DataRights.AuthorizeRolls(actor, person.Path) is not null
             ? person with
             {
                 JoinedOn = null,

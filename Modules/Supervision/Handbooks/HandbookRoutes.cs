@@ -33,22 +33,22 @@ public sealed class HandbookRoutes : IRoutes
         string id,
         DateOnly? from,
         DateOnly? to,
-        Acting by,
+        Acting acting,
         HandbookReader reader,
         HandbookCheck check,
         HubCalendar calendar,
         TimeProvider clock,
         CancellationToken cancellation
     ) =>
-        await reader.Open(by, id, cancellation) is not { } place ? Rulebook.NotFound
+        await reader.Open(acting, id, cancellation) is not { } place ? Rulebook.NotFound
         : HandbookSpan.Of(from, to, calendar.DateOf(clock.Now())) is not { } span ? HandbookRefusals.Span
-        : await check.Read(by, place, span, cancellation);
+        : await check.Read(acting, place, span, cancellation);
 
     private static async Task<IResult> Export(
         string id,
         DateOnly? from,
         DateOnly? to,
-        Acting by,
+        Acting acting,
         HandbookReader reader,
         WordFiles files,
         Showing showing,
@@ -57,7 +57,7 @@ public sealed class HandbookRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await reader.Open(by, id, cancellation) is not { } place)
+        if (await reader.Open(acting, id, cancellation) is not { } place)
         {
             return Answers.Refused(Rulebook.NotFound);
         }
@@ -74,7 +74,7 @@ public sealed class HandbookRoutes : IRoutes
 
         showing.LookAt([id], $"{span.From:O} {span.To:O}");
 
-        var book = await reader.Read(by, place, span, cancellation);
+        var book = await reader.Read(acting, place, span, cancellation);
         return new Download(
             TypedResults.File(
                 await files.Make(file => HandbookFile.Write(file, book, calendar), book.Pictures, cancellation),
@@ -88,35 +88,35 @@ public sealed class HandbookRoutes : IRoutes
 
     private static async Task<Answer<HandbookPackView>> Progress(
         string id,
-        Acting by,
+        Acting acting,
         HandbookReader reader,
         HandbookPacker packer,
         CancellationToken cancellation
     ) =>
-        await reader.Open(by, id, cancellation) is null
+        await reader.Open(acting, id, cancellation) is null
             ? Rulebook.NotFound
-            : new HandbookPackView(await packer.Read(by, id));
+            : new HandbookPackView(await packer.Read(acting, id));
 
     private static async Task<Answer<HandbookJob>> Pack(
         string id,
         PackHandbooks request,
-        Acting by,
+        Acting acting,
         HandbookReader reader,
         HandbookPacker packer,
         HubCalendar calendar,
         TimeProvider clock
     ) =>
-        await reader.Open(by, id, default) is not { } place ? Rulebook.NotFound
+        await reader.Open(acting, id, default) is not { } place ? Rulebook.NotFound
         : HandbookSpan.Of(request.From, request.To, calendar.DateOf(clock.Now())) is not { } span ? HandbookRefusals.Span
-        : Answers.Either(await packer.Start(by, place.Node, request.RequestId, span));
+        : Answers.Either(await packer.Start(acting, place.Node, request.RequestId, span));
 
-    private static async Task<Answer> Cancel(string id, Acting by, HandbookReader reader, HandbookJobs jobs) =>
-        Answers.Done(await reader.Open(by, id, default) is null ? Rulebook.NotFound : await jobs.Cancel(by, id));
+    private static async Task<Answer> Cancel(string id, Acting acting, HandbookReader reader, HandbookJobs jobs) =>
+        Answers.Done(await reader.Open(acting, id, default) is null ? Rulebook.NotFound : await jobs.Cancel(acting, id));
 
     private static async Task<IResult> Zip(
         string id,
         int? part,
-        Acting by,
+        Acting acting,
         HttpContext context,
         HandbookReader reader,
         HandbookJobs jobs,
@@ -124,12 +124,12 @@ public sealed class HandbookRoutes : IRoutes
         Spool spool
     )
     {
-        if (await reader.Open(by, id, context.RequestAborted) is not { } place)
+        if (await reader.Open(acting, id, context.RequestAborted) is not { } place)
         {
             return Answers.Refused(Rulebook.NotFound);
         }
 
-        if (await jobs.Of(by, id) is not { State: HandbookJobState.Done } job)
+        if (await jobs.Of(acting, id) is not { State: HandbookJobState.Done } job)
         {
             return Answers.Refused(HandbookRefusals.NoZip);
         }

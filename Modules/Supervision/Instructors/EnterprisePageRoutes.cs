@@ -17,7 +17,7 @@ public sealed class EnterprisePageRoutes : IRoutes
 
     private static async Task<Answer<EnterprisePageView>> Read(
         string id,
-        Acting by,
+        Acting acting,
         EnterpriseRegistry enterprises,
         TieQueries ties,
         MassOrganisations masses,
@@ -29,18 +29,18 @@ public sealed class EnterprisePageRoutes : IRoutes
         var tied = await ties.OfEnterprises([id], cancellation);
         if (
             await enterprises.One(id, cancellation) is not { } enterprise
-            || !(Rights.IsOfficerOf(by, enterprise.NodePath) || tied.Any(it => it.Held && it.Member == by.Actor.Member))
+            || !(Rights.IsOfficerOf(acting, enterprise.NodePath) || tied.Any(it => it.Held && it.Member == acting.Actor.Member))
         )
         {
             return Rulebook.NotFound;
         }
 
-        showing.ReadAs(new ListReader(by, enterprise.NodePath));
+        showing.ReadAs(new ListReader(acting, enterprise.NodePath));
         // Instructors see their enterprises, not the members.
         var named = Rights.IsOfficerOf(
-            by.Actor with
+            acting.Actor with
             {
-                Offices = Array.FindAll(by.Actor.Offices, static it => it.Role != Role.Instructor),
+                Offices = Array.FindAll(acting.Actor.Offices, static it => it.Role != Role.Instructor),
             },
             enterprise.NodePath
         );
@@ -49,7 +49,7 @@ public sealed class EnterprisePageRoutes : IRoutes
             named ? await enterprises.Declared(id, cancellation) : [],
             UnitSuggestion.For(await enterprises.Facts(enterprise, cancellation), policy.Value),
             await enterprises.Changes(id, cancellation),
-            enterprise.State == EnterpriseState.Active && TreeRules.AuthorizeBelow(by, enterprise.NodePath) is null,
+            enterprise.State == EnterpriseState.Active && TreeRules.AuthorizeBelow(acting, enterprise.NodePath) is null,
             named,
             tied,
             await ties.Visits(id, cancellation),
@@ -57,7 +57,7 @@ public sealed class EnterprisePageRoutes : IRoutes
         )
         {
             MayReopen =
-                enterprise.State != EnterpriseState.Active && TreeRules.AuthorizeBelow(by, enterprise.NodePath) is null,
+                enterprise.State != EnterpriseState.Active && TreeRules.AuthorizeBelow(acting, enterprise.NodePath) is null,
             MayOwnItsBranch =
                 enterprise is { Cover: UnitCover.Regional, NodeKind: NodeKind.Branch }
                 && await enterprises.Units(enterprise.Node) == 1,

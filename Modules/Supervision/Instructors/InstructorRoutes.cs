@@ -17,7 +17,7 @@ public sealed class InstructorRoutes : IRoutes
         api.MapLazyGet(
                 "/instructors/people",
                 (
-                    Acting by,
+                    Acting acting,
                     CoverageDoor door,
                     TieQueries ties,
                     string? node,
@@ -26,7 +26,7 @@ public sealed class InstructorRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     door.List(
-                        by,
+                        acting,
                         node,
                         async top =>
                         {
@@ -48,7 +48,7 @@ public sealed class InstructorRoutes : IRoutes
         api.MapLazyGet(
                 "/instructors/workers",
                 (
-                    Acting by,
+                    Acting acting,
                     CoverageDoor door,
                     Staffing staffing,
                     string? node,
@@ -56,7 +56,7 @@ public sealed class InstructorRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     door.List(
-                        by,
+                        acting,
                         node,
                         async top =>
                         {
@@ -72,14 +72,14 @@ public sealed class InstructorRoutes : IRoutes
             .Shows(Shown.Office, InstructorActions.Look);
         api.MapLazyGet(
                 "/instructors/handovers",
-                (Acting by, CoverageDoor door, TieQueries ties, string? node, CancellationToken cancellation) =>
-                    door.List(by, node, top => ties.Handovers(top.Path, cancellation), cancellation)
+                (Acting acting, CoverageDoor door, TieQueries ties, string? node, CancellationToken cancellation) =>
+                    door.List(acting, node, top => ties.Handovers(top.Path, cancellation), cancellation)
             )
             .Shows(Shown.Office, InstructorActions.Look);
         api.MapLazyGet(
                 "/instructors/ties",
                 (
-                    Acting by,
+                    Acting acting,
                     CoverageDoor door,
                     TieQueries ties,
                     string? node,
@@ -87,33 +87,33 @@ public sealed class InstructorRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     door.List(
-                        by,
+                        acting,
                         node,
                         async _ =>
                             Array.FindAll(await ties.OfMember(member ?? "", cancellation), it =>
-                                Rights.AuthorizePersonnel(by, it.Path) is null
-                                || Rights.AuthorizePersonnel(by, it.EnterprisePath) is null
+                                Rights.AuthorizePersonnel(acting, it.Path) is null
+                                || Rights.AuthorizePersonnel(acting, it.EnterprisePath) is null
                             ),
                         cancellation
                     )
             )
             .Shows(Shown.Office, InstructorActions.Look);
-        api.MapLazyPost("/nodes/{id}/workers", async (string id, SetWorker request, Acting by, Staffing staffing) =>
-            Answers.Done(await staffing.Set(by, id, request))
+        api.MapLazyPost("/nodes/{id}/workers", async (string id, SetWorker request, Acting acting, Staffing staffing) =>
+            Answers.Done(await staffing.Set(acting, id, request))
         );
         api.MapLazyGet("/me/enterprises", Own).Shows(Shown.Office);
         api.MapLazyGet("/enterprises/{id}/holders", Near).Shows(Shown.Office, InstructorActions.Look);
         api.MapLazyPost("/enterprises/{id}/ties", Tie);
-        api.MapLazyPost("/enterprises/{id}/visits", async (string id, RecordVisit request, Acting by, TieService ties) =>
-            Answers.Done(await ties.Visit(by, id, request))
+        api.MapLazyPost("/enterprises/{id}/visits", async (string id, RecordVisit request, Acting acting, TieService ties) =>
+            Answers.Done(await ties.Visit(acting, id, request))
         );
-        api.MapLazyPost("/ties/{id}/end", async (string id, EndTie request, Acting by, TieService ties) =>
-            Answers.Done(await ties.End(by, id, request))
+        api.MapLazyPost("/ties/{id}/end", async (string id, EndTie request, Acting acting, TieService ties) =>
+            Answers.Done(await ties.End(acting, id, request))
         );
     }
 
     private static async Task<Answer<StaffingView>> Figures(
-        Acting by,
+        Acting acting,
         CoverageDoor door,
         Staffing staffing,
         TieQueries ties,
@@ -122,7 +122,7 @@ public sealed class InstructorRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var (top, refusal) = await door.Figures(by, node, cancellation);
+        var (top, refusal) = await door.Figures(acting, node, cancellation);
         if (top is null)
         {
             return refusal!;
@@ -137,7 +137,7 @@ public sealed class InstructorRoutes : IRoutes
             top.Id,
             top.Name,
             tied.AsOf,
-            Rights.AuthorizePersonnel(by, top.Path) is null,
+            Rights.AuthorizePersonnel(acting, top.Path) is null,
             round.Id,
             places,
             places.Sum(static it => it.Shortfall),
@@ -156,44 +156,44 @@ public sealed class InstructorRoutes : IRoutes
     }
 
     private static async Task<Answer<OwnEnterprisesView>> Own(
-        Acting by,
+        Acting acting,
         TieQueries ties,
         HubCalendar calendar,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
-        var round = await ties.Round(by.Actor.Path, cancellation);
+        var round = await ties.Round(acting.Actor.Path, cancellation);
         return new OwnEnterprisesView(
             calendar.DateOf(clock.Now()),
             round.First,
             round.Last,
-            await ties.OfMember(by.Actor.Member, cancellation),
-            await ties.OfferedTo(by, cancellation)
+            await ties.OfMember(acting.Actor.Member, cancellation),
+            await ties.OfferedTo(acting, cancellation)
         );
     }
 
     private static async Task<Answer<TieHolder[]>> Near(
         string id,
-        Acting by,
+        Acting acting,
         EnterpriseRegistry enterprises,
         TieQueries ties,
         Showing showing,
         CancellationToken cancellation
     ) =>
         await enterprises.One(id, cancellation) is not { } enterprise
-        || Rights.AuthorizePersonnel(by, enterprise.NodePath) is not null
+        || Rights.AuthorizePersonnel(acting, enterprise.NodePath) is not null
             ? Rulebook.NotFound
             : showing.Look(
                 Array.FindAll(await ties.Near(enterprise.NodePath, cancellation), it =>
-                    Rights.AuthorizePersonnel(by, it.Path) is null
+                    Rights.AuthorizePersonnel(acting, it.Path) is null
                 ),
                 enterprise.Node
             );
 
-    private static async Task<Answer<TiedView>> Tie(string id, TieEnterprise request, Acting by, TieService ties)
+    private static async Task<Answer<TiedView>> Tie(string id, TieEnterprise request, Acting acting, TieService ties)
     {
-        var (refusal, result) = await ties.Tie(by, id, request);
+        var (refusal, result) = await ties.Tie(acting, id, request);
         return refusal is not null ? refusal : new TiedView(result == TieService.Overloaded);
     }
 }

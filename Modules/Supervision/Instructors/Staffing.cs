@@ -52,12 +52,12 @@ public sealed class Staffing(
     bool IFigures.AddsUp => false;
 
     /// <summary>By who keeps the files of the node and of the member.</summary>
-    public Task<Refusal?> Set(Actor by, string node, SetWorker request) =>
-        commands.Run(by.Member, request.RequestId, $"worker {node} {request.Member} {request.Ended}", async now =>
+    public Task<Refusal?> Set(Actor actor, string node, SetWorker request) =>
+        commands.Run(actor.Member, request.RequestId, $"worker {node} {request.Member} {request.Ended}", async now =>
         {
             if (
                 await organisation.Node(node, default) is not { } place
-                || Rights.AuthorizePersonnel(by, place.Path) is not null
+                || Rights.AuthorizePersonnel(actor, place.Path) is not null
             )
             {
                 return Rulebook.NotFound;
@@ -77,19 +77,19 @@ public sealed class Staffing(
                         )
                         .Audit(InstructorActions.WorkerEnd, request.Member!, node)
                 : worker is null
-                || Rights.AuthorizePersonnel(by, worker.Path) is not null
+                || Rights.AuthorizePersonnel(actor, worker.Path) is not null
                 || !Rights.IsPartyMember(worker.Category)
                     ? InstructorRefusals.WorkerMember
                     : works is not null
                         ? InstructorRefusals.WorkerPlaced
                         : changes
-                            .Must(Placed(worker.Member, node, now, by.Member))
+                            .Must(Placed(worker.Member, node, now, actor.Member))
                             .Audit(InstructorActions.Worker, worker.Member, node);
         });
 
-    public static Sql Placed(string member, string node, DateTimeOffset since, string by) =>
+    public static Sql Placed(string member, string node, DateTimeOffset since, string actorId) =>
         $"""
-            insert into party_worker (member, node, since, entered_by) values ({member}, {node}, {since}, {by})
+            insert into party_worker (member, node, since, entered_by) values ({member}, {node}, {since}, {actorId})
             on conflict (member, since) do update set node = excluded.node, until = null
             """;
 

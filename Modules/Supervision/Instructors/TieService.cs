@@ -24,8 +24,8 @@ public sealed class TieService(
     /// By who keeps the files of both the enterprise's node and the post's; or by the holder, where the enterprise is
     /// offered to them.
     /// </summary>
-    public Task<CommandOutcome> Tie(Actor by, string id, TieEnterprise request) =>
-        commands.RunFor(by.Member, request.RequestId, $"tie {id} {request.Member}", async now =>
+    public Task<CommandOutcome> Tie(Actor actor, string id, TieEnterprise request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"tie {id} {request.Member}", async now =>
         {
             if (await enterprises.One(id) is not { } enterprise)
             {
@@ -36,17 +36,17 @@ public sealed class TieService(
             var orphans = running
                 .Where(it => !it.Held && (it.Kind == request.Kind || it.Member == request.Member))
                 .ToList();
-            var keeps = Keeps(by, enterprise.NodePath) || orphans.Exists(it => Keeps(by, it.Path));
+            var keeps = Keeps(actor, enterprise.NodePath) || orphans.Exists(it => Keeps(actor, it.Path));
             var isOffered =
-                by.Member == request.Member
+                actor.Member == request.Member
                 && orphans.Count > 0
-                && (await ties.OfferedTo(by)).Any(it => it.Tie.Enterprise == id && it.Tie.Kind == request.Kind);
+                && (await ties.OfferedTo(actor)).Any(it => it.Tie.Enterprise == id && it.Tie.Kind == request.Kind);
             if (!keeps && !isOffered)
             {
                 return
-                    by.Member == request.Member
-                    && by.Offices.Any(it => it.Node == request.Node)
-                    && Rights.IsOfficerOf(by, enterprise.NodePath)
+                    actor.Member == request.Member
+                    && actor.Offices.Any(it => it.Node == request.Node)
+                    && Rights.IsOfficerOf(actor, enterprise.NodePath)
                     ? InstructorRefusals.TieOffer
                     : Rulebook.NotFound;
             }
@@ -56,7 +56,7 @@ public sealed class TieService(
                 || post is null
                 || await organisation.Actor(request.Member ?? "", default) is not { } holder
                 || !holder.Offices.Any(it => it.Node == post.Id && TieSql.KindOf(it.Role) == kind)
-                || !(isOffered || Keeps(by, post.Path))
+                || !(isOffered || Keeps(actor, post.Path))
             )
             {
                 return InstructorRefusals.TiePost;
@@ -75,7 +75,7 @@ public sealed class TieService(
             orphans.ForEach(it => changes.Must(Ended(it.Id, now)).TellPage(it.Node, Notice, id).TellDesk(it.Node));
             var max = (await policies.On(post.Path, calendar.DateOf(now))).TiesMost;
             return changes
-                .Must(Tied(id, holder.Member, kind, post.Id, now, by.Member))
+                .Must(Tied(id, holder.Member, kind, post.Id, now, actor.Member))
                 .Audit(InstructorActions.Tie, holder.Member, $"{id} {kind}")
                 .Tell(holder.Member, Notice, id)
                 .Tell(holder.Member, NoticeKinds.Desk, post.Id)
@@ -83,9 +83,9 @@ public sealed class TieService(
                 .Answer((await ties.OfMember(holder.Member)).Length >= max ? Overloaded : "");
         });
 
-    public Task<Refusal?> End(Actor by, string id, EndTie request) =>
-        commands.Run(by.Member, request.RequestId, $"untie {id}", async now =>
-            await ties.One(id) is not { } tie || !(Keeps(by, tie.Path) || Keeps(by, tie.EnterprisePath))
+    public Task<Refusal?> End(Actor actor, string id, EndTie request) =>
+        commands.Run(actor.Member, request.RequestId, $"untie {id}", async now =>
+            await ties.One(id) is not { } tie || !(Keeps(actor, tie.Path) || Keeps(actor, tie.EnterprisePath))
                 ? Rulebook.NotFound
                 : new Changes()
                     .Must(Ended(id, now))
@@ -98,14 +98,14 @@ public sealed class TieService(
     /// <summary>
     /// By who is tied to the enterprise, or keeps the files of its node. One person's visits count once a day.
     /// </summary>
-    public Task<Refusal?> Visit(Actor by, string id, RecordVisit request) =>
-        commands.Run(by.Member, request.RequestId, $"visit {id} {request.Withdraw:O}", async now =>
+    public Task<Refusal?> Visit(Actor actor, string id, RecordVisit request) =>
+        commands.Run(actor.Member, request.RequestId, $"visit {id} {request.Withdraw:O}", async now =>
         {
             if (
                 await enterprises.One(id) is not { } enterprise
                 || !(
-                    Keeps(by, enterprise.NodePath)
-                    || (await ties.OfEnterprises([id])).Any(it => it.Member == by.Member && it.Held)
+                    Keeps(actor, enterprise.NodePath)
+                    || (await ties.OfEnterprises([id])).Any(it => it.Member == actor.Member && it.Held)
                 )
             )
             {
@@ -113,16 +113,16 @@ public sealed class TieService(
             }
 
             var changes = new Changes()
-                .Tell(by.Member, Notice, id)
-                .Tell(by.Member, NoticeKinds.Desk, enterprise.Node)
+                .Tell(actor.Member, Notice, id)
+                .Tell(actor.Member, NoticeKinds.Desk, enterprise.Node)
                 .TellPage(enterprise.Node, Notice, id);
             return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                 : request.Withdraw is not { } day
-                    ? changes.May(Visited(id, by.Member, calendar.DateOf(now))).Audit(InstructorActions.Visit, id)
+                    ? changes.May(Visited(id, actor.Member, calendar.DateOf(now))).Audit(InstructorActions.Visit, id)
                 : day < (await ties.Round(enterprise.NodePath)).First ? InstructorRefusals.VisitOver
                 : changes
                     .May(
-                        $"delete from enterprise_visit where enterprise = {id} and day = {day} and member = {by.Member}"
+                        $"delete from enterprise_visit where enterprise = {id} and day = {day} and member = {actor.Member}"
                     )
                     .Audit(InstructorActions.Unvisit, id);
         });
@@ -133,11 +133,11 @@ public sealed class TieService(
         TieKind kind,
         string node,
         DateTimeOffset since,
-        string by
+        string actorId
     ) =>
         $"""
             insert into enterprise_tie (id, enterprise, member, kind, node, since, tied_by)
-            values ({Ids.New("i-")}, {enterprise}, {member}, {kind}, {node}, {since}, {by})
+            values ({Ids.New("i-")}, {enterprise}, {member}, {kind}, {node}, {since}, {actorId})
             """;
 
     public static Sql Visited(string enterprise, string member, DateOnly day) =>
@@ -155,5 +155,5 @@ public sealed class TieService(
     private static Sql Ended(string id, DateTimeOffset now) =>
         $"update enterprise_tie set until = {now} where id = {id} and until is null";
 
-    private static bool Keeps(Actor by, string path) => Rights.AuthorizePersonnel(by, path) is null;
+    private static bool Keeps(Actor actor, string path) => Rights.AuthorizePersonnel(actor, path) is null;
 }

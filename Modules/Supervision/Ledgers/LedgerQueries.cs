@@ -28,11 +28,11 @@ public sealed class LedgerQueries(
     private const int YearsOffered = 5;
 
     /// <summary>Those who keep the roster, and an auditor until the last finding is closed.</summary>
-    public async Task<bool> MayRead(Actor by, NodeRow node) =>
-        DataRights.AuthorizeRolls(by, node.Path) is null || await audits.Conducts(by, node.Id);
+    public async Task<bool> MayRead(Actor actor, NodeRow node) =>
+        DataRights.AuthorizeRolls(actor, node.Path) is null || await audits.Conducts(actor, node.Id);
 
     /// <param name="withDecisions">Reading them takes several statements a meeting.</param>
-    public async Task<YearLedger> Read(Actor by, NodeRow node, Period year, bool withDecisions = true)
+    public async Task<YearLedger> Read(Actor actor, NodeRow node, Period year, bool withDecisions = true)
     {
         var lines = await list.Of([node.Id], year);
         var versions = await policies.Versions();
@@ -66,7 +66,7 @@ public sealed class LedgerQueries(
                         )
                 ),
             ],
-            versions.Applies(DutyIds.Dues) ? await Dues(by, node, year) : [],
+            versions.Applies(DutyIds.Dues) ? await Dues(actor, node, year) : [],
             // A step stays with the branch on whose roster the person stood when it was entered.
             [
                 .. await database.Query<LedgerStep>(
@@ -243,7 +243,7 @@ public sealed class LedgerQueries(
     }
 
     /// <summary>A branch's months are those that were owed to it. A committee's are the sums of the dues desk.</summary>
-    private async Task<LedgerDues[]> Dues(Actor by, NodeRow node, Period year)
+    private async Task<LedgerDues[]> Dues(Actor actor, NodeRow node, Period year)
     {
         var today = calendar.DateOf(clock.Now());
         Period[] begun = [.. year.Parts(Cycle.Month).Where(it => it.First <= today)];
@@ -261,7 +261,7 @@ public sealed class LedgerQueries(
         var (months, isBranch) = (new List<LedgerDues>(), node.Kind is NodeKind.Branch or NodeKind.JointBranch);
         foreach (var month in begun.Where(it => !isBranch || own.ContainsKey(it.First)))
         {
-            var sum = await dues.Sum(by, node.Id, month.First);
+            var sum = await dues.Sum(actor, node.Id, month.First);
             var (members, paid, settled) =
                 isBranch && own[month.First] is var it
                     ? (it.Members, it.Paid, it.Members - it.Overdue)

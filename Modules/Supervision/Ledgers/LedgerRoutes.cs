@@ -15,8 +15,8 @@ public sealed class LedgerRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/nodes/{id}/ledger", async (string id, string? year, Acting by, LedgerReader reader) =>
-                Answers.Either(await reader.Read(by, id, year))
+        api.MapLazyGet("/nodes/{id}/ledger", async (string id, string? year, Acting acting, LedgerReader reader) =>
+                Answers.Either(await reader.Read(acting, id, year))
             )
             .Shows(Shown.YearEnd | Shown.Office, LedgerActions.Look);
         api.MapLazyGet("/nodes/{id}/ledger.xlsx", Export).Shows(Shown.YearEnd | Shown.Office, LedgerActions.Export);
@@ -25,14 +25,14 @@ public sealed class LedgerRoutes : IRoutes
     private static async Task<IResult> Export(
         string id,
         string? year,
-        Acting by,
+        Acting acting,
         LedgerReader reader,
         Showing showing,
         HubCalendar calendar,
         HttpContext context
     )
     {
-        var (refusal, ledger) = await reader.Read(by, id, year);
+        var (refusal, ledger) = await reader.Read(acting, id, year);
         if (ledger is null)
         {
             return Answers.Refused(refusal!);
@@ -59,7 +59,7 @@ public sealed class LedgerReader(
 {
     public async Task<(Refusal? Refusal, YearLedger? Ledger)> Read(Actor caller, string id, string? year)
     {
-        if (await archive.Open(caller, id) is not var (node, by) || !await ledgers.MayRead(by, node))
+        if (await archive.Open(caller, id) is not var (node, actor) || !await ledgers.MayRead(actor, node))
         {
             return (Rulebook.NotFound, null);
         }
@@ -72,7 +72,7 @@ public sealed class LedgerReader(
             return (Rulebook.Invalid, null);
         }
 
-        return (null, showing.Look(await ledgers.Read(by, node, period), id, period.Id));
+        return (null, showing.Look(await ledgers.Read(actor, node, period), id, period.Id));
     }
 
     /// <summary>Without the decisions, for a caller that has checked the right and audits the look itself.</summary>

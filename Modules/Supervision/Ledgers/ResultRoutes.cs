@@ -13,21 +13,21 @@ public sealed class ResultRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/results", async Task<Answer<ResultList>> (int? offset, Acting by, ResultService results) =>
-                offset < 0 ? Rulebook.Invalid : await results.OfMember(by.Actor.Member, offset ?? 0)
+        api.MapLazyGet("/results", async Task<Answer<ResultList>> (int? offset, Acting acting, ResultService results) =>
+                offset < 0 ? Rulebook.Invalid : await results.OfMember(acting.Actor.Member, offset ?? 0)
             )
             .Shows(Shown.YearEnd | Shown.Office);
-        api.MapLazyPost("/results", async (EnterResult request, Acting by, ResultService results) =>
-            RecordId.Of(await results.Enter(by, request))
+        api.MapLazyPost("/results", async (EnterResult request, Acting acting, ResultService results) =>
+            RecordId.Of(await results.Enter(acting, request))
         );
         api.MapLazyGet("/results/people", People).Shows(Shown.Roster, ResultActions.Look);
         api.MapLazyPost(
             "/results/{id}/decide",
-            async (string id, DecideResult request, Acting by, ResultService results) =>
-                Answers.Done(await results.Decide(by, id, request))
+            async (string id, DecideResult request, Acting acting, ResultService results) =>
+                Answers.Done(await results.Decide(acting, id, request))
         );
-        api.MapLazyPost("/results/{id}/leave", async (string id, Acting by, ResultService results) =>
-            Answers.Done(await results.Leave(by, id))
+        api.MapLazyPost("/results/{id}/leave", async (string id, Acting acting, ResultService results) =>
+            Answers.Done(await results.Leave(acting, id))
         );
         api.MapLazyGet("/nodes/{id}/results", OfNode).Shows(Shown.YearEnd | Shown.Office, ResultActions.Look);
     }
@@ -35,26 +35,26 @@ public sealed class ResultRoutes : IRoutes
     private static async Task<Answer<ResultList>> OfNode(
         string id,
         int? offset,
-        Acting by,
+        Acting acting,
         NodeArchive archive,
         ResultService results,
         CancellationToken cancellation
     ) =>
-        await archive.Open(by, id, cancellation) is not var (node, reader)
+        await archive.Open(acting, id, cancellation) is not var (node, reader)
         || Rights.AuthorizePersonnel(reader, node.Path) is not null
             ? Rulebook.NotFound
         : offset < 0 ? Rulebook.Invalid
-        : await results.OfNode(by, node, offset ?? 0);
+        : await results.OfNode(acting, node, offset ?? 0);
 
     private static async Task<Answer<ResultPerson[]>> People(
         string? node,
         string? name,
-        Acting by,
+        Acting acting,
         ResultService results,
         Showing showing
     )
     {
-        if (await results.People(by, node, name?.Trim() ?? "") is not var (unit, people))
+        if (await results.People(acting, node, name?.Trim() ?? "") is not var (unit, people))
         {
             return Rulebook.NotFound;
         }

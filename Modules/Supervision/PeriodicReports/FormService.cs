@@ -19,10 +19,10 @@ public sealed class FormService(
     /// <summary>A form without questions is shown this long before it sends itself.</summary>
     internal static readonly TimeSpan Notice = TimeSpan.FromDays(3);
 
-    public Task<CommandOutcome> Issue(Actor by, string id, IssueForm request) =>
-        commands.RunFor(by.Member, request.RequestId, $"issue {id} {request.Period}", async now =>
+    public Task<CommandOutcome> Issue(Actor actor, string id, IssueForm request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"issue {id} {request.Period}", async now =>
         {
-            if (await organisation.Node(id, default) is not { } node || Rights.AuthorizePersonnel(by, node.Path) is not null)
+            if (await organisation.Node(id, default) is not { } node || Rights.AuthorizePersonnel(actor, node.Path) is not null)
             {
                 return Rulebook.NotFound;
             }
@@ -92,19 +92,19 @@ public sealed class FormService(
         });
 
     /// <summary>Ends the series. What was sent stays.</summary>
-    public Task<Refusal?> Withdraw(Actor by, string id, WithdrawForm request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async now =>
-            await book.Form(id) is not { } form || Rights.AuthorizePersonnel(by, form.Path) is not null
+    public Task<Refusal?> Withdraw(Actor actor, string id, WithdrawForm request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now =>
+            await book.Form(id) is not { } form || Rights.AuthorizePersonnel(actor, form.Path) is not null
                 ? Rulebook.NotFound
                 : End(await TellBranches(form), $"series = {form.Series}", now)
                     .Audit(ReportActions.Withdraw, form.Node, id)
         );
 
     /// <summary>The organisation's own reports and the forms that it issued, the latest deadline first.</summary>
-    public async Task<FormList?> List(Actor by, string id, int offset, CancellationToken cancellation = default)
+    public async Task<FormList?> List(Actor actor, string id, int offset, CancellationToken cancellation = default)
     {
         if (
-            await archive.Open(by, id, cancellation) is not var (node, reader)
+            await archive.Open(actor, id, cancellation) is not var (node, reader)
             || Rights.AuthorizePersonnel(reader, node.Path) is not null
         )
         {
@@ -133,16 +133,16 @@ public sealed class FormService(
         );
     }
 
-    public Task<FormView?> Read(Actor by, string id, int offset, CancellationToken cancellation = default) =>
-        Read(by, id, offset, Paging.Default, cancellation);
+    public Task<FormView?> Read(Actor actor, string id, int offset, CancellationToken cancellation = default) =>
+        Read(actor, id, offset, Paging.Default, cancellation);
 
     /// <summary>With every branch, for an export.</summary>
-    public Task<FormView?> ReadAll(Actor by, string id, CancellationToken cancellation) =>
-        Read(by, id, 0, int.MaxValue, cancellation);
+    public Task<FormView?> ReadAll(Actor actor, string id, CancellationToken cancellation) =>
+        Read(actor, id, 0, int.MaxValue, cancellation);
 
-    private async Task<FormView?> Read(Actor by, string id, int offset, int count, CancellationToken cancellation)
+    private async Task<FormView?> Read(Actor actor, string id, int offset, int count, CancellationToken cancellation)
     {
-        if (await book.Form(id) is not { } form || Rights.AuthorizePersonnel(by, form.Path) is not null)
+        if (await book.Form(id) is not { } form || Rights.AuthorizePersonnel(actor, form.Path) is not null)
         {
             return null;
         }

@@ -122,8 +122,8 @@ public sealed class ReportBook(HubDatabase database, Catalogue catalogue) : IFea
     internal static Ratio RatioOf(Definition figure, FiledFigure? filed) =>
         new(figure, filed?.Numerator ?? 0, filed?.Denominator ?? 0);
 
-    /// <param name="by">Null where the report sends itself.</param>
-    internal static Changes Send(ReportForm form, string node, Filling filling, string? by, DateTimeOffset now) =>
+    /// <param name="actorId">Null where the report sends itself.</param>
+    internal static Changes Send(ReportForm form, string node, Filling filling, string? actorId, DateTimeOffset now) =>
         filling
             .Figures.Select(it => (form.Period, Ratio: it))
             .Concat(filling.Adjustments.Select(static it => (it.Period, Ratio: it.Now)))
@@ -131,7 +131,7 @@ public sealed class ReportBook(HubDatabase database, Catalogue catalogue) : IFea
                 new Changes()
                     .TellDesk(node)
                     .Must(
-                        $"update report set sent_at = {now}, sent_by = {by} where form = {form.Id} and node = {node} and sent_at is null"
+                        $"update report set sent_at = {now}, sent_by = {actorId} where form = {form.Id} and node = {node} and sent_at is null"
                     ),
                 (changes, it) =>
                     changes.Must(

@@ -19,54 +19,54 @@ public sealed class ReportRoutes : IRoutes
             async Task<Answer<FormList>> (
                 string id,
                 int? offset,
-                Acting by,
+                Acting acting,
                 FormService forms,
                 CancellationToken cancellation
-            ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.List(by, id, offset ?? 0, cancellation))
+            ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.List(acting, id, offset ?? 0, cancellation))
         );
-        api.MapLazyPost("/nodes/{id}/forms", async (string id, IssueForm request, Acting by, FormService forms) =>
-            RecordId.Of(await forms.Issue(by, id, request))
+        api.MapLazyPost("/nodes/{id}/forms", async (string id, IssueForm request, Acting acting, FormService forms) =>
+            RecordId.Of(await forms.Issue(acting, id, request))
         );
         api.MapLazyGet(
             "/forms/{id}",
             async Task<Answer<FormView>> (
                 string id,
                 int? offset,
-                Acting by,
+                Acting acting,
                 FormService forms,
                 CancellationToken cancellation
-            ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.Read(by, id, offset ?? 0, cancellation))
+            ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.Read(acting, id, offset ?? 0, cancellation))
         );
         api.MapLazyGet("/forms/{id}/answers.xlsx", Export);
-        api.MapLazyPost("/forms/{id}/withdraw", async (string id, WithdrawForm request, Acting by, FormService forms) =>
-            Answers.Done(await forms.Withdraw(by, id, request))
+        api.MapLazyPost("/forms/{id}/withdraw", async (string id, WithdrawForm request, Acting acting, FormService forms) =>
+            Answers.Done(await forms.Withdraw(acting, id, request))
         );
         api.MapLazyGet(
                 "/forms/{id}/reports/{branch}",
-                async (string id, string branch, Acting by, ReportService reports) =>
-                    Answers.Found(await reports.Read(by, id, branch))
+                async (string id, string branch, Acting acting, ReportService reports) =>
+                    Answers.Found(await reports.Read(acting, id, branch))
             )
             .Shows(Shown.Office);
         api.MapLazyPost(
             "/forms/{id}/reports/{branch}",
-            async (string id, string branch, SendReport request, Acting by, ReportService reports) =>
-                Answers.Done(await reports.Send(by, id, branch, request))
+            async (string id, string branch, SendReport request, Acting acting, ReportService reports) =>
+                Answers.Done(await reports.Send(acting, id, branch, request))
         );
         api.MapLazyPost(
             "/forms/{id}/reports/{branch}/correct",
-            async (string id, string branch, CorrectAnswer request, Acting by, ReportService reports) =>
-                Answers.Done(await reports.Correct(by, id, branch, request))
+            async (string id, string branch, CorrectAnswer request, Acting acting, ReportService reports) =>
+                Answers.Done(await reports.Correct(acting, id, branch, request))
         );
     }
 
     private static async Task<IResult> Export(
         string id,
-        Acting by,
+        Acting acting,
         FormService forms,
         HubCalendar calendar,
         CancellationToken cancellation
     ) =>
-        await forms.ReadAll(by, id, cancellation) is { } view
+        await forms.ReadAll(acting, id, cancellation) is { } view
             ? new Download(
                 Results.Bytes(AnswersWorkbook.Write(view, calendar), Workbook.ContentType),
                 "answers.xlsx",

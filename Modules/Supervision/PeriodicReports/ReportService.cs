@@ -17,9 +17,9 @@ public sealed class ReportService(
     TimeProvider clock
 ) : IFeature, IDesk
 {
-    public async Task<ReportView?> Read(Actor by, string id, string branch)
+    public async Task<ReportView?> Read(Actor actor, string id, string branch)
     {
-        if (await Find(by, id, branch) is not var (form, node, sentAt, sentBy))
+        if (await Find(actor, id, branch) is not var (form, node, sentAt, sentBy))
         {
             return null;
         }
@@ -52,19 +52,19 @@ public sealed class ReportService(
             ],
             sentAt,
             sentBy,
-            sentAt is null && await Speaks(by, branch),
+            sentAt is null && await Speaks(actor, branch),
             filling.Stamp
         )
         {
             Amendments = await amendments.Of([.. questions.Select(it => AnswerKey(form, branch, it))]),
-            MayCorrect = sentAt is not null && form.WithdrawnAt is null && await Speaks(by, branch),
+            MayCorrect = sentAt is not null && form.WithdrawnAt is null && await Speaks(actor, branch),
         };
     }
 
-    public Task<Refusal?> Send(Actor by, string id, string branch, SendReport request) =>
-        commands.Run(by.Member, request.RequestId, $"report {id} {branch}", async now =>
+    public Task<Refusal?> Send(Actor actor, string id, string branch, SendReport request) =>
+        commands.Run(actor.Member, request.RequestId, $"report {id} {branch}", async now =>
         {
-            if (await Find(by, id, branch) is not var (form, node, sentAt, sentBy))
+            if (await Find(actor, id, branch) is not var (form, node, sentAt, sentBy))
             {
                 return Rulebook.NotFound;
             }
@@ -72,7 +72,7 @@ public sealed class ReportService(
             if (
                 (
                     sentAt is not null ? ReportRefusals.Sent.After(sentBy)
-                    : !await Speaks(by, branch) ? ReportRefusals.Own
+                    : !await Speaks(actor, branch) ? ReportRefusals.Own
                     : null
                 ) is
                 { } refusal
@@ -102,7 +102,7 @@ public sealed class ReportService(
                     ? ReportRefusals.AnswerTo(wrong.Index, wrong.Kind)
                 : request.Seen is { } seen && seen != filling.Stamp ? ReportRefusals.Changed
                 : answers.Aggregate(
-                    ReportBook.Send(form, branch, filling, by.Member, now).Audit(ReportActions.Send, branch, id),
+                    ReportBook.Send(form, branch, filling, actor.Member, now).Audit(ReportActions.Send, branch, id),
                     (changes, it) =>
                         changes.Must(
                             $"""
@@ -114,16 +114,16 @@ public sealed class ReportService(
         });
 
     /// <summary>The answer changes in every form that asks the same question for that period.</summary>
-    public Task<Refusal?> Correct(Actor by, string id, string branch, CorrectAnswer request) =>
-        commands.Run(by.Member, request.RequestId, $"correct-report {id} {branch} {request.Question}", async now =>
+    public Task<Refusal?> Correct(Actor actor, string id, string branch, CorrectAnswer request) =>
+        commands.Run(actor.Member, request.RequestId, $"correct-report {id} {branch} {request.Question}", async now =>
         {
-            if (await Find(by, id, branch) is not var (form, _, sentAt, _))
+            if (await Find(actor, id, branch) is not var (form, _, sentAt, _))
             {
                 return Rulebook.NotFound;
             }
 
             var refusal =
-                !await Speaks(by, branch) ? ReportRefusals.Own
+                !await Speaks(actor, branch) ? ReportRefusals.Own
                 : sentAt is null ? AmendmentRefusals.Nothing
                 : form.WithdrawnAt is not null ? ReportRefusals.Withdrawn
                 : null;
@@ -165,7 +165,7 @@ public sealed class ReportService(
                     )
                     .TellDesk(branch)
                     .Audit(ReportActions.Correct, branch, id)
-                    .Then(note.By(by, request.Reason, now));
+                    .Then(note.By(actor, request.Reason, now));
         });
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
@@ -234,7 +234,7 @@ public sealed class ReportService(
     /// Null unless the reader keeps the files of the branch, or of the issuer once the report is sent.
     /// </summary>
     private async Task<(ReportForm Form, NodeRow Node, DateTimeOffset? SentAt, string? SentBy)?> Find(
-        Actor by,
+        Actor actor,
         string id,
         string branch
     ) =>
@@ -243,16 +243,16 @@ public sealed class ReportService(
             $"select r.sent_at, m.name from report r left join member m on m.id = r.sent_by where r.form = {id} and r.node = {branch}"
         )
             is [var sent]
-        && await archive.Open(by, branch) is var (node, reader)
+        && await archive.Open(actor, branch) is var (node, reader)
         && (
             Rights.AuthorizePersonnel(reader, node.Path) is null
-            || (sent.At is not null && Rights.AuthorizePersonnel(by, form.Path) is null)
+            || (sent.At is not null && Rights.AuthorizePersonnel(actor, form.Path) is null)
         )
             ? (form, node, sent.At, sent.By)
             : null;
 
-    private async Task<bool> Speaks(Actor by, string branch) =>
+    private async Task<bool> Speaks(Actor actor, string branch) =>
         await database.First<int>(
-            $"select count(*) from node where id = {branch} and id in ({DeskScope.Answered(DeskScope.NodesOf(by))})"
+            $"select count(*) from node where id = {branch} and id in ({DeskScope.Answered(DeskScope.NodesOf(actor))})"
         ) > 0;
 }

@@ -81,10 +81,10 @@ public sealed class ResultService(
     private const int MaxWaiting = 20;
     private static readonly DateOnly Earliest = new(2000, 1, 1);
 
-    public Task<CommandOutcome> Enter(Actor by, EnterResult request) =>
-        commands.RunFor(by.Member, request.RequestId, $"result {request.Node} {request.Day:O}", async now =>
+    public Task<CommandOutcome> Enter(Actor actor, EnterResult request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"result {request.Node} {request.Day:O}", async now =>
         {
-            if (await Unit(by, request.Node) is not { } node)
+            if (await Unit(actor, request.Node) is not { } node)
             {
                 return Rulebook.NotFound;
             }
@@ -96,7 +96,7 @@ public sealed class ResultService(
                 (request.People ?? []).Distinct().ToArray()
             );
             Sql waiting =
-                $"select count(*) from result where entered_by = {by.Member} and state = {ResultState.Waiting}";
+                $"select count(*) from result where entered_by = {actor.Member} and state = {ResultState.Waiting}";
             var refusal =
                 title is null ? ResultRefusals.Title
                 : request.Day is not { } day || day < Earliest || day > calendar.DateOf(now) ? ResultRefusals.Day
@@ -107,7 +107,7 @@ public sealed class ResultService(
                 || await database.First<int>($"select count(*) from {Roster(node)} and m.id in {people}")
                     < people.Length
                     ? ResultRefusals.People
-                : Rights.AuthorizePersonnel(by, node.Path) is not null && await database.First<int>(waiting) >= MaxWaiting
+                : Rights.AuthorizePersonnel(actor, node.Path) is not null && await database.First<int>(waiting) >= MaxWaiting
                     ? ResultRefusals.ResultsWaiting
                 : null;
             return refusal
@@ -115,11 +115,11 @@ public sealed class ResultService(
                     new Changes()
                         .Answer(id)
                         .TellDesk(node.Id)
-                        .Tell(by.Member, Notice, id)
+                        .Tell(actor.Member, Notice, id)
                         .Must(
                             $"""
                             insert into result (id, node, title, day, link, entered_by, at, due_at, state)
-                            values ({id}, {node.Id}, {title}, {request.Day}, {link}, {by.Member}, {now},
+                            values ({id}, {node.Id}, {title}, {request.Day}, {link}, {actor.Member}, {now},
                                 {workingDays.EndOf(now, ConfirmDays)}, {ResultState.Waiting})
                             """
                         ),
@@ -130,14 +130,14 @@ public sealed class ResultService(
                 );
         });
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideResult request) =>
-        commands.Run(by.Member, request.RequestId, $"decide {id} {request.State}", async now =>
+    public Task<Refusal?> Decide(Actor actor, string id, DecideResult request) =>
+        commands.Run(actor.Member, request.RequestId, $"decide {id} {request.State}", async now =>
         {
             var reason = request.State == ResultState.Returned ? Texts.Required(() => request.Reason) : "";
             return await Read($"r.id = {id}", 0) is not { Lines: [var result] }
-                || Rights.AuthorizePersonnel(by, result.Path) is not null
+                || Rights.AuthorizePersonnel(actor, result.Path) is not null
                     ? Rulebook.NotFound
-                : await database.First<int>($"select count(*) from result r where r.id = {id} and {Decides(by)}") == 0
+                : await database.First<int>($"select count(*) from result r where r.id = {id} and {Decides(actor)}") == 0
                     ? ResultRefusals.Secretary
                 : request.State is not (ResultState.Confirmed or ResultState.Returned) ? Rulebook.Invalid
                 : result.State == request.State || result.State == ResultState.Returned ? ResultRefusals.Decided
@@ -154,34 +154,34 @@ public sealed class ResultService(
                         new FlowNotice(Flow.Result, request.State == ResultState.Confirmed, result.Title, "/me/work")
                         {
                             Note = reason,
-                        }.Send([result.EnteredBy], by.Member, now)
+                        }.Send([result.EnteredBy], actor.Member, now)
                     )
                     .Must(
-                        $"update result set state = {request.State}, decided_by = {by.Member}, reason = {reason} where id = {id} and state = {result.State}"
+                        $"update result set state = {request.State}, decided_by = {actor.Member}, reason = {reason} where id = {id} and state = {result.State}"
                     );
         });
 
     /// <summary>有误: somebody who had no part in a result takes their own name off it.</summary>
-    public async Task<Refusal?> Leave(Actor by, string id) =>
-        await database.First<int>($"select count(*) from result_person where result = {id} and member = {by.Member}")
+    public async Task<Refusal?> Leave(Actor actor, string id) =>
+        await database.First<int>($"select count(*) from result_person where result = {id} and member = {actor.Member}")
         == 0
             ? Rulebook.NotFound
             : await commands.Run(
                 new Changes()
-                    .Tell(by.Member, Notice, id)
-                    .May($"delete from result_person where result = {id} and member = {by.Member}"),
-                by.Member
+                    .Tell(actor.Member, Notice, id)
+                    .May($"delete from result_person where result = {id} and member = {actor.Member}"),
+                actor.Member
             );
 
     /// <summary>What the member entered or is named in.</summary>
     public Task<ResultList> OfMember(string member, int offset) => Read(EnteredByOrNaming(member), offset);
 
     /// <summary>The organisation's own results, and those below it that wait for the reader.</summary>
-    public Task<ResultList> OfNode(Actor by, NodeRow node, int offset) =>
+    public Task<ResultList> OfNode(Actor actor, NodeRow node, int offset) =>
         Read(
             node.EndedAt is null
                 ? (Sql)
-                    $"r.node in ({DeskScope.Answered([node.Id])}) and (r.node = {node.Id} or (r.state = {ResultState.Waiting} and {Decides(by)}))"
+                    $"r.node in ({DeskScope.Answered([node.Id])}) and (r.node = {node.Id} or (r.state = {ResultState.Waiting} and {Decides(actor)}))"
                 : (Sql)$"{IsOf(node.Id)} and r.state <> {ResultState.Waiting}",
             offset
         );
@@ -202,11 +202,11 @@ public sealed class ResultService(
 
     /// <summary>Whom a result of this unit can name; null where the caller cannot enter one for it.</summary>
     public async Task<(NodeRow Node, IReadOnlyList<ResultPerson> People)?> People(
-        Actor by,
+        Actor actor,
         string? unit,
         string name
     ) =>
-        await Unit(by, unit) is not { } node
+        await Unit(actor, unit) is not { } node
             ? null
             : (
                 node,
@@ -259,8 +259,8 @@ public sealed class ResultService(
     private static Sql IsOf(string node) => $"(r.node = {node} or r.merged_from = {node})";
 
     /// <summary>The secretary or a deputy; the level above where there is neither.</summary>
-    private static Sql Decides(Actor by) =>
-        $"r.node in ({DeskScope.Answered([.. by.Offices.Where(static it => it.Role is Role.Secretary or Role.Deputy).Select(static it => it.Node).Intersect(DeskScope.NodesOf(by))])})";
+    private static Sql Decides(Actor actor) =>
+        $"r.node in ({DeskScope.Answered([.. actor.Offices.Where(static it => it.Role is Role.Secretary or Role.Deputy).Select(static it => it.Node).Intersect(DeskScope.NodesOf(actor))])})";
 
     private static Sql EnteredByOrNaming(string member) =>
         $"r.id in (select id from result where entered_by = {member} union select result from result_person where member = {member})";
@@ -269,10 +269,10 @@ public sealed class ResultService(
         $"node n join member m on m.node = n.id where n.path >= {node.Path} and n.path < {Paths.End(node.Path)}";
 
     /// <summary>A group's results are its branch's.</summary>
-    private async Task<NodeRow?> Unit(Actor by, string? id) =>
-        await organisation.Node(id ?? by.Branch.Id, default) switch
+    private async Task<NodeRow?> Unit(Actor actor, string? id) =>
+        await organisation.Node(id ?? actor.Branch.Id, default) switch
         {
-            { } node when id is not null && Rights.AuthorizePersonnel(by, node.Path) is not null => null,
+            { } node when id is not null && Rights.AuthorizePersonnel(actor, node.Path) is not null => null,
             { Kind: NodeKind.Group, Parent: { } branch } => await organisation.Node(branch, default),
             var node => node,
         };

@@ -39,10 +39,10 @@ public sealed record FileTerm(
 public sealed class FileTerms(HubDatabase database, TimeProvider clock) : IFeature
 {
     /// <summary>None where the file is not there for the reader.</summary>
-    public async Task<FileTerm[]> Of(Actor by, string member) =>
+    public async Task<FileTerm[]> Of(Actor actor, string member) =>
         [
             .. (await database.Query<FileTerm>($"{Select} and o.member = {member} order by o.since, n.name")).Where(
-                it => member == by.Member || it.IsUnder(by)
+                it => member == actor.Member || it.IsUnder(actor)
             ),
         ];
 
@@ -50,14 +50,14 @@ public sealed class FileTerms(HubDatabase database, TimeProvider clock) : IFeatu
     /// The reader's own terms, and those of the last two years under them: right below, or anywhere below if a name is
     /// looked for.
     /// </summary>
-    public async Task<FileTerm[]> List(Actor by, string name, int from, CancellationToken cancellation)
+    public async Task<FileTerm[]> List(Actor actor, string name, int from, CancellationToken cancellation)
     {
         var below = DeskScope
-            .PathsOf(by)
+            .PathsOf(actor)
             .Aggregate((Sql)$"1 = 0", static (any, path) =>
                 $"{any} or (n.path >= {path} and n.path < {Paths.End(path)})"
             );
-        Sql near = $"o.node in ({DeskScope.Near(DeskScope.NodesOf(by))})";
+        Sql near = $"o.node in ({DeskScope.Near(DeskScope.NodesOf(actor))})";
         var since = clock.Now().AddYears(-2);
         return
         [
@@ -67,13 +67,13 @@ public sealed class FileTerms(HubDatabase database, TimeProvider clock) : IFeatu
                     {Select} and coalesce(o.ended_at, {long.MaxValue}) > {since} and (m.name like {Like.Word(
                         name
                     )} escape '!' or n.name like {Like.Word(name)} escape '!')
-                        and (o.member = {by.Member} or ({(name.Length == 0 ? near : below)}))
-                    order by case when o.member = {by.Member} then 0 else 1 end, n.name, n.id, o.since desc, o.member
+                        and (o.member = {actor.Member} or ({(name.Length == 0 ? near : below)}))
+                    order by case when o.member = {actor.Member} then 0 else 1 end, n.name, n.id, o.since desc, o.member
                     """,
                     cancellation
                 )
             )
-                .Where(it => it.Member == by.Member || it.IsUnder(by))
+                .Where(it => it.Member == actor.Member || it.IsUnder(actor))
                 .Skip(from)
                 .Take(Paging.Default),
         ];

@@ -107,11 +107,11 @@ public sealed class Goals(
 
     private DateOnly Today => calendar.DateOf(clock.Now());
 
-    public Task<Refusal?> Propose(Actor by, string member, ProposeGoal request) =>
-        commands.Run(by.Member, request.RequestId, $"goal {member} {request.Year}", async now =>
+    public Task<Refusal?> Propose(Actor actor, string member, ProposeGoal request) =>
+        commands.Run(actor.Member, request.RequestId, $"goal {member} {request.Year}", async now =>
         {
             Sql count = $"select count(*) from goal where member = {member} and year = {request.Year}";
-            if ((await terms.Of(by, member)).LastOrDefault(it => it.Node == request.Node) is not { } term)
+            if ((await terms.Of(actor, member)).LastOrDefault(it => it.Node == request.Node) is not { } term)
             {
                 return Rulebook.NotFound;
             }
@@ -121,17 +121,17 @@ public sealed class Goals(
                 : text is null ? AssessmentRefusals.Text
                 : proof is null ? TaskRefusals.Proof
                 : await database.First<long>(count) >= Max ? SecretaryFileRefusals.MaxGoals
-                : Tell(term, by)
+                : Tell(term, actor)
                     .Audit(SecretaryFileActions.Goal, member, id)
-                    .Must(Proposed(id, term, request.Year, text, proof, by.Member, now));
+                    .Must(Proposed(id, term, request.Year, text, proof, actor.Member, now));
         });
 
-    public Task<Refusal?> Step(Actor by, string id, StepGoal request) =>
-        commands.Run(by.Member, request.RequestId, $"goal {id} {request.Step}", async now =>
+    public Task<Refusal?> Step(Actor actor, string id, StepGoal request) =>
+        commands.Run(actor.Member, request.RequestId, $"goal {id} {request.Step}", async now =>
         {
             if (
                 await Where($"g.id = {id}") is not [var goal]
-                || TermOf(goal, await terms.Of(by, goal.Member)) is not { } term
+                || TermOf(goal, await terms.Of(actor, goal.Member)) is not { } term
             )
             {
                 return Rulebook.NotFound;
@@ -141,40 +141,40 @@ public sealed class Goals(
             var refusal =
                 request.Step is not { } step ? Rulebook.Invalid
                 : goal.Version != request.Version ? AssessmentRefusals.Second
-                : Validate(by, goal, term, step)
+                : Validate(actor, goal, term, step)
                     ?? (
                         step is not (GoalStep.Agree or GoalStep.Withdraw) && text is null ? AssessmentRefusals.Text
                         : step is GoalStep.Mark or GoalStep.CorrectMark && request.Mark is null ? Rulebook.Invalid
                         : null
                     );
             Sql same = $"where id = {id} and version = {goal.Version}";
-            var changes = Tell(term, by).Audit(SecretaryFileActions.Goal, goal.Member, $"{id} {request.Step}");
+            var changes = Tell(term, actor).Audit(SecretaryFileActions.Goal, goal.Member, $"{id} {request.Step}");
             return refusal is not null
                 ? refusal
                 : request.Step switch
                 {
                     GoalStep.Agree => changes
-                        .Must($"update goal set version = version + 1, agreed_by = {by.Member} {same}")
-                        .Then(NoticeOf(goal, FlowEvent.Granted).Send([goal.ProposedBy], by.Member, now)),
+                        .Must($"update goal set version = version + 1, agreed_by = {actor.Member} {same}")
+                        .Then(NoticeOf(goal, FlowEvent.Granted).Send([goal.ProposedBy], actor.Member, now)),
                     GoalStep.Withdraw => changes
                         .Must($"delete from goal {same}")
-                        .Then(NoticeOf(goal, FlowEvent.Declined).Send([goal.ProposedBy], by.Member, now)),
+                        .Then(NoticeOf(goal, FlowEvent.Declined).Send([goal.ProposedBy], actor.Member, now)),
                     GoalStep.Mark => changes
                         .Must(
-                            $"update goal set version = version + 1, mark = {request.Mark}, reason = {text}, marked_by = {by.Member} {same}"
+                            $"update goal set version = version + 1, mark = {request.Mark}, reason = {text}, marked_by = {actor.Member} {same}"
                         )
-                        .Then(NoticeOf(goal, FlowEvent.Answered).Send([goal.Member], by.Member, now)),
+                        .Then(NoticeOf(goal, FlowEvent.Answered).Send([goal.Member], actor.Member, now)),
                     GoalStep.Reopen => changes
                         .Must($"update goal set version = version + 1, agreed_by = null {same}")
-                        .Then(Note(AmendmentKind.GoalAgreement, goal).By(by, text, now)),
+                        .Then(Note(AmendmentKind.GoalAgreement, goal).By(actor, text, now)),
                     GoalStep.CorrectMark => changes
                         .Must(
                             $"""
                             update goal set version = version + 1, mark = {request.Mark}, reason = {text},
-                                marked_by = {by.Member}, reply = null {same}
+                                marked_by = {actor.Member}, reply = null {same}
                             """
                         )
-                        .Then(Note(AmendmentKind.GoalMark, goal).By(by, text, now)),
+                        .Then(Note(AmendmentKind.GoalMark, goal).By(actor, text, now)),
                     _ => changes.Must($"update goal set version = version + 1, reply = {text} {same}"),
                 };
         });
@@ -202,18 +202,18 @@ public sealed class Goals(
         int year,
         string text,
         Proof proof,
-        string by,
+        string actorId,
         DateTimeOffset at
     ) =>
         $"""
             insert into goal (id, member, node, role, year, text, proof, subject, origin, target, version, proposed_by,
                 at)
             select {id}, {term.Member}, {term.Node}, {term.Role}, {year}, {text}, {proof.Kind}, {proof.Subject},
-                {proof.Origin}, {proof.Target}, 0, {by}, {at}
+                {proof.Origin}, {proof.Target}, 0, {actorId}, {at}
             where (select count(*) from goal where member = {term.Member} and year = {year}) < {Max}
             """;
 
-    internal async Task<GoalView[]> Of(Actor by, FileTerm[] visible, int year, CancellationToken cancellation)
+    internal async Task<GoalView[]> Of(Actor actor, FileTerm[] visible, int year, CancellationToken cancellation)
     {
         var goals = (await Where($"g.member = {visible[0].Member} and g.year = {year}"))
             .Select(it => (Goal: it, Term: TermOf(it, visible)))
@@ -241,7 +241,7 @@ public sealed class Goals(
                     it.Goal.Reason,
                     it.Goal.MarkedBy,
                     it.Goal.Reply,
-                    [.. Enum.GetValues<GoalStep>().Where(step => Validate(by, it.Goal, it.Term!, step) is null)]
+                    [.. Enum.GetValues<GoalStep>().Where(step => Validate(actor, it.Goal, it.Term!, step) is null)]
                 )
                 {
                     Amendments = [.. amended[it.Goal.Id]],
@@ -250,9 +250,9 @@ public sealed class Goals(
         ];
     }
 
-    internal Refusal? Validate(Actor by, Goal goal, FileTerm term, GoalStep step)
+    internal Refusal? Validate(Actor actor, Goal goal, FileTerm term, GoalStep step)
     {
-        var (isOwn, isAgreed) = (by.Member == goal.Member, goal.AgreedBy is not null);
+        var (isOwn, isAgreed) = (actor.Member == goal.Member, goal.AgreedBy is not null);
         return step switch
         {
             GoalStep.Agree => isAgreed ? SecretaryFileRefusals.GoalStage
@@ -301,7 +301,7 @@ public sealed class Goals(
             Page = $"{goal.Member}/{goal.Year}",
         };
 
-    private static Changes Tell(FileTerm term, Actor by) => Oversight.Tell([term.Node], term.Member, by.Member);
+    private static Changes Tell(FileTerm term, Actor actor) => Oversight.Tell([term.Node], term.Member, actor.Member);
 
     /// <summary>The days of the year on which the person held the post.</summary>
     private ProofScope ScopeOf(FileTerm term, int year) =>

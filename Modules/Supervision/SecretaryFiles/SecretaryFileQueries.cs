@@ -21,13 +21,13 @@ public sealed class SecretaryFileQueries(
     private DateOnly Today => calendar.DateOf(clock.Now());
 
     public async Task<SecretaryFile?> Read(
-        Actor by,
+        Actor actor,
         string member,
         int? requested,
         CancellationToken cancellation = default
     )
     {
-        var all = await terms.Of(by, member);
+        var all = await terms.Of(actor, member);
         var years = Years(all);
         var year = requested ?? years.FirstOrDefault(it => it <= Today.Year);
         if (!years.Contains(year))
@@ -59,7 +59,7 @@ public sealed class SecretaryFileQueries(
             year,
             years,
             clock.Now(),
-            member == by.Member,
+            member == actor.Member,
             led.Length > 0,
             all,
             [.. (await duties.Gatherings(nodes, period, cancellation)).Where(it => Led(it.Node, it.Day))],
@@ -69,7 +69,7 @@ public sealed class SecretaryFileQueries(
             [.. visits.Where(it => held.Any(term => term.Holds(it.Day, calendar)))],
             [.. audits.Where(it => Led(it.Node, it.Day))],
             await Ratings(member, year, led),
-            await goals.Of(by, all, year, cancellation),
+            await goals.Of(actor, all, year, cancellation),
             [.. all.Where(it => goals.IsAgreeing(it, year))],
             led.Length > 0 && IsDrafted(year) ? await Words(member, year) : null,
             [

@@ -22,49 +22,49 @@ public sealed class SecretaryFileRoutes : IRoutes
             .Produces<Stream>(contentType: DebriefDocument.ContentType);
         api.MapLazyPost(
             "/secretary-files/{id}/debrief",
-            async (string id, WriteDebrief request, Acting by, SecretaryFileService files) =>
-                Answers.Done(await files.Write(by, id, request))
+            async (string id, WriteDebrief request, Acting acting, SecretaryFileService files) =>
+                Answers.Done(await files.Write(acting, id, request))
         );
         api.MapLazyPost(
             "/secretary-files/{id}/objections",
-            async (string id, ObjectToFile request, Acting by, SecretaryFileService files) =>
-                Answers.Done(await files.Object(by, id, request))
+            async (string id, ObjectToFile request, Acting acting, SecretaryFileService files) =>
+                Answers.Done(await files.Object(acting, id, request))
         );
         api.MapLazyPost(
             "/file-objections/{id}/answer",
-            async (string id, AnswerObjection request, Acting by, SecretaryFileService files) =>
-                Answers.Done(await files.Answer(by, id, request))
+            async (string id, AnswerObjection request, Acting acting, SecretaryFileService files) =>
+                Answers.Done(await files.Answer(acting, id, request))
         );
-        api.MapLazyPost("/secretary-files/{id}/goals", async (string id, ProposeGoal request, Acting by, Goals goals) =>
-            Answers.Done(await goals.Propose(by, id, request))
+        api.MapLazyPost("/secretary-files/{id}/goals", async (string id, ProposeGoal request, Acting acting, Goals goals) =>
+            Answers.Done(await goals.Propose(acting, id, request))
         );
-        api.MapLazyPost("/goals/{id}/steps", async (string id, StepGoal request, Acting by, Goals goals) =>
-            Answers.Done(await goals.Step(by, id, request))
+        api.MapLazyPost("/goals/{id}/steps", async (string id, StepGoal request, Acting acting, Goals goals) =>
+            Answers.Done(await goals.Step(acting, id, request))
         );
     }
 
     private static async Task<Answer<FileTerm[]>> List(
         string? name,
         int? from,
-        Acting by,
+        Acting acting,
         FileTerms terms,
         Showing showing,
         CancellationToken cancellation
     )
     {
-        var found = await terms.List(by, name ?? "", from ?? 0, cancellation);
-        return showing.Look(found, found.Any(it => it.Member != by.Actor.Member) ? by.Actor.Offices[0].Node : null);
+        var found = await terms.List(acting, name ?? "", from ?? 0, cancellation);
+        return showing.Look(found, found.Any(it => it.Member != acting.Actor.Member) ? acting.Actor.Offices[0].Node : null);
     }
 
     private static async Task<Answer<SecretaryFile>> Read(
         string id,
         int? year,
-        Acting by,
+        Acting acting,
         SecretaryFileQueries files,
         Showing showing,
         CancellationToken cancellation
     ) =>
-        await files.Read(by, id, year, cancellation) is not { } file
+        await files.Read(acting, id, year, cancellation) is not { } file
             ? Rulebook.NotFound
             : showing.Look(file, file.IsOwn ? null : id, $"{file.Year}");
 
@@ -72,7 +72,7 @@ public sealed class SecretaryFileRoutes : IRoutes
         string id,
         int? year,
         bool? prompts,
-        Acting by,
+        Acting acting,
         SecretaryFileQueries files,
         SecretaryFileService service,
         Showing showing,
@@ -80,7 +80,7 @@ public sealed class SecretaryFileRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var file = await files.Read(by, id, year, cancellation);
+        var file = await files.Read(acting, id, year, cancellation);
         var refusal =
             file is not { IsSecretary: true } ? Rulebook.NotFound
             : file.Debrief is null ? SecretaryFileRefusals.DebriefEarly

@@ -20,10 +20,10 @@ public sealed class SecretaryFileService(
 {
     internal const int AnswerDays = 5;
 
-    public Task<Refusal?> Write(Actor by, string member, WriteDebrief request) =>
-        commands.Run(by.Member, request.RequestId, $"debrief {request.Year} {request.Part}", async now =>
+    public Task<Refusal?> Write(Actor actor, string member, WriteDebrief request) =>
+        commands.Run(actor.Member, request.RequestId, $"debrief {request.Year} {request.Part}", async now =>
         {
-            var (refusal, held) = await Own(by, member, request.Year);
+            var (refusal, held) = await Own(actor, member, request.Year);
             var text = Texts.Optional(() => request.Text);
             return refusal is not null ? refusal
                 : held.All(static it => it.Role != Role.Secretary) || request.Part is null ? Rulebook.Invalid
@@ -55,10 +55,10 @@ public sealed class SecretaryFileService(
             file.Member
         );
 
-    public Task<Refusal?> Object(Actor by, string member, ObjectToFile request) =>
-        commands.Run(by.Member, request.RequestId, $"object {request.Year} {request.Figure}", async now =>
+    public Task<Refusal?> Object(Actor actor, string member, ObjectToFile request) =>
+        commands.Run(actor.Member, request.RequestId, $"object {request.Year} {request.Figure}", async now =>
         {
-            var (refusal, held) = await Own(by, member, request.Year);
+            var (refusal, held) = await Own(actor, member, request.Year);
             var id = Ids.New("fo-");
             return refusal is not null ? refusal
                 : request.Figure is null ? Rulebook.Invalid
@@ -83,14 +83,14 @@ public sealed class SecretaryFileService(
                     );
         });
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerObjection request) =>
-        commands.Run(by.Member, request.RequestId, $"answer {id}", async now => await files.Objections($"j.id = {id}")
+    public Task<Refusal?> Answer(Actor actor, string id, AnswerObjection request) =>
+        commands.Run(actor.Member, request.RequestId, $"answer {id}", async now => await files.Objections($"j.id = {id}")
                 is not [var it]
-            || (await terms.Of(by, it.Member)).FirstOrDefault(held => held.Node == it.Node) is not { } term
+            || (await terms.Of(actor, it.Member)).FirstOrDefault(held => held.Node == it.Node) is not { } term
                 ? Rulebook.NotFound
-            : Approval.Bars(by, it.Member) ? RightRefusals.SuperiorOnly
+            : Approval.Bars(actor, it.Member) ? RightRefusals.SuperiorOnly
             : it.Answer is not null ? AssessmentRefusals.Second
-            : ApprovalOf(term, await EnteredBy(it)).Check(by) is { } refusal ? refusal
+            : ApprovalOf(term, await EnteredBy(it)).Check(actor) is { } refusal ? refusal
             : Texts.Required(() => request.Text) is not { } text ? AssessmentRefusals.Text
             : Oversight
                 .Tell([it.Node], it.Member)
@@ -103,11 +103,11 @@ public sealed class SecretaryFileService(
                     )
                     {
                         Note = text,
-                    }.Send([it.Member], by.Member, now)
+                    }.Send([it.Member], actor.Member, now)
                 )
                 .Audit(SecretaryFileActions.Answer, it.Member, id)
                 .Must(
-                    $"update file_objection set answer = {text}, answered_by = {by.Member}, answered_at = {now} where id = {id} and answered_at is null"
+                    $"update file_objection set answer = {text}, answered_by = {actor.Member}, answered_at = {now} where id = {id} and answered_at is null"
                 ));
 
     /// <param name="enteredBy">Those who entered the figure that is objected to.</param>
@@ -115,7 +115,7 @@ public sealed class SecretaryFileService(
         new(Flow.FileObjection, SecretaryFileRefusals.ObjectionEntered)
         {
             Authors = [.. enteredBy],
-            Officer = by => term.IsUnder(by) ? null : RightRefusals.SuperiorOnly,
+            Officer = actor => term.IsUnder(actor) ? null : RightRefusals.SuperiorOnly,
         };
 
     /// <summary>Goals to agree or mark, objections to answer, and in December the reader's own debrief.</summary>
@@ -230,11 +230,11 @@ public sealed class SecretaryFileService(
             _ => [],
         };
 
-    private async Task<(Refusal? Refusal, FileTerm[] Held)> Own(Actor by, string member, int year)
+    private async Task<(Refusal? Refusal, FileTerm[] Held)> Own(Actor actor, string member, int year)
     {
-        var all = await terms.Of(by, member);
+        var all = await terms.Of(actor, member);
         return all.Length == 0 ? (Rulebook.NotFound, [])
-            : member != by.Member ? (SecretaryFileRefusals.FileOwnOnly, [])
+            : member != actor.Member ? (SecretaryFileRefusals.FileOwnOnly, [])
             : files.Years(all).Contains(year) ? (null, files.In(all, year))
             : (Rulebook.Invalid, []);
     }

@@ -17,36 +17,36 @@ public sealed class Candidates(
     private const int MaxStrangers = 1_000;
     internal const int DisputeDays = 5;
 
-    /// <param name="by">
+    /// <param name="actor">
     /// Null for somebody without an account. They are compared with the other candidates only, never with the roster.
     /// </param>
-    public Task<Refusal?> Apply(Actor? by, string id, EnterSelection request) =>
-        commands.Run(by?.Member ?? PersonalLink.Hash(request.Link), request.RequestId, $"apply {id}", now =>
-            Enter(id, request, request.Link is null ? by : null, null, now)
+    public Task<Refusal?> Apply(Actor? actor, string id, EnterSelection request) =>
+        commands.Run(actor?.Member ?? PersonalLink.Hash(request.Link), request.RequestId, $"apply {id}", now =>
+            Enter(id, request, request.Link is null ? actor : null, null, now)
         );
 
     /// <summary>
     /// An officer recommends a member whose files they keep, or somebody without an account, to whom they hand the
     /// link.
     /// </summary>
-    public Task<Refusal?> Recommend(Actor by, string id, EnterSelection request) =>
-        commands.Run(by.Member, request.RequestId, $"recommend {id} {request.Member}", async now =>
+    public Task<Refusal?> Recommend(Actor actor, string id, EnterSelection request) =>
+        commands.Run(actor.Member, request.RequestId, $"recommend {id} {request.Member}", async now =>
         {
             var member = request.Member is null ? null : await organisation.Actor(request.Member, default);
-            return DeskScope.NodesOf(by).Length == 0 ? RightRefusals.PersonnelOnly
-                : request.Member is not null && (member is null || Rights.AuthorizePersonnel(by, member.Path) is not null)
+            return DeskScope.NodesOf(actor).Length == 0 ? RightRefusals.PersonnelOnly
+                : request.Member is not null && (member is null || Rights.AuthorizePersonnel(actor, member.Path) is not null)
                     ? Rulebook.NotFound
-                : Approval.Bars(by, request.Member) ? SelectionRefusals.Self
+                : Approval.Bars(actor, request.Member) ? SelectionRefusals.Self
                 : new Changes()
                     .Audit(SelectionActions.Recommend, id)
-                    .Then(await Enter(id, request, member, by.Member, now));
+                    .Then(await Enter(id, request, member, actor.Member, now));
         });
 
-    public async Task<Refusal?> Take(Actor? by, TakeCandidateStep request)
+    public async Task<Refusal?> Take(Actor? actor, TakeCandidateStep request)
     {
         Sql own =
-            request.Link is null && by is not null
-                ? (Sql)$"a.member = {by.Member} and a.id = {request.Application ?? ""}"
+            request.Link is null && actor is not null
+                ? (Sql)$"a.member = {actor.Member} and a.id = {request.Application ?? ""}"
                 : $"a.link = {PersonalLink.Hash(request.Link)}";
         return await store.Applications(own) is not [var known]
             ? ContactRefusals.LinkInvalid

@@ -22,8 +22,8 @@ public sealed record UndecideCandidate(
 /// <summary>The committee corrects its own steps while the selection is open. The candidate reads each correction.</summary>
 public sealed class SelectionAmendments(CommandRunner commands, SelectionStore store) : IFeature
 {
-    public Task<Refusal?> CorrectScore(Actor by, string id, CorrectTestScore request) =>
-        Run(by, id, request.RequestId, SelectionActions.CorrectScore, request.Application, (it, application, now) =>
+    public Task<Refusal?> CorrectScore(Actor actor, string id, CorrectTestScore request) =>
+        Run(actor, id, request.RequestId, SelectionActions.CorrectScore, request.Application, (it, application, now) =>
             it.Questions.Length > 0
             || Array.Find(application.Scores, static one => one.Part == ScorePart.Test) is not { } given
                 ? AmendmentRefusals.Nothing
@@ -35,45 +35,45 @@ public sealed class SelectionAmendments(CommandRunner commands, SelectionStore s
             : new Changes()
                 .Must(
                     $"""
-                    update selection_score set score = {edit.Score}, given_by = {by.Member}, at = {now}
+                    update selection_score set score = {edit.Score}, given_by = {actor.Member}, at = {now}
                     where application = {application.Id} and part = {ScorePart.Test}
                     """
                 )
                 .Then(
                     (Note(AmendmentKind.TestScore, it, application) with { Was = $"{given.Score}" }).By(
-                        by,
+                        actor,
                         request.Reason,
                         now
                     )
                 )
         );
 
-    public Task<Refusal?> Undecide(Actor by, string id, UndecideCandidate request) =>
-        Run(by, id, request.RequestId, SelectionActions.Undecide, request.Application, (it, application, now) =>
+    public Task<Refusal?> Undecide(Actor actor, string id, UndecideCandidate request) =>
+        Run(actor, id, request.RequestId, SelectionActions.Undecide, request.Application, (it, application, now) =>
             application.CommitteeYes is null
                 ? AmendmentRefusals.Nothing
                 : new Changes()
                     .Must($"update selection_application set committee_yes = null where id = {application.Id}")
-                    .Then(Note(AmendmentKind.CandidateDecision, it, application).By(by, request.Reason, now))
+                    .Then(Note(AmendmentKind.CandidateDecision, it, application).By(actor, request.Reason, now))
         );
 
     private static DecisionRecord Note(AmendmentKind kind, Selection it, Application application) =>
         new(kind, application.Id, it.Title) { Members = application.Member is { } member ? [member] : [] };
 
     private Task<Refusal?> Run(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string action,
         string? requested,
         Func<Selection, Application, DateTimeOffset, Changes> decide
-    ) => commands.Run(by.Member, request, $"{id} {action} {requested}", async now => await store.One(id) is not { } it
-            || !await store.IsRunBy(by, it)
+    ) => commands.Run(actor.Member, request, $"{id} {action} {requested}", async now => await store.One(id) is not { } it
+            || !await store.IsRunBy(actor, it)
             || await store.Application(it, requested) is not { } application
                 ? Rulebook.NotFound
             : it.State != SelectionState.Open ? SelectionRefusals.EndedSince
             : (await store.Step(it, application.Member, now))
-                .Tell(by.Member, Parties.Notice, id)
+                .Tell(actor.Member, Parties.Notice, id)
                 .Audit(action, id, application.Id)
                 .Then(decide(it, application, now)));
 }

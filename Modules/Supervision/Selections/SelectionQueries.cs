@@ -34,8 +34,8 @@ public sealed class SelectionQueries(
     public async Task<SelectionPost?> Post(string id) => await store.One(id) is { } it ? PostOf(it) : null;
 
     /// <summary>Those of the organisations whose files the officer keeps. They name nobody.</summary>
-    public async Task<SelectionPost[]> Of(Actor by, int skip) =>
-        [.. (await store.Where($"({Parties.Kept(by)})", Paging.Default, skip)).Select(PostOf)];
+    public async Task<SelectionPost[]> Of(Actor actor, int skip) =>
+        [.. (await store.Where($"({Parties.Kept(actor)})", Paging.Default, skip)).Select(PostOf)];
 
     public async Task<OwnSelections> Own(string member) =>
         new(
@@ -56,15 +56,15 @@ public sealed class SelectionQueries(
     /// <summary>
     /// Null for all but the committee and, while it runs, the examiners. An examiner sees only those whom they score.
     /// </summary>
-    public async Task<SelectionDesk?> Desk(Actor by, string id)
+    public async Task<SelectionDesk?> Desk(Actor actor, string id)
     {
         if (await store.One(id) is not { } it)
         {
             return null;
         }
 
-        var runs = await store.IsRunBy(by, it);
-        if (!runs && (it.State != SelectionState.Open || it.PartOf(by.Member) is null))
+        var runs = await store.IsRunBy(actor, it);
+        if (!runs && (it.State != SelectionState.Open || it.PartOf(actor.Member) is null))
         {
             return null;
         }
@@ -81,7 +81,7 @@ public sealed class SelectionQueries(
         var applications = await store.Applications($"a.selection = {id}");
         var amended = await amendments.OfEach(runs ? applications.Select(static one => one.Id) : []);
         var candidates = applications
-            .Where(one => runs || one.Awaits(it, by.Member) || one.Scores.Any(score => score.GivenBy == by.Member))
+            .Where(one => runs || one.Awaits(it, actor.Member) || one.Scores.Any(score => score.GivenBy == actor.Member))
             .Select(one => new CandidateLine(
                 one.Id,
                 one.Name,
@@ -91,15 +91,15 @@ public sealed class SelectionQueries(
                 one.RecommendedBy,
                 one.StageIn(it),
                 [
-                    .. one.ScoresFor(it, by.Member)
+                    .. one.ScoresFor(it, actor.Member)
                         .Select(score =>
                             ScoreOf(
                                 runs ? score : score with { Dispute = null },
-                                runs && SelectionStore.CheckReviewer(by, it, score).LeavesOpen()
+                                runs && SelectionStore.CheckReviewer(actor, it, score).LeavesOpen()
                             )
                         ),
                 ],
-                one.Awaits(it, by.Member),
+                one.Awaits(it, actor.Member),
                 runs ? one.EnterpriseYes : null,
                 runs ? one.CommitteeYes : null
             )

@@ -14,10 +14,10 @@ public sealed class SelectionReopening(
 {
     private const int MaxDays = 30;
 
-    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"{id} reopen", async now =>
+    public Task<Refusal?> Reopen(Actor actor, string id, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id} reopen", async now =>
         {
-            if (await store.One(id) is not { } it || !await store.IsRunBy(by, it))
+            if (await store.One(id) is not { } it || !await store.IsRunBy(actor, it))
             {
                 return Rulebook.NotFound;
             }
@@ -37,11 +37,11 @@ public sealed class SelectionReopening(
                 Urgency = Urgency.Soon,
             };
             return (await store.Step(it, null, now))
-                .Then(Parties.Tell([by.Member, .. await database.Query<string>(candidates)], id))
+                .Then(Parties.Tell([actor.Member, .. await database.Query<string>(candidates)], id))
                 .Must(OpenAgain(id))
                 .Audit(SelectionActions.Reopen, id)
-                .Then(record.By(by, request.Reason, now))
-                .Then(await Uninstall(by, it, now));
+                .Then(record.By(actor, request.Reason, now))
+                .Then(await Uninstall(actor, it, now));
         });
 
     internal static Sql OpenAgain(string id) =>
@@ -86,7 +86,7 @@ public sealed class SelectionReopening(
             """
         ) > 0;
 
-    private async Task<Changes> Uninstall(Actor by, Selection it, DateTimeOffset now)
+    private async Task<Changes> Uninstall(Actor actor, Selection it, DateTimeOffset now)
     {
         if (it.State != SelectionState.Done || await store.Application(it, it.Chosen) is not { } chosen)
         {
@@ -106,6 +106,6 @@ public sealed class SelectionReopening(
         var post = (await offices.Running(it.Node, now)).FirstOrDefault(line =>
             line is { Role: Role.Secretary, Elected: false } && line.Member == chosen.Member
         );
-        return post is null ? new Changes() : await offices.Ending(by, post, otherCause: false, now);
+        return post is null ? new Changes() : await offices.Ending(actor, post, otherCause: false, now);
     }
 }

@@ -45,79 +45,79 @@ public sealed class SelectionRoutes : IRoutes
             Answers.Done(await selections.Choose(request))
         );
 
-        api.MapLazyGet("/me/selections", async (Acting by, SelectionQueries selections) =>
-                Answers.Ok(await selections.Own(by.Actor.Member))
+        api.MapLazyGet("/me/selections", async (Acting acting, SelectionQueries selections) =>
+                Answers.Ok(await selections.Own(acting.Actor.Member))
             )
             .Shows(Shown.Request);
-        api.MapLazyPost("/me/selections/step", async (TakeCandidateStep request, Acting by, Candidates candidates) =>
-            Answers.Done(await candidates.Take(by, request with { Link = null }))
+        api.MapLazyPost("/me/selections/step", async (TakeCandidateStep request, Acting acting, Candidates candidates) =>
+            Answers.Done(await candidates.Take(acting, request with { Link = null }))
         );
 
         api.MapLazyGet(
             "/selections",
-            async Task<Answer<SelectionPost[]>> (int? skip, Acting by, SelectionQueries selections) =>
-                DeskScope.PathsOf(by).Length == 0 ? RightRefusals.PersonnelOnly : await selections.Of(by, skip ?? 0)
+            async Task<Answer<SelectionPost[]>> (int? skip, Acting acting, SelectionQueries selections) =>
+                DeskScope.PathsOf(acting).Length == 0 ? RightRefusals.PersonnelOnly : await selections.Of(acting, skip ?? 0)
         );
         api.MapLazyPost(
             "/selections",
-            async Task<Answer<SelectionOpened>> (OpenSelection request, Acting by, SelectionService selections) =>
-                await selections.Open(by, request) is var opened && opened.Refusal is { } refusal
+            async Task<Answer<SelectionOpened>> (OpenSelection request, Acting acting, SelectionService selections) =>
+                await selections.Open(acting, request) is var opened && opened.Refusal is { } refusal
                     ? refusal
                     : new SelectionOpened(opened.Result)
         );
         api.MapLazyGet("/selections/{id}", Read).Shows(Shown.Request, SelectionActions.Look);
         var one = api.MapGroup("/selections/{id}");
-        one.MapLazyPost("/apply", async (string id, EnterSelection request, Acting by, Candidates candidates) =>
-            Answers.Done(await candidates.Apply(by, id, request))
+        one.MapLazyPost("/apply", async (string id, EnterSelection request, Acting acting, Candidates candidates) =>
+            Answers.Done(await candidates.Apply(acting, id, request))
         );
-        one.MapLazyPost("/recommend", async (string id, EnterSelection request, Acting by, Candidates candidates) =>
-            Answers.Done(await candidates.Recommend(by, id, request))
+        one.MapLazyPost("/recommend", async (string id, EnterSelection request, Acting acting, Candidates candidates) =>
+            Answers.Done(await candidates.Recommend(acting, id, request))
         );
-        one.MapLazyPost("/examiner", async (string id, NameExaminer request, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.Name(by, id, request))
+        one.MapLazyPost("/examiner", async (string id, NameExaminer request, Acting acting, SelectionService selections) =>
+            Answers.Done(await selections.Name(acting, id, request))
         );
-        one.MapLazyPost("/mark", async (string id, GiveScore request, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.Mark(by, id, request))
+        one.MapLazyPost("/mark", async (string id, GiveScore request, Acting acting, SelectionService selections) =>
+            Answers.Done(await selections.Mark(acting, id, request))
         );
-        one.MapLazyPost("/examine", async (string id, GiveScore request, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.Examine(by, id, request))
+        one.MapLazyPost("/examine", async (string id, GiveScore request, Acting acting, SelectionService selections) =>
+            Answers.Done(await selections.Examine(acting, id, request))
         );
         one.MapLazyPost(
             "/dispute",
-            async (string id, AnswerScoreDispute request, Acting by, SelectionService selections) =>
-                Answers.Done(await selections.Answer(by, id, request))
+            async (string id, AnswerScoreDispute request, Acting acting, SelectionService selections) =>
+                Answers.Done(await selections.Answer(acting, id, request))
         );
-        one.MapLazyPost("/decide", async (string id, DecideCandidate request, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.Decide(by, id, request))
+        one.MapLazyPost("/decide", async (string id, DecideCandidate request, Acting acting, SelectionService selections) =>
+            Answers.Done(await selections.Decide(acting, id, request))
         );
-        one.MapLazyPost("/end", async (string id, EndSelection request, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.End(by, id, request))
+        one.MapLazyPost("/end", async (string id, EndSelection request, Acting acting, SelectionService selections) =>
+            Answers.Done(await selections.End(acting, id, request))
         );
-        one.MapLazyPost("/reopen", async (string id, TakeStepBack request, Acting by, SelectionReopening reopening) =>
-            Answers.Done(await reopening.Reopen(by, id, request))
+        one.MapLazyPost("/reopen", async (string id, TakeStepBack request, Acting acting, SelectionReopening reopening) =>
+            Answers.Done(await reopening.Reopen(acting, id, request))
         );
-        one.MapLazyPost("/install", async (string id, InstallChosen request, Acting by, SelectionService selections) =>
-            Answers.Done(await selections.Install(by, id, request))
+        one.MapLazyPost("/install", async (string id, InstallChosen request, Acting acting, SelectionService selections) =>
+            Answers.Done(await selections.Install(acting, id, request))
         );
         api.MapLazyPost(
             "/selections/{id}/correct-mark",
-            async (string id, CorrectTestScore request, Acting by, SelectionAmendments amendments) =>
-                Answers.Done(await amendments.CorrectScore(by, id, request))
+            async (string id, CorrectTestScore request, Acting acting, SelectionAmendments amendments) =>
+                Answers.Done(await amendments.CorrectScore(acting, id, request))
         );
         api.MapLazyPost(
             "/selections/{id}/undecide",
-            async (string id, UndecideCandidate request, Acting by, SelectionAmendments amendments) =>
-                Answers.Done(await amendments.Undecide(by, id, request))
+            async (string id, UndecideCandidate request, Acting acting, SelectionAmendments amendments) =>
+                Answers.Done(await amendments.Undecide(acting, id, request))
         );
     }
 
     private static async Task<Answer<SelectionDesk>> Read(
         string id,
-        Acting by,
+        Acting acting,
         SelectionQueries selections,
         Showing showing
     ) =>
-        await selections.Desk(by, id) is not { } desk
+        await selections.Desk(acting, id) is not { } desk
             ? Rulebook.NotFound
             : showing.Look(desk, desk.Candidates.Length > 0 ? id : null);
 }

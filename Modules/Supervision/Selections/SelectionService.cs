@@ -23,14 +23,14 @@ public sealed class SelectionService(
     private const int MinPublicDays = 10;
     private const int MaxPublicDays = 180;
 
-    public Task<CommandOutcome> Open(Actor by, OpenSelection request) =>
-        commands.RunFor(by.Member, request.RequestId, $"open-selection {request.Enterprise}", async now =>
+    public Task<CommandOutcome> Open(Actor actor, OpenSelection request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"open-selection {request.Enterprise}", async now =>
         {
             var (id, today) = (Ids.New("sl-"), calendar.DateOf(now));
             return await registry.One(request.Enterprise) is not { } enterprise
-                || !Rights.IsOfficerOf(by, enterprise.NodePath)
+                || !Rights.IsOfficerOf(actor, enterprise.NodePath)
                     ? Rulebook.NotFound
-                : !Parties.IsAbove(by, enterprise.NodePath) ? RightRefusals.SuperiorOnly
+                : !Parties.IsAbove(actor, enterprise.NodePath) ? RightRefusals.SuperiorOnly
                 : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                 : !HasOrganisation(enterprise) ? SelectionRefusals.Organisation
                 : Texts.Required(() => request.Title) is not { } title || Texts.Required(() => request.Text) is not { } text
@@ -44,7 +44,7 @@ public sealed class SelectionService(
                 : await store.Where($"s.enterprise = {enterprise.Id} and s.state in ('Open', 'Chosen')", 1) is not []
                     ? SelectionRefusals.Running
                 : Parties
-                    .Tell([by.Member, .. await parties.Above(enterprise.NodePath, null, now)], id)
+                    .Tell([actor.Member, .. await parties.Above(enterprise.NodePath, null, now)], id)
                     .Audit(SelectionActions.Open, enterprise.Id, id)
                     .Answer(id)
                     .Must(
@@ -64,14 +64,14 @@ public sealed class SelectionService(
     public static bool HasOrganisation(Enterprise enterprise) =>
         enterprise.Cover != UnitCover.Regional || enterprise.NodeKind == NodeKind.Branch;
 
-    public Task<Refusal?> Name(Actor by, string id, NameExaminer request) =>
-        ByCommittee(by, id, request.RequestId, $"examiner {request.Part} {request.Member}", async (it, now) =>
+    public Task<Refusal?> Name(Actor actor, string id, NameExaminer request) =>
+        ByCommittee(actor, id, request.RequestId, $"examiner {request.Part} {request.Member}", async (it, now) =>
         {
             string? Examiner(ScorePart part) => part == request.Part ? request.Member : it.Examiner(part);
             return it.State != SelectionState.Open ? SelectionRefusals.Step
                 : request.Part is not (ScorePart.First or ScorePart.Second or ScorePart.Third) ? Rulebook.Invalid
                 : await organisation.Actor(request.Member ?? "", default) is not { } examiner
-                || Rights.AuthorizePersonnel(by, examiner.Path) is not null
+                || Rights.AuthorizePersonnel(actor, examiner.Path) is not null
                     ? Rulebook.NotFound
                 : it.PartOf(examiner.Member) is not null || await store.HasEntered(examiner.Member, id)
                     ? SelectionRefusals.Examiner
@@ -90,48 +90,48 @@ public sealed class SelectionService(
         });
 
     /// <summary>The score of a test on paper.</summary>
-    public Task<Refusal?> Mark(Actor by, string id, GiveScore request) =>
-        ByCommittee(by, id, request.RequestId, $"mark {request.Application}", async (it, now) => await store.Application(
+    public Task<Refusal?> Mark(Actor actor, string id, GiveScore request) =>
+        ByCommittee(actor, id, request.RequestId, $"mark {request.Application}", async (it, now) => await store.Application(
                 it,
                 request.Application
             )
                 is not { } application
                 ? Rulebook.NotFound
             : application.StageIn(it) != CandidateStage.Test || it.Questions.Length > 0 ? SelectionRefusals.Step
-            : await Score(by, it, application, ScorePart.Test, request.Score, now));
+            : await Score(actor, it, application, ScorePart.Test, request.Score, now));
 
     /// <summary>An examiner's score. It is final, because afterwards the other's may be seen.</summary>
-    public Task<Refusal?> Examine(Actor by, string id, GiveScore request) =>
-        commands.Run(by.Member, request.RequestId, $"{id} examine {request.Application}", async now => await store.One(id)
+    public Task<Refusal?> Examine(Actor actor, string id, GiveScore request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id} examine {request.Application}", async now => await store.One(id)
                 is not { } it
-            || it.PartOf(by.Member) is not { } part
+            || it.PartOf(actor.Member) is not { } part
             || await store.Application(it, request.Application) is not { } application
                 ? Rulebook.NotFound
-            : !application.Awaits(it, by.Member) ? SelectionRefusals.Step
-            : await Score(by, it, application, part, request.Score, now));
+            : !application.Awaits(it, actor.Member) ? SelectionRefusals.Step
+            : await Score(actor, it, application, part, request.Score, now));
 
-    public Task<Refusal?> Answer(Actor by, string id, AnswerScoreDispute request) =>
-        ByCommittee(by, id, request.RequestId, $"dispute {request.Application} {request.Part}", async (it, now) =>
+    public Task<Refusal?> Answer(Actor actor, string id, AnswerScoreDispute request) =>
+        ByCommittee(actor, id, request.RequestId, $"dispute {request.Application} {request.Part}", async (it, now) =>
             await store.Application(it, request.Application) is not { } application ? Rulebook.NotFound
-            : application.ScoresFor(it, by.Member).FirstOrDefault(given => given.Part == request.Part)
+            : application.ScoresFor(it, actor.Member).FirstOrDefault(given => given.Part == request.Part)
                 is not { IsDisputed: true } score
                 ? SelectionRefusals.Step
-            : SelectionStore.CheckReviewer(by, it, score) is { } refusal ? refusal
+            : SelectionStore.CheckReviewer(actor, it, score) is { } refusal ? refusal
             : Texts.Required(() => request.Text) is not { } text ? ContactRefusals.Text
             : request.Score is < 0 or > 100 ? SelectionRefusals.Score
             : (await store.Step(it, null, now))
                 .Then(Call(application, now))
                 .Audit(SelectionActions.Dispute, id, application.Id)
                 .Must(
-                    $"update selection_dispute set answer = {text}, answered_by = {by.Member}, answered_at = {now} where application = {application.Id} and part = {score.Part}"
+                    $"update selection_dispute set answer = {text}, answered_by = {actor.Member}, answered_at = {now} where application = {application.Id} and part = {score.Part}"
                 )
                 .Must(
                     $"update selection_score set score = {request.Score ?? score.Score} where application = {application.Id} and part = {score.Part}"
                 )
         );
 
-    public Task<Refusal?> Decide(Actor by, string id, DecideCandidate request) =>
-        ByCommittee(by, id, request.RequestId, $"decide {request.Application} {request.Yes}", async (it, now) =>
+    public Task<Refusal?> Decide(Actor actor, string id, DecideCandidate request) =>
+        ByCommittee(actor, id, request.RequestId, $"decide {request.Application} {request.Yes}", async (it, now) =>
             await store.Application(it, request.Application) is not { } application ? Rulebook.NotFound
             : application.CommitteeYes is not null || !IsShortlisted(it, application) ? SelectionRefusals.Step
             : (await store.Step(it, application.Member, now))
@@ -152,8 +152,8 @@ public sealed class SelectionService(
         );
 
     /// <summary>Where the chosen person can take the post or stand at once, that is part of the same commit.</summary>
-    public Task<Refusal?> End(Actor by, string id, EndSelection request) =>
-        ByCommittee(by, id, request.RequestId, $"end {request.Application} {request.Result}", async (it, now) =>
+    public Task<Refusal?> End(Actor actor, string id, EndSelection request) =>
+        ByCommittee(actor, id, request.RequestId, $"end {request.Application} {request.Result}", async (it, now) =>
         {
             var applications = await store.Applications($"a.selection = {id} and a.withdrawn_at is null");
             var chosen = Array.Find(applications, one => one.Id == request.Application);
@@ -177,7 +177,7 @@ public sealed class SelectionService(
             }
 
             var ended = it with { Result = chosen is null ? null : request.Result, Years = request.Years ?? 0 };
-            var installed = chosen is null ? null : await Install(by, ended, chosen, chosen.Member, now);
+            var installed = chosen is null ? null : await Install(actor, ended, chosen, chosen.Member, now);
             var state =
                 installed is null ? SelectionState.Closed
                 : installed.Refusal is null ? SelectionState.Done
@@ -196,13 +196,13 @@ public sealed class SelectionService(
             );
         });
 
-    public Task<Refusal?> Install(Actor by, string id, InstallChosen request) =>
-        ByCommittee(by, id, request.RequestId, "install", async (it, now) =>
+    public Task<Refusal?> Install(Actor actor, string id, InstallChosen request) =>
+        ByCommittee(actor, id, request.RequestId, "install", async (it, now) =>
             it.State != SelectionState.Chosen || await store.Application(it, it.Chosen) is not { } chosen
                 ? SelectionRefusals.Step
                 : (await store.Step(it, chosen.Member, now))
                     .Must($"update selection set state = 'Done' where id = {id}")
-                    .Then(await Install(by, it, chosen, chosen.Member ?? request.Member, now))
+                    .Then(await Install(actor, it, chosen, chosen.Member ?? request.Member, now))
         );
 
     /// <summary>The test and the examiners are behind them, and they are still in.</summary>
@@ -212,7 +212,7 @@ public sealed class SelectionService(
     /// <summary>
     /// A selection waives no rule of the post: the person has to be on the roster, with the right to stand.
     /// </summary>
-    private async Task<Changes> Install(Actor by, Selection it, Application chosen, string? member, DateTimeOffset now)
+    private async Task<Changes> Install(Actor actor, Selection it, Application chosen, string? member, DateTimeOffset now)
     {
         if (
             await organisation.Actor(member ?? "", default) is not { } person
@@ -226,11 +226,11 @@ public sealed class SelectionService(
         var changes = new Changes()
             .Audit(SelectionActions.Install, it.Node, person.Member)
             .Must($"update selection_application set member = {person.Member} where id = {chosen.Id}");
-        return Approval.Bars(by, person.Member) ? SelectionRefusals.Self
+        return Approval.Bars(actor, person.Member) ? SelectionRefusals.Self
             : it.Result == SelectionResult.Appointment
                 ? changes.Then(
                     await offices.Appointment(
-                        by,
+                        actor,
                         it.Node,
                         new Appoint(null, person.Member, Role.Secretary, it.Years, $"双荐双考双选：{it.Title}"),
                         now
@@ -246,7 +246,7 @@ public sealed class SelectionService(
     }
 
     private async Task<Changes> Score(
-        Actor by,
+        Actor actor,
         Selection it,
         Application application,
         ScorePart part,
@@ -257,21 +257,21 @@ public sealed class SelectionService(
             ? SelectionRefusals.Score
             : (await store.Step(it, application.Member, now))
                 .Audit(SelectionActions.Score, it.Id, application.Id)
-                .Must(SelectionStore.Score(application.Id, part, score, by.Member, now));
+                .Must(SelectionStore.Score(application.Id, part, score, actor.Member, now));
 
     private static Changes Call(Application application, DateTimeOffset now) =>
         application.Member is { } member ? Parties.Call(member, application.Selection, now) : new Changes();
 
     private Task<Refusal?> ByCommittee(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string subject,
         Func<Selection, DateTimeOffset, Task<Changes>> decide
     ) =>
-        commands.Run(by.Member, request, $"{id} {subject}", async now =>
-            await store.One(id) is { } it && await store.IsRunBy(by, it)
-                ? new Changes().Tell(by.Member, Parties.Notice, id).Then(await decide(it, now))
+        commands.Run(actor.Member, request, $"{id} {subject}", async now =>
+            await store.One(id) is { } it && await store.IsRunBy(actor, it)
+                ? new Changes().Tell(actor.Member, Parties.Notice, id).Then(await decide(it, now))
                 : Rulebook.NotFound
         );
 }

@@ -84,12 +84,12 @@ public sealed class SelectionStore(HubDatabase database, Parties parties) : IFea
         (await Applications($"a.selection = {selection.Id} and a.id = {id ?? ""}")).SingleOrDefault();
 
     /// <summary>The committee is whoever appoints to the post, unless they are a candidate themselves.</summary>
-    internal async Task<bool> IsRunBy(Actor by, Selection selection) =>
-        Parties.IsAbove(by, selection.Path) && !await HasEntered(by.Member, selection.Id);
+    internal async Task<bool> IsRunBy(Actor actor, Selection selection) =>
+        Parties.IsAbove(actor, selection.Path) && !await HasEntered(actor.Member, selection.Id);
 
     /// <summary>Nobody answers the dispute of a score that they gave.</summary>
-    internal static Refusal? CheckReviewer(Actor by, Selection selection, GivenScore score) =>
-        Flow.ScoreDispute.Check(by, officer => !Parties.IsAbove(officer, selection.Path) ? Rulebook.NotFound
+    internal static Refusal? CheckReviewer(Actor actor, Selection selection, GivenScore score) =>
+        Flow.ScoreDispute.Check(actor, officer => !Parties.IsAbove(officer, selection.Path) ? Rulebook.NotFound
             : Approval.Bars(officer, score.GivenBy) ? SelectionRefusals.OwnScore
             : null);
 
@@ -117,6 +117,6 @@ public sealed class SelectionStore(HubDatabase database, Parties parties) : IFea
             selection.Id
         );
 
-    internal static Sql Score(string application, ScorePart part, int score, string by, DateTimeOffset now) =>
-        $"insert into selection_score (application, part, score, given_by, at) values ({application}, {part}, {score}, {by}, {now})";
+    internal static Sql Score(string application, ScorePart part, int score, string actorId, DateTimeOffset now) =>
+        $"insert into selection_score (application, part, score, given_by, at) values ({application}, {part}, {score}, {actorId}, {now})";
 }

@@ -23,10 +23,10 @@ public sealed class TaskAmendments(
     TaskReminders reminders
 ) : IFeature
 {
-    public Task<Refusal?> Rename(Actor by, string id, RenameTaskBook request) =>
-        commands.Run(by.Member, request.RequestId, $"rename-book {id}", async _ =>
+    public Task<Refusal?> Rename(Actor actor, string id, RenameTaskBook request) =>
+        commands.Run(actor.Member, request.RequestId, $"rename-book {id}", async _ =>
         {
-            var (refusal, book) = await books.Issued(by, id);
+            var (refusal, book) = await books.Issued(actor, id);
             return refusal is not null ? refusal
                 : Edits.Merge(request, request with { Title = book!.Title }, out var edit) is { } clash ? clash
                 : Texts.Required(() => edit.Title) is not { } title ? AssessmentRefusals.Text
@@ -36,8 +36,8 @@ public sealed class TaskAmendments(
                     .Audit(TaskActions.Rename, book.Node, id);
         });
 
-    public Task<Refusal?> Correct(Actor by, string id, CorrectMeasure request) =>
-        Run(by, id, request.RequestId, TaskActions.Correct, async (it, now) => it.Version != request.Version
+    public Task<Refusal?> Correct(Actor actor, string id, CorrectMeasure request) =>
+        Run(actor, id, request.RequestId, TaskActions.Correct, async (it, now) => it.Version != request.Version
                 ? AssessmentRefusals.Second
             : it.State != MeasureState.Open ? TaskRefusals.Stage
             : Texts.Required(() => request.Area) is not { } area
@@ -55,15 +55,15 @@ public sealed class TaskAmendments(
                 )
                 .Then(
                     (Note(AmendmentKind.MeasureText, it) with { Was = $"{it.Area} · {it.Task} · {it.Title}" }).By(
-                        by,
+                        actor,
                         request.Reason,
                         now
                     )
                 ));
 
     /// <summary>One that was accepted or dropped is open again, with its deadline and the reminders that are left.</summary>
-    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack request) =>
-        Run(by, id, request.RequestId, TaskActions.Reopen, async (it, now) => it.State
+    public Task<Refusal?> Reopen(Actor actor, string id, TakeStepBack request) =>
+        Run(actor, id, request.RequestId, TaskActions.Reopen, async (it, now) => it.State
                 is not (MeasureState.Done or MeasureState.Dropped)
                 ? AmendmentRefusals.Nothing
             : !MayReopen(it) ? TaskRefusals.Proven
@@ -77,7 +77,7 @@ public sealed class TaskAmendments(
                     where id = {id} and version = {it.Version} and state = {it.State}
                     """
                 )
-                .Then(Note(AmendmentKind.MeasureReopened, it).By(by, request.Reason, now)));
+                .Then(Note(AmendmentKind.MeasureReopened, it).By(actor, request.Reason, now)));
 
     internal static bool MayReopen(Measure it) =>
         it is { State: MeasureState.Dropped } or { State: MeasureState.Done, Proof: ProofKind.Account };
@@ -95,15 +95,15 @@ public sealed class TaskAmendments(
             is not [];
 
     private Task<Refusal?> Run(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string action,
         Func<Measure, DateTimeOffset, Task<Changes>> decide
-    ) => commands.Run(by.Member, request, $"{action} {id}", async now => await tasks.Measures($"m.id = {id}")
+    ) => commands.Run(actor.Member, request, $"{action} {id}", async now => await tasks.Measures($"m.id = {id}")
                 is not [var it]
-            || !TaskQueries.Sees(by, it)
+            || !TaskQueries.Sees(actor, it)
                 ? Rulebook.NotFound
-            : (await books.Issued(by, it.Book)).Book is null ? TaskRefusals.IssuerOnly
+            : (await books.Issued(actor, it.Book)).Book is null ? TaskRefusals.IssuerOnly
             : Oversight.Tell([it.BookNode, it.Node]).Audit(action, it.Node, id).Then(await decide(it, now)));
 }

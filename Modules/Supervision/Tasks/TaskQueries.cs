@@ -22,24 +22,24 @@ public sealed class TaskQueries(
     /// <summary>
     /// The books issued at the reader's posts or right below, and those in which their organisations have a part.
     /// </summary>
-    public Task<IReadOnlyList<TaskBook>> List(Actor by, int from, CancellationToken cancellation = default)
+    public Task<IReadOnlyList<TaskBook>> List(Actor actor, int from, CancellationToken cancellation = default)
     {
-        var (near, posts) = (DeskScope.Near(DeskScope.NodesOf(by, Oversight.AuthorizeReads)), PostsOf(by));
+        var (near, posts) = (DeskScope.Near(DeskScope.NodesOf(actor, Oversight.AuthorizeReads)), PostsOf(actor));
         return database.Query<TaskBook>(
             $"""
             {Books} where b.node in ({near}) or b.id in (
                 select m.book from task_measure m
-                where m.node in ({near}) or (m.node in {NodesOf(by)} and m.node || m.role in {posts})
+                where m.node in ({near}) or (m.node in {NodesOf(actor)} and m.node || m.role in {posts})
                 union
                 select m.book from task_support s join task_measure m on m.id = s.measure
-                where s.node in {NodesOf(by)} and s.node || s.role in {posts})
+                where s.node in {NodesOf(actor)} and s.node || s.role in {posts})
             order by b.at desc, b.id limit {Paging.Default} offset {from}
             """,
             cancellation
         );
     }
 
-    public async Task<TaskBookView?> Read(Actor by, string id, CancellationToken cancellation = default)
+    public async Task<TaskBookView?> Read(Actor actor, string id, CancellationToken cancellation = default)
     {
         if (await Book(id) is not { } book)
         {
@@ -56,14 +56,14 @@ public sealed class TaskQueries(
                 cancellation
             )
         ).ToLookup(static it => it.Measure);
-        var posts = PostsOf(by);
+        var posts = PostsOf(actor);
         Measure[] measures =
         [
             .. (await Measures($"m.book = {id}", cancellation)).Where(it =>
-                Sees(by, it) || support[it.Id].Any(post => posts.Contains(post.Node + post.Role))
+                Sees(actor, it) || support[it.Id].Any(post => posts.Contains(post.Node + post.Role))
             ),
         ];
-        if (measures.Length == 0 && !Oversight.Reads(by, book.Path))
+        if (measures.Length == 0 && !Oversight.Reads(actor, book.Path))
         {
             return null;
         }
@@ -84,7 +84,7 @@ public sealed class TaskQueries(
             )
         ).ToLookup(static it => it.Measure);
         var amended = await amendments.OfEach(measures.Select(static it => it.Id));
-        var issues = held.Holds(by, book.Path, book.Role);
+        var issues = held.Holds(actor, book.Path, book.Role);
         MeasureView[] views = [.. measures.Zip(await Evidence(measures, cancellation), (it, evidence) =>
             {
                 var state = StateOf(it, evidence);
@@ -101,10 +101,10 @@ public sealed class TaskQueries(
                     it.Version,
                     state,
                     state == MeasureState.Done ? TaskProgress.Whole : evidence.Share,
-                    held.Holds(by, it.Path, it.Role),
+                    held.Holds(actor, it.Path, it.Role),
                     [
                         .. Enum.GetValues<MeasureStep>()
-                            .Where(step => TaskRules.Validate(by, it, state, step, held).LeavesOpen()),
+                            .Where(step => TaskRules.Validate(actor, it, state, step, held).LeavesOpen()),
                     ],
                     [.. history[it.Id]]
                 )
@@ -121,7 +121,7 @@ public sealed class TaskQueries(
             book,
             clock.Now(),
             issues,
-            Oversight.Reads(by, book.Path),
+            Oversight.Reads(actor, book.Path),
             measures.DistinctBy(static it => (it.Node, it.Role)).Count(),
             Progress(views),
             [
@@ -144,12 +144,12 @@ public sealed class TaskQueries(
 
     /// <summary>The organisations whose posts a measure can name, the nearest first.</summary>
     public async Task<IReadOnlyList<NamedNode>?> Nodes(
-        Actor by,
+        Actor actor,
         string id,
         string name,
         CancellationToken cancellation
     ) =>
-        await Book(id) is not { } book || !Oversight.Reads(by, book.Path)
+        await Book(id) is not { } book || !Oversight.Reads(actor, book.Path)
             ? null
             : await database.Query<NamedNode>(
                 $"""
@@ -221,8 +221,8 @@ public sealed class TaskQueries(
                         : null;
     }
 
-    internal static bool Sees(Actor by, Measure it) =>
-        Oversight.Reads(by, it.BookPath) || Oversight.Reads(by, it.Path) || PostsOf(by).Contains(it.Node + it.Role);
+    internal static bool Sees(Actor actor, Measure it) =>
+        Oversight.Reads(actor, it.BookPath) || Oversight.Reads(actor, it.Path) || PostsOf(actor).Contains(it.Node + it.Role);
 
     internal static MeasureState StateOf(Measure it, Evidence evidence) =>
         it.State == MeasureState.Open && evidence.Share == TaskProgress.Whole ? MeasureState.Done : it.State;
@@ -257,9 +257,9 @@ public sealed class TaskQueries(
     private static Sql Books =>
         $"select b.id, b.node, n.name as node_name, n.path, b.role, b.title, b.at from task_book b join node n on n.id = b.node";
 
-    private static string[] NodesOf(Actor by) => [.. by.Offices.Select(static it => it.Node).Distinct()];
+    private static string[] NodesOf(Actor actor) => [.. actor.Offices.Select(static it => it.Node).Distinct()];
 
-    private static string[] PostsOf(Actor by) => [.. by.Offices.Select(static it => it.Node + it.Role)];
+    private static string[] PostsOf(Actor actor) => [.. actor.Offices.Select(static it => it.Node + it.Role)];
 
     private static TaskProgress Progress(IEnumerable<MeasureView> measures) =>
         TaskProgress.Of([.. measures.Select(static it => (it.State, it.Share))]);

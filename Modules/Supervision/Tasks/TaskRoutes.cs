@@ -16,54 +16,54 @@ public sealed class TaskRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/task-books", async (int? from, Acting by, TaskQueries tasks, CancellationToken cancellation) =>
-            Answers.Ok(await tasks.List(by, Math.Max(0, from ?? 0), cancellation))
+        api.MapLazyGet("/task-books", async (int? from, Acting acting, TaskQueries tasks, CancellationToken cancellation) =>
+            Answers.Ok(await tasks.List(acting, Math.Max(0, from ?? 0), cancellation))
         );
         api.MapLazyGet("/task-books/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
         api.MapLazyGet("/task-books/ratios", (Proofs proofs) => Answers.Ok<Definition[]>([.. proofs.Ratios]));
-        api.MapLazyPost("/nodes/{id}/task-books", async (string id, OpenTaskBook request, Acting by, TaskService tasks) =>
-            Begun.Of(await tasks.Open(by, id, request))
+        api.MapLazyPost("/nodes/{id}/task-books", async (string id, OpenTaskBook request, Acting acting, TaskService tasks) =>
+            Begun.Of(await tasks.Open(acting, id, request))
         );
         api.MapLazyGet("/task-books/{id}", Read).Shows(Shown.Office, TaskActions.Look);
         api.MapLazyGet(
             "/task-books/{id}/nodes",
-            async (string id, string? name, Acting by, TaskQueries tasks, CancellationToken cancellation) =>
-                Answers.Found(await tasks.Nodes(by, id, name ?? "", cancellation))
+            async (string id, string? name, Acting acting, TaskQueries tasks, CancellationToken cancellation) =>
+                Answers.Found(await tasks.Nodes(acting, id, name ?? "", cancellation))
         );
         api.MapLazyPost(
             "/task-books/{id}/measures",
-            async (string id, AddMeasures request, Acting by, TaskService tasks) =>
-                Answers.Done((await tasks.Add(by, id, request)).Refusal)
+            async (string id, AddMeasures request, Acting acting, TaskService tasks) =>
+                Answers.Done((await tasks.Add(acting, id, request)).Refusal)
         );
         api.MapLazyPost("/task-books/{id}/import", Import).TakesTable();
-        api.MapLazyPost("/measures/{id}/steps", async (string id, StepMeasure request, Acting by, TaskService tasks) =>
-            Answers.Done(await tasks.Step(by, id, request))
+        api.MapLazyPost("/measures/{id}/steps", async (string id, StepMeasure request, Acting acting, TaskService tasks) =>
+            Answers.Done(await tasks.Step(acting, id, request))
         );
         api.MapLazyPost(
             "/task-books/{id}/rename",
-            async (string id, RenameTaskBook request, Acting by, TaskAmendments amendments) =>
-                Answers.Done(await amendments.Rename(by, id, request))
+            async (string id, RenameTaskBook request, Acting acting, TaskAmendments amendments) =>
+                Answers.Done(await amendments.Rename(acting, id, request))
         );
         api.MapLazyPost(
             "/measures/{id}/correct",
-            async (string id, CorrectMeasure request, Acting by, TaskAmendments amendments) =>
-                Answers.Done(await amendments.Correct(by, id, request))
+            async (string id, CorrectMeasure request, Acting acting, TaskAmendments amendments) =>
+                Answers.Done(await amendments.Correct(acting, id, request))
         );
         api.MapLazyPost(
             "/measures/{id}/reopen",
-            async (string id, TakeStepBack request, Acting by, TaskAmendments amendments) =>
-                Answers.Done(await amendments.Reopen(by, id, request))
+            async (string id, TakeStepBack request, Acting acting, TaskAmendments amendments) =>
+                Answers.Done(await amendments.Reopen(acting, id, request))
         );
     }
 
     private static async Task<Answer<TaskBookView>> Read(
         string id,
-        Acting by,
+        Acting acting,
         TaskQueries tasks,
         Showing showing,
         CancellationToken cancellation
     ) =>
-        await tasks.Read(by, id, cancellation) is not { } view
+        await tasks.Read(acting, id, cancellation) is not { } view
             ? Rulebook.NotFound
             : showing.Look(view, view.Book.Node, id);
 
@@ -90,16 +90,16 @@ public sealed class TaskRoutes : IRoutes
         string id,
         string? requestId,
         bool? check,
-        Acting by,
+        Acting acting,
         TaskService tasks,
         TaskSheet sheet,
         HttpContext context
     )
     {
-        var (refusal, book) = await tasks.Issued(by, id);
+        var (refusal, book) = await tasks.Issued(acting, id);
         return refusal
             ?? await TableUpload.Take<TaskImport>(context, MaxFile, TaskRefusals.File, async (file, choices) =>
-                Answers.Either(await sheet.Import(by, book!, requestId, file, choices, write: check != true))
+                Answers.Either(await sheet.Import(acting, book!, requestId, file, choices, write: check != true))
             );
     }
 }

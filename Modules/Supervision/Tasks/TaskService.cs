@@ -22,16 +22,16 @@ public sealed class TaskService(
     private const int MaxYears = 5;
 
     /// <summary>Answers the id of the book.</summary>
-    public Task<CommandOutcome> Open(Actor by, string node, OpenTaskBook request) =>
-        commands.RunFor(by.Member, request.RequestId, $"task-book {node}", async now =>
+    public Task<CommandOutcome> Open(Actor actor, string node, OpenTaskBook request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"task-book {node}", async now =>
         {
             var id = Ids.New("tb-");
-            var post = by
+            var post = actor
                 .Offices.Where(it =>
-                    it.Node == node && Rights.AuthorizePersonnel(by with { Offices = [it] }, it.Path) is null
+                    it.Node == node && Rights.AuthorizePersonnel(actor with { Offices = [it] }, it.Path) is null
                 )
                 .MinBy(static it => it.Role);
-            return await oversight.Open(by, node) is null ? Rulebook.NotFound
+            return await oversight.Open(actor, node) is null ? Rulebook.NotFound
                 : post is null ? RightRefusals.PersonnelOnly
                 : Texts.Required(() => request.Title) is not { } title ? AssessmentRefusals.Text
                 : new Changes()
@@ -41,10 +41,10 @@ public sealed class TaskService(
         });
 
     /// <summary>Answers how many were new.</summary>
-    public Task<CommandOutcome> Add(Actor by, string id, AddMeasures request) =>
-        commands.RunFor(by.Member, request.RequestId, $"measures {id}", async now =>
+    public Task<CommandOutcome> Add(Actor actor, string id, AddMeasures request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"measures {id}", async now =>
         {
-            var (forbidden, book) = await Issued(by, id);
+            var (forbidden, book) = await Issued(actor, id);
             if (
                 (
                     forbidden
@@ -122,14 +122,14 @@ public sealed class TaskService(
             var held = await holders.Of(nodes.Values);
             var owners = plans.SelectMany(PostsOf).SelectMany(post => held.At(nodes[post!.Node], post.Role));
             return changes.Then(
-                new FlowNotice(Flow.Task, FlowEvent.Asked, book.Title, PageOf(id)).Send(owners, by.Member, now)
+                new FlowNotice(Flow.Task, FlowEvent.Asked, book.Title, PageOf(id)).Send(owners, actor.Member, now)
             );
         });
 
-    public Task<Refusal?> Step(Actor by, string id, StepMeasure request) =>
-        commands.Run(by.Member, request.RequestId, $"measure {id} {request.Step}", async now =>
+    public Task<Refusal?> Step(Actor actor, string id, StepMeasure request) =>
+        commands.Run(actor.Member, request.RequestId, $"measure {id} {request.Step}", async now =>
         {
-            if (await tasks.Measures($"m.id = {id}") is not [var it] || !TaskQueries.Sees(by, it))
+            if (await tasks.Measures($"m.id = {id}") is not [var it] || !TaskQueries.Sees(actor, it))
             {
                 return Rulebook.NotFound;
             }
@@ -139,7 +139,7 @@ public sealed class TaskService(
             var refusal =
                 request.Step is not { } step ? Rulebook.Invalid
                 : it.Version != request.Version ? AssessmentRefusals.Second
-                : TaskRules.Validate(by, it, TaskQueries.StateOf(it, (await tasks.Evidence([it]))[0]), step, held)
+                : TaskRules.Validate(actor, it, TaskQueries.StateOf(it, (await tasks.Evidence([it]))[0]), step, held)
                     ?? (
                         text is null && step != MeasureStep.Accept ? AssessmentRefusals.Text
                         : !moves ? null
@@ -170,7 +170,7 @@ public sealed class TaskService(
             var notice = new FlowNotice(Flow.Task, outcome, it.Title, PageOf(it.Book)) { Note = text };
             return Oversight
                 .Tell([it.BookNode, it.Node])
-                .Then(notice.Send(request.Step == MeasureStep.HandIn ? [] : held.At(it.Path, it.Role), by.Member, now))
+                .Then(notice.Send(request.Step == MeasureStep.HandIn ? [] : held.At(it.Path, it.Role), actor.Member, now))
                 .Audit(TaskActions.Step, it.Node, $"{id} {request.Step}")
                 .Must(
                     $"""
@@ -187,19 +187,19 @@ public sealed class TaskService(
                         request.Step!.Value,
                         text ?? "",
                         moves ? it.Deadline : null,
-                        by.Member,
+                        actor.Member,
                         now
                     )
                 );
         });
 
     /// <summary>The book, for the one who holds the post that issued it.</summary>
-    public async Task<(Refusal? Refusal, TaskBook? Book)> Issued(Actor by, string id) =>
+    public async Task<(Refusal? Refusal, TaskBook? Book)> Issued(Actor actor, string id) =>
         await tasks.Book(id) is not { } book
-        || !Oversight.Reads(by, book.Path)
+        || !Oversight.Reads(actor, book.Path)
         || await oversight.Node(book.Node) is null
             ? (Rulebook.NotFound, null)
-        : (await holders.Of([book.Path])).Holds(by, book.Path, book.Role) ? (null, book)
+        : (await holders.Of([book.Path])).Holds(actor, book.Path, book.Role) ? (null, book)
         : (TaskRefusals.IssuerOnly, null);
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
@@ -254,10 +254,10 @@ public sealed class TaskService(
         MeasureStep step,
         string text,
         DateOnly? day,
-        string by,
+        string actorId,
         DateTimeOffset at
     ) =>
-        $"insert into task_step (measure, version, step, text, day, actor, at) values ({id}, {version}, {step}, {text}, {day}, {by}, {at})";
+        $"insert into task_step (measure, version, step, text, day, actor, at) values ({id}, {version}, {step}, {text}, {day}, {actorId}, {at})";
 
     /// <param name="nodes">The paths of the organisations that may be named.</param>
     internal Refusal? Validate(MeasurePlan? it, IReadOnlyDictionary<string, string> nodes, DateOnly today) =>

@@ -134,7 +134,7 @@ public sealed class TaskSheet(
 
     /// <param name="write">False only checks the file, and answers whatever is wrong with it as a problem.</param>
     public async Task<(Refusal? Refusal, TaskImport? Result)> Import(
-        Actor by,
+        Actor actor,
         TaskBook book,
         string? request,
         TableFile file,
@@ -191,7 +191,7 @@ public sealed class TaskSheet(
             return (null, new TaskImport(0, 0, [.. problems.Take(MaxProblems)], reading.Preview()));
         }
 
-        var (refusal, result) = await tasks.Add(by, book.Id, new AddMeasures(request, [.. plans]));
+        var (refusal, result) = await tasks.Add(actor, book.Id, new AddMeasures(request, [.. plans]));
         return int.TryParse(result, CultureInfo.InvariantCulture, out var added)
             ? (null, new TaskImport(added, plans.Count - added, [], reading.Preview()))
             : (refusal, null);

@@ -54,7 +54,7 @@ public sealed class RectificationQueries(
 {
     public Task<Rectification[]> Of(OpenYear year) => Where($"r.node = {year.Node.Id} and r.year = {year.Year}");
 
-    public Task<Rectification[]> Of(Actor by) => Where($"r.member = {by.Member}");
+    public Task<Rectification[]> Of(Actor actor) => Where($"r.member = {actor.Member}");
 
     /// <summary>Who can be put in charge.</summary>
     public async Task<NamedPerson[]> People(string node) =>

@@ -28,45 +28,45 @@ public sealed class RectificationRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/rectifications", List).Shows(Shown.YearEnd, YearEndActions.Look);
         api.MapLazyPost(
             "/nodes/{id}/rectifications",
-            async (string id, AddRectification request, Acting by, RectificationService service) =>
-                RecordId.Of(await service.Add(by, id, request))
+            async (string id, AddRectification request, Acting acting, RectificationService service) =>
+                RecordId.Of(await service.Add(acting, id, request))
         );
-        api.MapLazyGet("/me/rectifications", async (Acting by, RectificationQueries queries) =>
-                Answers.Ok(new OwnRectificationsView(await queries.Of(by.Actor)))
+        api.MapLazyGet("/me/rectifications", async (Acting acting, RectificationQueries queries) =>
+                Answers.Ok(new OwnRectificationsView(await queries.Of(acting.Actor)))
             )
             .Shows(Shown.YearEnd);
         api.MapLazyPost(
             "/rectifications/{id}/correct",
-            async (string id, CorrectRectification request, Acting by, RectificationService service) =>
-                Answers.Done(await service.Correct(by, id, request))
+            async (string id, CorrectRectification request, Acting acting, RectificationService service) =>
+                Answers.Done(await service.Correct(acting, id, request))
         );
         api.MapLazyPost(
             "/rectifications/{id}/finish",
-            async (string id, FinishRectification request, Acting by, RectificationService service) =>
-                Answers.Done(await service.Finish(by, id, request))
+            async (string id, FinishRectification request, Acting acting, RectificationService service) =>
+                Answers.Done(await service.Finish(acting, id, request))
         );
         api.MapLazyPost(
             "/rectifications/{id}/reopen",
-            async (string id, TakeStepBack request, Acting by, RectificationService service) =>
-                Answers.Done(await service.Reopen(by, id, request))
+            async (string id, TakeStepBack request, Acting acting, RectificationService service) =>
+                Answers.Done(await service.Reopen(acting, id, request))
         );
         api.MapLazyPost(
             "/rectifications/{id}/withdraw",
-            async (string id, TakeStepBack request, Acting by, RectificationService service) =>
-                Answers.Done(await service.Withdraw(by, id, request))
+            async (string id, TakeStepBack request, Acting acting, RectificationService service) =>
+                Answers.Done(await service.Withdraw(acting, id, request))
         );
     }
 
     private static async Task<Answer<RectificationsView>> List(
         string id,
         int? year,
-        Acting by,
+        Acting acting,
         YearEndLooks door,
         Showing showing,
         RectificationQueries queries
     )
     {
-        var (refusal, open) = await door.Open(by, id, year);
+        var (refusal, open) = await door.Open(acting, id, year);
         if (open is null)
         {
             return refusal!;

@@ -39,10 +39,10 @@ public sealed class RectificationService(
     private const int MaxYearsLater = 2;
 
     /// <summary>Answers the id.</summary>
-    public Task<CommandOutcome> Add(Actor by, string node, AddRectification request) =>
-        commands.RunFor(by.Member, request.RequestId, $"rectification {node} {request.Year}", async now =>
+    public Task<CommandOutcome> Add(Actor actor, string node, AddRectification request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"rectification {node} {request.Year}", async now =>
         {
-            var (refusal, year) = await door.OpenFiles(by, node, request.Year);
+            var (refusal, year) = await door.OpenFiles(actor, node, request.Year);
             var (id, problem, measure) = (
                 Ids.New("rc-"),
                 Texts.Required(() => request.Problem),
@@ -53,7 +53,7 @@ public sealed class RectificationService(
                 ?? await ValidateOwner(node, request.Member)
                 ?? ((await rectifications.Of(year!)).Length >= MaxLines ? YearEndRefusals.TooMany : null)
                 ?? Changed(node, id, request.Member!)
-                    .Then(Assigned(by, request.Member!, now))
+                    .Then(Assigned(actor, request.Member!, now))
                     .Must(
                         $"""
                         insert into rectification (id, node, year, problem, measure, member, due, state, result, at, assigned_at, version)
@@ -63,10 +63,10 @@ public sealed class RectificationService(
                     .Answer(id);
         });
 
-    public Task<Refusal?> Correct(Actor by, string id, CorrectRectification request) =>
-        commands.Run(by.Member, request.RequestId, $"correct {id}", async now =>
+    public Task<Refusal?> Correct(Actor actor, string id, CorrectRectification request) =>
+        commands.Run(actor.Member, request.RequestId, $"correct {id}", async now =>
         {
-            if (await Open(by, id, forOwner: false) is not { } it)
+            if (await Open(actor, id, forOwner: false) is not { } it)
             {
                 return Rulebook.NotFound;
             }
@@ -87,19 +87,19 @@ public sealed class RectificationService(
                         it,
                         $"problem = {problem}, measure = {measure}, member = {edit.Member}, due = {edit.Due}, assigned_at = {(isHandedOn ? now : it.AssignedAt)}"
                     )
-                    .Then(isHandedOn ? Assigned(by, edit.Member!, now) : new Changes())
+                    .Then(isHandedOn ? Assigned(actor, edit.Member!, now) : new Changes())
                     .Then(
                         (
                             Record(AmendmentKind.RectificationCorrected, it, was) with
                             {
                                 WasMember = isHandedOn ? it.Member : null,
                             }
-                        ).By(by, request.Reason, now)
+                        ).By(actor, request.Reason, now)
                     );
         });
 
-    public Task<Refusal?> Finish(Actor by, string id, FinishRectification request) =>
-        commands.Run(by.Member, request.RequestId, $"finish {id}", async now => await Open(by, id, forOwner: true)
+    public Task<Refusal?> Finish(Actor actor, string id, FinishRectification request) =>
+        commands.Run(actor.Member, request.RequestId, $"finish {id}", async now => await Open(actor, id, forOwner: true)
                 is not { } it
                 ? Rulebook.NotFound
             : it.State != RectificationState.Open ? YearEndRefusals.State
@@ -108,21 +108,21 @@ public sealed class RectificationService(
             : Update(it, $"state = 'Done', result = {result}, done_on = {day}"));
 
     /// <summary>Takes back a result, or a withdrawal. The person in charge can take back only the first.</summary>
-    public Task<Refusal?> Reopen(Actor by, string id, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"reopen {id}", async now => await Open(by, id, forOwner: true)
+    public Task<Refusal?> Reopen(Actor actor, string id, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"reopen {id}", async now => await Open(actor, id, forOwner: true)
                 is not { } it
                 ? Rulebook.NotFound
             : it.State == RectificationState.Open ? YearEndRefusals.State
             : Update(it, $"state = 'Open', result = '', done_on = null")
-                .Then(Record(AmendmentKind.RectificationReopened, it, it.Result).By(by, request.Reason, now)));
+                .Then(Record(AmendmentKind.RectificationReopened, it, it.Result).By(actor, request.Reason, now)));
 
-    public Task<Refusal?> Withdraw(Actor by, string id, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw {id}", async now => await Open(by, id, forOwner: false)
+    public Task<Refusal?> Withdraw(Actor actor, string id, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now => await Open(actor, id, forOwner: false)
                 is not { } it
                 ? Rulebook.NotFound
             : it.State == RectificationState.Withdrawn ? YearEndRefusals.State
             : Update(it, $"state = 'Withdrawn'")
-                .Then(Record(AmendmentKind.RectificationWithdrawn, it, "").By(by, request.Reason, now)));
+                .Then(Record(AmendmentKind.RectificationWithdrawn, it, "").By(actor, request.Reason, now)));
 
     private static Refusal? ValidateLine(int year, string? problem, string? measure, DateOnly? due) =>
         problem is null || measure is null ? YearEndRefusals.Problem
@@ -132,8 +132,8 @@ public sealed class RectificationService(
     private static DecisionRecord Record(AmendmentKind kind, Rectification it, string was) =>
         new(kind, it.Id, it.Problem) { Was = was, Members = it.HasLeft ? [] : [it.Member] };
 
-    private static Changes Assigned(Actor by, string member, DateTimeOffset now) =>
-        member == by.Member ? new Changes() : YearEndNoticeSource.Tell([member], now);
+    private static Changes Assigned(Actor actor, string member, DateTimeOffset now) =>
+        member == actor.Member ? new Changes() : YearEndNoticeSource.Tell([member], now);
 
     private static Changes Changed(string node, string id, string member) =>
         Oversight.Tell([node], member).Audit(YearEndActions.Rectify, node, id);
@@ -147,17 +147,17 @@ public sealed class RectificationService(
     private async Task<Refusal?> ValidateOwner(string node, string? member) =>
         (await rectifications.People(node)).Any(it => it.Member == member) ? null : YearEndRefusals.Owner;
 
-    private async Task<Rectification?> Open(Actor by, string id, bool forOwner)
+    private async Task<Rectification?> Open(Actor actor, string id, bool forOwner)
     {
         if (
             await rectifications.Where($"r.id = {id}") is not [var it]
-            || await archive.Open(by, it.Node) is not var (node, reader)
+            || await archive.Open(actor, it.Node) is not var (node, reader)
         )
         {
             return null;
         }
 
-        var isOwner = it is { HasLeft: false, State: not RectificationState.Withdrawn } && it.Member == by.Member;
+        var isOwner = it is { HasLeft: false, State: not RectificationState.Withdrawn } && it.Member == actor.Member;
         return (forOwner && isOwner) || Rights.AuthorizePersonnel(reader, node.Path) is null ? it : null;
     }
 }

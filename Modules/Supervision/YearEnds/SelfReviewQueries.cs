@@ -46,22 +46,22 @@ public sealed record SelfReviewLine(
 public sealed class SelfReviewQueries(HubDatabase database, YearEndDoor door, HubCalendar calendar, TimeProvider clock)
     : IFeature
 {
-    public async Task<OwnSelfReview> Own(Actor by, int year)
+    public async Task<OwnSelfReview> Own(Actor actor, int year)
     {
-        var review = await Find(by.Member, year);
-        var readers = await Readers(review?.Node ?? by.Branch.Id);
+        var review = await Find(actor.Member, year);
+        var readers = await Readers(review?.Node ?? actor.Branch.Id);
         return new OwnSelfReview(
             year,
             door.Years,
-            await MayHandIn(by),
+            await MayHandIn(actor),
             review,
             [
                 .. readers
-                    .Where(it => it.Member != by.Member)
+                    .Where(it => it.Member != actor.Member)
                     .OrderBy(static it => it.Role)
                     .DistinctBy(static it => it.Member),
             ],
-            review is not null && review.Node != by.Branch.Id
+            review is not null && review.Node != actor.Branch.Id
         );
     }
 
@@ -89,21 +89,21 @@ public sealed class SelfReviewQueries(HubDatabase database, YearEndDoor door, Hu
         ];
     }
 
-    public async Task<SelfReview?> Open(Actor by, string id) =>
-        await Where($"r.id = {id}") is [var it] && (it.Member == by.Member || await Reads(by, it.Node)) ? it : null;
+    public async Task<SelfReview?> Open(Actor actor, string id) =>
+        await Where($"r.id = {id}") is [var it] && (it.Member == actor.Member || await Reads(actor, it.Node)) ? it : null;
 
     internal async Task<SelfReview?> Find(string member, int year) =>
         await Where($"r.member = {member} and r.year = {year}") is [var it] ? it : null;
 
-    internal async Task<bool> MayHandIn(Actor by) =>
-        Rights.IsPartyMember(by.Category)
+    internal async Task<bool> MayHandIn(Actor actor) =>
+        Rights.IsPartyMember(actor.Category)
         && await database.First<string>(
-            $"select id from node where id = {by.Branch.Id} and kind in ('Branch', 'JointBranch')"
+            $"select id from node where id = {actor.Branch.Id} and kind in ('Branch', 'JointBranch')"
         )
             is not null;
 
     // The list that the author is shown also decides, so the two cannot differ.
-    private async Task<bool> Reads(Actor by, string node) => (await Readers(node)).Any(it => it.Member == by.Member);
+    private async Task<bool> Reads(Actor actor, string node) => (await Readers(node)).Any(it => it.Member == actor.Member);
 
     private Task<IReadOnlyList<SelfReviewReader>> Readers(string node) =>
         database.Query<SelfReviewReader>(

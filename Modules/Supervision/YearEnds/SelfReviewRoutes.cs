@@ -20,14 +20,14 @@ public sealed class SelfReviewRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/me/self-review", Own).Shows(Shown.SelfReview | Shown.Office).GuardsPrivateTexts();
-        api.MapLazyPost("/me/self-review", async (SaveSelfReview request, Acting by, SelfReviewService service) =>
-            Answers.Done(await service.Save(by, request))
+        api.MapLazyPost("/me/self-review", async (SaveSelfReview request, Acting acting, SelfReviewService service) =>
+            Answers.Done(await service.Save(acting, request))
         );
         api.MapLazyPost("/me/self-review/file", Upload).Takes<Stream>("application/octet-stream");
         api.MapLazyPost(
             "/me/self-review/withdraw",
-            async (WithdrawSelfReview request, Acting by, SelfReviewService service) =>
-                Answers.Done(await service.Withdraw(by, request))
+            async (WithdrawSelfReview request, Acting acting, SelfReviewService service) =>
+                Answers.Done(await service.Withdraw(acting, request))
         );
         api.MapLazyGet("/self-reviews/{id}/file", File)
             .Shows(Shown.SelfReview, YearEndActions.ReadReviews)
@@ -41,19 +41,19 @@ public sealed class SelfReviewRoutes : IRoutes
 
     private static async Task<Answer<OwnSelfReview>> Own(
         int? year,
-        Acting by,
+        Acting acting,
         YearEndDoor door,
         SelfReviewQueries reviews
     ) =>
         door.Years.Contains(year ?? door.Years[0])
-            ? await reviews.Own(by, year ?? door.Years[0])
+            ? await reviews.Own(acting, year ?? door.Years[0])
             : YearEndRefusals.Year;
 
     private static async Task<Answer> Upload(
         string? requestId,
         int? year,
         string? name,
-        Acting by,
+        Acting acting,
         HttpContext context,
         PaperReceiver receiver,
         SelfReviewService service
@@ -61,26 +61,26 @@ public sealed class SelfReviewRoutes : IRoutes
     {
         PaperReceiver.AllowSize(context);
         return Answers.Done(
-            await service.AuthorizeHandIn(by, year ?? 0)
-                ?? await receiver.Receive(context, by, name, (title, file) =>
-                    service.Attach(by, year!.Value, requestId, title, file)
+            await service.AuthorizeHandIn(acting, year ?? 0)
+                ?? await receiver.Receive(context, acting, name, (title, file) =>
+                    service.Attach(acting, year!.Value, requestId, title, file)
                 )
         );
     }
 
     private static async Task<IResult> File(
         string id,
-        Acting by,
+        Acting acting,
         HttpContext context,
         SelfReviewQueries reviews,
         MediaStore media,
         Showing showing
     ) =>
-        await reviews.Open(by, id) is not { Media: not null } review ? Answers.Refused(Rulebook.NotFound)
+        await reviews.Open(acting, id) is not { Media: not null } review ? Answers.Refused(Rulebook.NotFound)
         : (await showing.Of(review)).Media is not { } file ? Answers.Refused(AccountRefusals.Unconfirmed)
         : await media.FindAsync(file) is not { } row ? Answers.Refused(Rulebook.NotFound)
         : await MediaRoutes.Serve(
-            showing.Look(row, review.Member == by.Actor.Member ? null : review.Member),
+            showing.Look(row, review.Member == acting.Actor.Member ? null : review.Member),
             context,
             media,
             context.RequestAborted
@@ -89,23 +89,23 @@ public sealed class SelfReviewRoutes : IRoutes
     private static async Task<Answer<SelfReviewsView>> List(
         string id,
         int? year,
-        Acting by,
+        Acting acting,
         YearEndLooks door,
         SelfReviewQueries reviews
     )
     {
-        var (refusal, open) = await door.Open(by, id, year);
+        var (refusal, open) = await door.Open(acting, id, year);
         return refusal ?? Answers.Ok(new SelfReviewsView(id, open!.Node.Name, open.Year, await reviews.Lines(open)));
     }
 
     private static async Task<Answer<SelfReviewReminders>> Remind(
         string id,
         RemindOfSelfReviews request,
-        Acting by,
+        Acting acting,
         SelfReviewService service
     )
     {
-        var outcome = await service.Remind(by, id, request);
+        var outcome = await service.Remind(acting, id, request);
         return outcome.Refusal
             ?? Answers.Ok(new SelfReviewReminders(int.Parse(outcome.Result, CultureInfo.InvariantCulture)));
     }

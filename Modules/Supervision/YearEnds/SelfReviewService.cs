@@ -28,20 +28,20 @@ public sealed class SelfReviewService(
     HubCalendar calendar
 ) : IFeature
 {
-    public async Task<Refusal?> AuthorizeHandIn(Actor by, int year) =>
-        !await reviews.MayHandIn(by) ? YearEndRefusals.ReviewAuthor
-        : door.Years.Contains(year) ? await accounts.CheckEarlier(by.Member, (await reviews.Find(by.Member, year))?.At)
+    public async Task<Refusal?> AuthorizeHandIn(Actor actor, int year) =>
+        !await reviews.MayHandIn(actor) ? YearEndRefusals.ReviewAuthor
+        : door.Years.Contains(year) ? await accounts.CheckEarlier(actor.Member, (await reviews.Find(actor.Member, year))?.At)
         : YearEndRefusals.Year;
 
-    public Task<Refusal?> Save(Actor by, SaveSelfReview request) =>
-        commands.Run(by.Member, request.RequestId, $"self-review {request.Year}", async now =>
+    public Task<Refusal?> Save(Actor actor, SaveSelfReview request) =>
+        commands.Run(actor.Member, request.RequestId, $"self-review {request.Year}", async now =>
         {
-            if (await AuthorizeHandIn(by, request.Year) is { } refusal)
+            if (await AuthorizeHandIn(actor, request.Year) is { } refusal)
             {
                 return refusal;
             }
 
-            var stored = await reviews.Find(by.Member, request.Year);
+            var stored = await reviews.Find(actor.Member, request.Year);
             if (Edits.Merge(request, request with { Text = stored?.Text }, out var edit) is { } clash)
             {
                 return clash;
@@ -50,36 +50,36 @@ public sealed class SelfReviewService(
             var text = Texts.Optional(() => edit.Text);
             return text is null || (text.Length == 0 && stored?.Media is null)
                 ? YearEndRefusals.ReviewText
-                : Replace(by, request.Year, stored, text, stored?.Media, now);
+                : Replace(actor, request.Year, stored, text, stored?.Media, now);
         });
 
     /// <summary>Takes a file whose content was checked, in place of an earlier one.</summary>
-    public Task<Refusal?> Attach(Actor by, int year, string? request, string name, Stream content) =>
-        commands.Run(by.Member, request, $"self-review file {year}", async now =>
+    public Task<Refusal?> Attach(Actor actor, int year, string? request, string name, Stream content) =>
+        commands.Run(actor.Member, request, $"self-review file {year}", async now =>
         {
-            var upload = new NewMedia(by.Member, null, MediaPurpose.SelfReview, null, "application/octet-stream", 0, 0)
+            var upload = new NewMedia(actor.Member, null, MediaPurpose.SelfReview, null, "application/octet-stream", 0, 0)
             {
                 Name = name,
                 Max = PlanRules.MaxPaperBytes,
             };
             var file = await media.SaveAsync(upload, content);
-            var stored = await reviews.Find(by.Member, year);
-            return Replace(by, year, stored, stored?.Text ?? "", file.Id, now);
+            var stored = await reviews.Find(actor.Member, year);
+            return Replace(actor, year, stored, stored?.Text ?? "", file.Id, now);
         });
 
-    public Task<Refusal?> Withdraw(Actor by, WithdrawSelfReview request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw self-review {request.Year}", async now =>
-            await reviews.Find(by.Member, request.Year) is { } stored
-                ? await accounts.CheckEarlier(by.Member, stored.At)
-                    ?? Replace(by, request.Year, stored, request.FileOnly ? stored.Text : "", null, now)
+    public Task<Refusal?> Withdraw(Actor actor, WithdrawSelfReview request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw self-review {request.Year}", async now =>
+            await reviews.Find(actor.Member, request.Year) is { } stored
+                ? await accounts.CheckEarlier(actor.Member, stored.At)
+                    ?? Replace(actor, request.Year, stored, request.FileOnly ? stored.Text : "", null, now)
                 : Rulebook.NotFound
         );
 
     /// <summary>Each person at most once a day. Answers how many were reminded.</summary>
-    public Task<CommandOutcome> Remind(Actor by, string node, RemindOfSelfReviews request) =>
-        commands.RunFor(by.Member, request.RequestId, $"remind self-reviews {node} {request.Year}", async now =>
+    public Task<CommandOutcome> Remind(Actor actor, string node, RemindOfSelfReviews request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"remind self-reviews {node} {request.Year}", async now =>
         {
-            if (await door.OpenFiles(by, node, request.Year) is ({ } refusal, _))
+            if (await door.OpenFiles(actor, node, request.Year) is ({ } refusal, _))
             {
                 return refusal;
             }
@@ -92,7 +92,7 @@ public sealed class SelfReviewService(
                     and at >= {calendar.At(calendar.DateOf(now), TimeOnly.MinValue)}
                 """
             );
-            string[] due = [.. members.Except([.. spared, by.Member])];
+            string[] due = [.. members.Except([.. spared, actor.Member])];
             return due is []
                 ? YearEndRefusals.NobodyToRemind
                 : YearEndNoticeSource
@@ -109,7 +109,7 @@ public sealed class SelfReviewService(
 
     /// <summary>With neither text nor file, nothing is left of it.</summary>
     private static Changes Replace(
-        Actor by,
+        Actor actor,
         int year,
         SelfReview? stored,
         string text,
@@ -117,7 +117,7 @@ public sealed class SelfReviewService(
         DateTimeOffset now
     )
     {
-        var changes = new Changes().Tell(by.Member, NoticeKinds.Me, by.Member);
+        var changes = new Changes().Tell(actor.Member, NoticeKinds.Me, actor.Member);
         if (stored is not null)
         {
             changes.Must(
@@ -135,8 +135,8 @@ public sealed class SelfReviewService(
             : changes.Must(
                 $"""
                 insert into self_review (id, member, year, node, text, media, at)
-                values ({stored?.Id ?? Ids.New("sr-")}, {by.Member}, {year}, {stored?.Node
-                    ?? by.Branch.Id}, {text}, {file}, {now})
+                values ({stored?.Id ?? Ids.New("sr-")}, {actor.Member}, {year}, {stored?.Node
+                    ?? actor.Branch.Id}, {text}, {file}, {now})
                 on conflict do nothing
                 """
             );

@@ -37,16 +37,16 @@ public sealed class YearEndDoor(NodeArchive archive, HubDatabase database, HubCa
                 .Distinct(),
         ];
 
-    public async Task<(Refusal? Refusal, OpenYear? Year)> Open(Actor by, string node, int? year) =>
-        await archive.Open(by, node) is not { } place || DataRights.AuthorizeRolls(place.Reader, place.Node.Path) is not null
+    public async Task<(Refusal? Refusal, OpenYear? Year)> Open(Actor actor, string node, int? year) =>
+        await archive.Open(actor, node) is not { } place || DataRights.AuthorizeRolls(place.Reader, place.Node.Path) is not null
             ? (Rulebook.NotFound, null)
         : place.Node.Kind == NodeKind.Group ? (YearEndRefusals.NoBranch, null)
         : Years.Contains(year ?? Years[0]) ? (null, new OpenYear(place, year ?? Years[0]))
         : (YearEndRefusals.Year, null);
 
     /// <summary>A branch's year, for those who keep its files.</summary>
-    public async Task<(Refusal? Refusal, OpenYear? Year)> OpenFiles(Actor by, string node, int? year) =>
-        await Open(by, node, year) switch
+    public async Task<(Refusal? Refusal, OpenYear? Year)> OpenFiles(Actor actor, string node, int? year) =>
+        await Open(actor, node, year) switch
         {
             (_, { KeepsFiles: false }) => (RightRefusals.PersonnelOnly, null),
             (_, { IsBranch: false }) => (YearEndRefusals.NoBranch, null),

@@ -5,9 +5,9 @@ namespace Modules.Supervision;
 /// <summary>Opens a branch's year for reading, as a look at that year.</summary>
 public sealed class YearEndLooks(YearEndDoor door, Showing showing) : IWebFeature
 {
-    public async Task<(Refusal? Refusal, OpenYear? Year)> Open(Actor by, string node, int? year)
+    public async Task<(Refusal? Refusal, OpenYear? Year)> Open(Actor actor, string node, int? year)
     {
-        var (refusal, open) = await door.OpenFiles(by, node, year);
+        var (refusal, open) = await door.OpenFiles(actor, node, year);
         showing.LookAt([node], $"{open?.Year}");
         return (refusal, open);
     }

@@ -43,12 +43,12 @@ public sealed class YearEndRoutes : IRoutes
         string id,
         int? year,
         string? after,
-        Acting by,
+        Acting acting,
         YearEndDoor door,
         YearEndReader reader
     )
     {
-        var (refusal, open) = await door.Open(by, id, year);
+        var (refusal, open) = await door.Open(acting, id, year);
         return refusal ?? Answers.Ok(await reader.Read(open!, after));
     }
 }

@@ -82,16 +82,16 @@ public sealed class YearPeople(
     }
 
     /// <summary>The drafts that have waited for it get their names. Signed records are only listed for amendment.</summary>
-    public async Task<Refusal?> Confirm(Actor by, string node, ConfirmYearPeople request)
+    public async Task<Refusal?> Confirm(Actor actor, string node, ConfirmYearPeople request)
     {
         var refusal = await commands.Run(
-            by.Member,
+            actor.Member,
             request.RequestId,
             $"year-people {node} {request.Year}",
             async now =>
-                await door.OpenFiles(by, node, request.Year) is ({ } refused, _)
+                await door.OpenFiles(actor, node, request.Year) is ({ } refused, _)
                     ? refused
-                    : (await confirmed.Set(by, node, request.Year, request.Confirmed, now)).TellPage(
+                    : (await confirmed.Set(actor, node, request.Year, request.Confirmed, now)).TellPage(
                         node,
                         "duties",
                         node
@@ -99,7 +99,7 @@ public sealed class YearPeople(
         );
         if (refusal is null && request.Confirmed)
         {
-            await NameDrafts(by, node, Period.Of(Cycle.Year, new DateOnly(request.Year, 1, 1)));
+            await NameDrafts(actor, node, Period.Of(Cycle.Year, new DateOnly(request.Year, 1, 1)));
         }
 
         return refusal;
@@ -159,7 +159,7 @@ public sealed class YearPeople(
         };
 
     // A draft that this officer may not edit, or whose counts differ, keeps its doubt.
-    private async Task NameDrafts(Actor by, string branch, Period year)
+    private async Task NameDrafts(Actor actor, string branch, Period year)
     {
         var drafts = await database.Query<string>(
             $"""
@@ -173,7 +173,7 @@ public sealed class YearPeople(
         foreach (var id in drafts)
         {
             await records.Edit(
-                by,
+                actor,
                 id,
                 new EditRecord(Ids.New("r-"), RecordKeys.Mark + RecordMarks.Others, RecordMarks.Named, "")
             );

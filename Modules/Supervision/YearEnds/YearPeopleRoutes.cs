@@ -38,35 +38,35 @@ public sealed class YearPeopleRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/year-people", Read).Shows(Shown.Roster, NodeActions.PastRoster);
         api.MapLazyPost(
             "/nodes/{id}/year-people/confirm",
-            static async (string id, ConfirmYearPeople request, Acting by, YearPeople people) =>
-                Answers.Done(await people.Confirm(by, id, request))
+            static async (string id, ConfirmYearPeople request, Acting acting, YearPeople people) =>
+                Answers.Done(await people.Confirm(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/past-stays",
-            static async (string id, EnterPastStay request, Acting by, PastService past) =>
-                Answers.Done(await past.Enter(by, id, request))
+            static async (string id, EnterPastStay request, Acting acting, PastService past) =>
+                Answers.Done(await past.Enter(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/past-posts",
-            static async (string id, EnterPastPost request, Acting by, PastService past) =>
-                Answers.Done(await past.Enter(by, id, request))
+            static async (string id, EnterPastPost request, Acting acting, PastService past) =>
+                Answers.Done(await past.Enter(acting, id, request))
         );
         api.MapLazyPost(
             "/past-entries/{id}/correct",
-            static async (string id, CorrectPastEntry request, Acting by, PastCorrections past) =>
-                Answers.Done(await past.Correct(by, id, request))
+            static async (string id, CorrectPastEntry request, Acting acting, PastCorrections past) =>
+                Answers.Done(await past.Correct(acting, id, request))
         );
         api.MapLazyPost(
             "/past-entries/{id}/withdraw",
-            static async (string id, TakeStepBack request, Acting by, PastCorrections past) =>
-                Answers.Done(await past.Withdraw(by, id, request))
+            static async (string id, TakeStepBack request, Acting acting, PastCorrections past) =>
+                Answers.Done(await past.Withdraw(acting, id, request))
         );
     }
 
     private static async Task<Answer<YearPeopleView>> Read(
         string id,
         int? year,
-        Acting by,
+        Acting acting,
         IOrganisationStore organisation,
         YearEndDoor door,
         YearPeople people,
@@ -82,7 +82,7 @@ public sealed class YearPeopleRoutes : IRoutes
             id = branch;
         }
 
-        var (refusal, open) = await door.Open(by, id, year);
+        var (refusal, open) = await door.Open(acting, id, year);
         if (open is not { IsBranch: true })
         {
             return refusal ?? YearEndRefusals.NoBranch;

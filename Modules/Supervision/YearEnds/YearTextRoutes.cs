@@ -16,8 +16,8 @@ public sealed class YearTextRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/nodes/{id}/year-texts", Read).Shows(Shown.YearEnd | Shown.Office, YearEndActions.Look);
-        api.MapLazyPost("/nodes/{id}/year-texts", async (string id, SaveYearText request, Acting by, YearTexts texts) =>
-            Answers.Done(await texts.Save(by, id, request))
+        api.MapLazyPost("/nodes/{id}/year-texts", async (string id, SaveYearText request, Acting acting, YearTexts texts) =>
+            Answers.Done(await texts.Save(acting, id, request))
         );
         api.MapLazyGet("/nodes/{id}/year-texts.docx", Export)
             .Shows(Shown.YearEnd | Shown.Office, YearEndActions.Look)
@@ -27,19 +27,19 @@ public sealed class YearTextRoutes : IRoutes
     private static async Task<Answer<YearTextsView>> Read(
         string id,
         int? year,
-        Acting by,
+        Acting acting,
         YearEndLooks door,
         HandbookReader reader,
         CancellationToken cancellation
     )
     {
-        var (refusal, open) = await door.Open(by, id, year);
+        var (refusal, open) = await door.Open(acting, id, year);
         if (open is null)
         {
             return refusal!;
         }
 
-        var chapters = (await reader.WithYears(by, open.Place, open.Span, cancellation)).Years[0];
+        var chapters = (await reader.WithYears(acting, open.Place, open.Span, cancellation)).Years[0];
         return new YearTextsView(id, open.Node.Name, open.Year, chapters.Facts, chapters.Writing);
     }
 
@@ -47,20 +47,20 @@ public sealed class YearTextRoutes : IRoutes
         string id,
         int? year,
         string? paper,
-        Acting by,
+        Acting acting,
         YearEndLooks door,
         HandbookReader reader,
         HubCalendar calendar,
         CancellationToken cancellation
     )
     {
-        var (refusal, open) = await door.Open(by, id, year);
+        var (refusal, open) = await door.Open(acting, id, year);
         if (open is null || PaperOf(paper ?? "summary", open.Year) is not var (title, write))
         {
             return Answers.Refused(refusal ?? Rulebook.Invalid);
         }
 
-        var book = await reader.WithYears(by, open.Place, open.Span, cancellation);
+        var book = await reader.WithYears(acting, open.Place, open.Span, cancellation);
         var written = await HeavyWork.Write(file =>
         {
             using var word = new WordWriter(file, WordLook.Record, title, "");

@@ -49,21 +49,21 @@ public sealed class YearTexts(CommandRunner commands, HubDatabase database, Year
             rows.FirstOrDefault(it => (it.Year, it.Paper, it.Part) == (of, paper, part)).Text ?? "";
     }
 
-    public Task<Refusal?> Save(Actor by, string node, SaveYearText request) =>
+    public Task<Refusal?> Save(Actor actor, string node, SaveYearText request) =>
         commands.Run(
-            by.Member,
+            actor.Member,
             request.RequestId,
             $"year-text {node} {request.Year} {request.Paper} {request.Part}",
             async now =>
             {
                 var isNextPlan = request.Paper == YearPaper.Plan && !door.Years.Contains(request.Year);
-                var (refusal, year) = await door.OpenFiles(by, node, isNextPlan ? request.Year - 1 : request.Year);
+                var (refusal, year) = await door.OpenFiles(actor, node, isNextPlan ? request.Year - 1 : request.Year);
                 if ((refusal ?? await ValidateWrite(year!, request)) is { } refused)
                 {
                     return refused;
                 }
 
-                var stored = await Stored(by, node, request) ?? "";
+                var stored = await Stored(actor, node, request) ?? "";
                 if (Edits.Merge(request, request with { Text = stored }, out var edit) is { } clash)
                 {
                     return clash;
@@ -72,7 +72,7 @@ public sealed class YearTexts(CommandRunner commands, HubDatabase database, Year
                 var text = Texts.Optional(() => edit.Text);
                 return text is null
                     ? YearEndRefusals.Text
-                    : Write(by, node, edit with { Text = text }, stored, now)
+                    : Write(actor, node, edit with { Text = text }, stored, now)
                         .TellDesk(node)
                         .Audit(YearEndActions.Write, node, $"{request.Year} {request.Paper}");
             }
@@ -93,12 +93,12 @@ public sealed class YearTexts(CommandRunner commands, HubDatabase database, Year
     private static DebriefWords[] PartsOf(Func<DebriefPart, string> text) =>
         Array.ConvertAll(Enum.GetValues<DebriefPart>(), part => new DebriefWords(part, text(part)));
 
-    private static Changes Write(Actor by, string node, SaveYearText it, string stored, DateTimeOffset now) =>
+    private static Changes Write(Actor actor, string node, SaveYearText it, string stored, DateTimeOffset now) =>
         it.Paper == YearPaper.Debrief
             ? new Changes().Must(
                 $"""
                 insert into debrief_part (member, year, part, text, at, node)
-                values ({by.Member}, {it.Year}, {it.Part}, {it.Text}, {now}, {node})
+                values ({actor.Member}, {it.Year}, {it.Part}, {it.Text}, {now}, {node})
                 on conflict (member, year, part) do update set text = excluded.text, at = excluded.at, node = excluded.node
                 where debrief_part.text = {stored}
                 """
@@ -112,10 +112,10 @@ public sealed class YearTexts(CommandRunner commands, HubDatabase database, Year
                 """
             );
 
-    private Task<string?> Stored(Actor by, string node, SaveYearText it) =>
+    private Task<string?> Stored(Actor actor, string node, SaveYearText it) =>
         it.Paper == YearPaper.Debrief
             ? database.First<string>(
-                $"select text from debrief_part where member = {by.Member} and year = {it.Year} and part = {it.Part}"
+                $"select text from debrief_part where member = {actor.Member} and year = {it.Year} and part = {it.Part}"
             )
             : database.First<string>(
                 $"select text from year_text where node = {node} and year = {it.Year} and paper = {it.Paper} and part = {it.Part}"

@@ -41,27 +41,27 @@ public sealed class YearPlanService(
 {
     private const int UsualMinutes = 60;
 
-    public async Task<Refusal?> Accept(Actor by, NodeRow branch, AcceptYearPlan request)
+    public async Task<Refusal?> Accept(Actor actor, NodeRow branch, AcceptYearPlan request)
     {
-        var (refusal, series) = await commands.RunFor(by.Member, request.RequestId, $"year-plan {branch.Id}", now =>
-            Decide(by, branch, request, now)
+        var (refusal, series) = await commands.RunFor(actor.Member, request.RequestId, $"year-plan {branch.Id}", now =>
+            Decide(actor, branch, request, now)
         );
         await plans.Announce(series.Split(' ', StringSplitOptions.RemoveEmptyEntries));
         return refusal;
     }
 
-    public Task<Refusal?> Withdraw(Actor by, NodeRow branch, WithdrawYearPlan request) =>
-        commands.Around(by.Member, request.RequestId, $"withdraw-year-plan {branch.Id}", async () =>
+    public Task<Refusal?> Withdraw(Actor actor, NodeRow branch, WithdrawYearPlan request) =>
+        commands.Around(actor.Member, request.RequestId, $"withdraw-year-plan {branch.Id}", async () =>
         {
             if (Period.Parse($"{request.Year}") is null)
             {
                 return YearPlanRefusals.Year;
             }
 
-            var planned = await Withdrawable(by, await queries.Of(branch, request.Year));
+            var planned = await Withdrawable(actor, await queries.Of(branch, request.Year));
             return planned is []
                 ? YearPlanRefusals.NothingToWithdraw
-                : await meetings.Cancel(by, planned, request.Reason ?? "");
+                : await meetings.Cancel(actor, planned, request.Reason ?? "");
         });
 
     internal static Refusal? CheckBranch(NodeRow node) =>
@@ -70,7 +70,7 @@ public sealed class YearPlanService(
     internal static int MinutesFor(MeetingNeed[] duties, DateOnly day, DutyVersions versions) =>
         Math.Max(UsualMinutes, versions.ShortestMinutes(day, _ => duties.Select(static it => it.Rule.Id)));
 
-    internal async Task<GatheringCharter[]> Withdrawable(Actor by, YearPlan plan)
+    internal async Task<GatheringCharter[]> Withdrawable(Actor actor, YearPlan plan)
     {
         var found = await gatherings.Some(
             [.. plan.Meetings.Where(static it => it.InYearPlan).Select(static it => it.Id)],
@@ -79,12 +79,12 @@ public sealed class YearPlanService(
         return
         [
             .. found
-                .Where(it => it.Charter.IsAhead(it.Terms, clock.Now()) && PlanRules.MayArrange(it.Charter, by))
+                .Where(it => it.Charter.IsAhead(it.Terms, clock.Now()) && PlanRules.MayArrange(it.Charter, actor))
                 .Select(static it => it.Charter),
         ];
     }
 
-    private async Task<Changes> Decide(Actor by, NodeRow branch, AcceptYearPlan request, DateTimeOffset now)
+    private async Task<Changes> Decide(Actor actor, NodeRow branch, AcceptYearPlan request, DateTimeOffset now)
     {
         var place = Texts.Optional(() => request.Place);
         var refusal = CheckBranch(branch)
@@ -139,7 +139,7 @@ public sealed class YearPlanService(
             .Audit(YearPlanActions.Accept, branch.Id, $"{request.Year} {drafts.Count}")
             .TellPage(branch.Id, DutyReckoner.Notice, branch.Id)
             .TellDesk(branch.Id)
-            .Then(await meetings.Plan(by, drafts, now));
+            .Then(await meetings.Plan(actor, drafts, now));
     }
 
     private (Refusal? Refusal, MeetingNeed[] Duties) Match(

@@ -46,7 +46,7 @@ public sealed class YearProposals(
 ) : IFeature
 {
     public async Task<(Refusal? Refusal, YearProposal? Proposal)> Read(
-        Actor by,
+        Actor actor,
         NodeRow branch,
         int? year,
         WeekdayRule rule,
@@ -82,7 +82,7 @@ public sealed class YearProposals(
             taken.Add(slot);
             if (!refusals.TryGetValue((meeting.Node, meeting.Kind), out var barred))
             {
-                refusals[(meeting.Node, meeting.Kind)] = barred = await summoning.Validate(by, duties[0].Host, meeting.Kind);
+                refusals[(meeting.Node, meeting.Kind)] = barred = await summoning.Validate(actor, duties[0].Host, meeting.Kind);
             }
 
             proposed.Add(meeting with { OpensAt = slot.From, Refusal = barred });
@@ -93,7 +93,7 @@ public sealed class YearProposals(
             .Range(0, ClosingYear.LastDay(period.First.Year).DayNumber - period.First.DayNumber + 1)
             .Select(period.First.AddDays)
             .Where(days.MayBeHoliday);
-        var canWithdraw = (await service.Withdrawable(by, plan)).Length > 0;
+        var canWithdraw = (await service.Withdrawable(actor, plan)).Length > 0;
         return (
             null,
             new YearProposal(branch.Name, period.First.Year, plan, [.. proposed], [.. holidays], canWithdraw)

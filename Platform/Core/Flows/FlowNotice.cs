@@ -27,9 +27,9 @@ public sealed record FlowNotice(Flow Flow, FlowEvent Event, string Title, string
         : this(flow, isGranted ? FlowEvent.Granted : FlowEvent.Declined, title, page) { }
 
     /// <summary>Whoever acts is not told of it.</summary>
-    public Changes Send(IEnumerable<string?> members, string by, DateTimeOffset now)
+    public Changes Send(IEnumerable<string?> members, string actorId, DateTimeOffset now)
     {
-        string[] told = [.. members.OfType<string>().Where(it => it != by).Distinct()];
+        string[] told = [.. members.OfType<string>().Where(it => it != actorId).Distinct()];
         return new Changes()
             .Insert($"flow_notice (id, member, flow, event, title, note, page, at)", told, member =>
                 $"{Ids.New("fn-")}, {member}, {Flow}, {Event}, {Title}, {Note ?? ""}, {Page}, {now}"

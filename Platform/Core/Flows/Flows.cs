@@ -87,16 +87,16 @@ public static class Flows
     /// person concerned, and refuses all their colleagues too, the level above has to decide. The officer then gets through
     /// with its <see cref="OutsideDecision"/>.
     /// </summary>
-    public static Refusal? Check(this Flow flow, Actor by, Func<Actor, Refusal?> rule)
+    public static Refusal? Check(this Flow flow, Actor actor, Func<Actor, Refusal?> rule)
     {
-        if (rule(by) is not { } refusal)
+        if (rule(actor) is not { } refusal)
         {
             return null;
         }
 
         if (
-            by.Colleagues is not { } colleagues
-            || rule(by with { Member = OutsideDecision.Decider }) is not null
+            actor.Colleagues is not { } colleagues
+            || rule(actor with { Member = OutsideDecision.Decider }) is not null
             || colleagues.Any(it => rule(it) is null)
         )
         {

@@ -22,9 +22,9 @@ public interface INoticeSource
 }
 
 /// <param name="Since">Older news is no longer shown.</param>
-public sealed record NoticeRequest(Actor By, DateTimeOffset Since, DateTimeOffset Now)
+public sealed record NoticeRequest(Actor Actor, DateTimeOffset Since, DateTimeOffset Now)
 {
-    public string Member => By.Member;
+    public string Member => Actor.Member;
 
     /// <summary>For a source that serves several parts.</summary>
     public PartStates Parts { get; init; } = PartStates.AllOn;

@@ -48,13 +48,13 @@ public sealed class RestoreHold(HubDatabase database) : IFeature
     /// <summary>
     /// 「这是正式系统」. Every process learns of it with the next thing that it wants to send. False: nothing was held.
     /// </summary>
-    public Task<bool> Confirm(string by, DateTimeOffset now, CancellationToken cancellation = default) =>
+    public Task<bool> Confirm(string actorId, DateTimeOffset now, CancellationToken cancellation = default) =>
         database.WriteAsync(
             async (connection, transaction) =>
             {
                 if (
                     await transaction.Execute(
-                        $"update restored set confirmed_at = {now}, confirmed_by = {by} where confirmed_at is null"
+                        $"update restored set confirmed_at = {now}, confirmed_by = {actorId} where confirmed_at is null"
                     ) == 0
                 )
                 {
@@ -65,7 +65,7 @@ public sealed class RestoreHold(HubDatabase database) : IFeature
                     database,
                     connection,
                     transaction,
-                    [new AuditFact(now, by, BackupActions.Confirm, "backup", "")],
+                    [new AuditFact(now, actorId, BackupActions.Confirm, "backup", "")],
                     cancellation
                 );
                 return true;

@@ -49,9 +49,9 @@ public sealed class PartSwitches(
             ? last.States
             : (_last = new Reading(Stopwatch.GetTimestamp(), await Read(cancellation))).States;
 
-    public async Task<Refusal?> Switch(Actor by, SwitchPart request)
+    public async Task<Refusal?> Switch(Actor actor, SwitchPart request)
     {
-        var refusal = await Store(by, request);
+        var refusal = await Store(actor, request);
         var stored = Stopwatch.GetTimestamp();
         // A timer can fire a little early.
         while (refusal is null && Stopwatch.GetElapsedTime(stored) < Trust)
@@ -62,10 +62,10 @@ public sealed class PartSwitches(
         return refusal;
     }
 
-    private Task<Refusal?> Store(Actor by, SwitchPart request) =>
-        commands.Run(by.Member, request.RequestId, $"switch {request.Part} {request.On}", async _ =>
+    private Task<Refusal?> Store(Actor actor, SwitchPart request) =>
+        commands.Run(actor.Member, request.RequestId, $"switch {request.Part} {request.On}", async _ =>
         {
-            if (Rights.AuthorizePolicy(by) is { } refusal)
+            if (Rights.AuthorizePolicy(actor) is { } refusal)
             {
                 return refusal;
             }
@@ -76,8 +76,8 @@ public sealed class PartSwitches(
             }
 
             var changes = new Changes()
-                .Audit(on ? PartActions.On : PartActions.Off, NodePaths.Upwards(by.Path)[^1], $"{part}")
-                .Tell(by.Member, NoticeKinds.Me, by.Member);
+                .Audit(on ? PartActions.On : PartActions.Off, NodePaths.Upwards(actor.Path)[^1], $"{part}")
+                .Tell(actor.Member, NoticeKinds.Me, actor.Member);
             foreach (var follower in followers)
             {
                 follower.Switched(changes);

@@ -41,18 +41,18 @@ public sealed class Consents(HubDatabase database, CommandRunner commands, IEnum
     }
 
     // The audit does not say which kind it was: that somebody had health data is health data.
-    public Task<Refusal?> Withdraw(Actor by, WithdrawConsent request) =>
-        commands.Run(by.Member, request.RequestId, "consent", async _ =>
+    public Task<Refusal?> Withdraw(Actor actor, WithdrawConsent request) =>
+        commands.Run(actor.Member, request.RequestId, "consent", async _ =>
         {
             if (request.Field is not { } field || !Enum.IsDefined(field))
             {
                 return Rulebook.Invalid;
             }
 
-            var changes = new Changes().Audit(RetentionActions.Withdraw, by.Member);
+            var changes = new Changes().Audit(RetentionActions.Withdraw, actor.Member);
             foreach (var holder in holders.Where(holder => holder.Field == field))
             {
-                changes = changes.Then(await holder.Forget(by));
+                changes = changes.Then(await holder.Forget(actor));
             }
 
             return changes;

@@ -22,7 +22,7 @@ public sealed class HeldDeletions(HubDatabase database) : IFeature, IWatch
             : [];
 
     /// <summary>False: that amount of that kind does not wait.</summary>
-    public Task<bool> Confirm(string by, ConfirmRetention request, DateTimeOffset now) =>
+    public Task<bool> Confirm(string actorId, ConfirmRetention request, DateTimeOffset now) =>
         database.WriteAsync(
             async (connection, transaction) =>
             {
@@ -33,7 +33,7 @@ public sealed class HeldDeletions(HubDatabase database) : IFeature, IWatch
                     return false;
                 }
 
-                AuditFact fact = new(now, by, RetentionActions.Allow, "retention", $"{request.Kind} {request.Count}");
+                AuditFact fact = new(now, actorId, RetentionActions.Allow, "retention", $"{request.Kind} {request.Count}");
                 await AuditRows.AppendAsync(database, connection, transaction, [fact], default);
                 return true;
             },

@@ -5,7 +5,7 @@ public interface IRetentionHolds
 {
     Task<HeldData[]> Read(DateTimeOffset now);
 
-    Task<Refusal?> Confirm(string by, ConfirmRetention request, DateTimeOffset now);
+    Task<Refusal?> Confirm(string actorId, ConfirmRetention request, DateTimeOffset now);
 }
 
 /// <summary>Data of one kind that is older than its retention rule, and waits for a confirmation.</summary>

@@ -11,7 +11,7 @@ public interface ISensitiveData
     Sql Count(string member);
 
     /// <summary>Erases them, or refuses if a rule requires them.</summary>
-    Task<Changes> Forget(Actor by);
+    Task<Changes> Forget(Actor actor);
 
     /// <summary>How long a rule requires them; null if none does.</summary>
     Task<int?> KeptYears() => Task.FromResult<int?>(null);

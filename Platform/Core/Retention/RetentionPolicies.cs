@@ -43,11 +43,11 @@ public sealed class RetentionPolicies(HubDatabase database, CommandRunner comman
             ? new(days, KeptUnit.Days)
             : UsualOf(kind);
 
-    public async Task<Refusal?> Set(Operator by, SetRetention request)
+    public async Task<Refusal?> Set(Operator caller, SetRetention request)
     {
-        var refusal = await commands.Run(await Decide(request), by.Id);
+        var refusal = await commands.Run(await Decide(request), caller.Id);
         // The runner decides again only what has a request id.
-        return refusal == Rulebook.Overtaken ? await commands.Run(await Decide(request), by.Id) : refusal;
+        return refusal == Rulebook.Overtaken ? await commands.Run(await Decide(request), caller.Id) : refusal;
     }
 
     private async Task<Changes> Decide(SetRetention request)

@@ -27,27 +27,27 @@ public sealed record Approval(Flow Flow, Refusal Own)
 
     /// <summary>Nobody approves what they asked for or entered, or what is about them.</summary>
     /// <param name="parties">The authors and the people concerned.</param>
-    public static bool Bars(Actor by, params IEnumerable<string?> parties) => parties.Contains(by.Member);
+    public static bool Bars(Actor actor, params IEnumerable<string?> parties) => parties.Contains(actor.Member);
 
     /// <summary>Whether the person gets its line and its buttons.</summary>
-    public bool Admits(Actor by) => Check(by).LeavesOpen();
+    public bool Admits(Actor actor) => Check(actor).LeavesOpen();
 
     /// <summary>Null: the person may confirm or decline it now.</summary>
-    public Refusal? Check(Actor by) => Consenters.Count > 0 ? Rule(by) : Flow.Check(by, Rule);
+    public Refusal? Check(Actor actor) => Consenters.Count > 0 ? Rule(actor) : Flow.Check(actor, Rule);
 
-    private Refusal? Rule(Actor by)
+    private Refusal? Rule(Actor actor)
     {
-        if (Consenters.Contains(by.Member))
+        if (Consenters.Contains(actor.Member))
         {
             return Settled;
         }
 
-        if ((Above?.Check(by, Concerned) ?? Officer(by)) is { } refusal)
+        if ((Above?.Check(actor, Concerned) ?? Officer(actor)) is { } refusal)
         {
             return refusal;
         }
 
-        return Bars(by, Authors) || Bars(by, Concerned) ? Own : Settled;
+        return Bars(actor, Authors) || Bars(actor, Concerned) ? Own : Settled;
     }
 }
 
@@ -55,10 +55,10 @@ public sealed record Approval(Flow Flow, Refusal Own)
 /// <param name="Officers">Everybody who could be asked. Without them a vacancy is waited out, and only the root has a stand-in.</param>
 public sealed record LevelAbove(string Path, Refusal Refusal, IReadOnlyList<Actor>? Officers = null)
 {
-    public Refusal? Check(Actor by, IReadOnlyList<string?> concerned)
+    public Refusal? Check(Actor actor, IReadOnlyList<string?> concerned)
     {
         var isVacant = Officers?.All(it => !IsAbove(it) || Approval.Bars(it, concerned)) ?? Rights.IsRoot(Path);
-        return isVacant || IsAbove(by) ? null : Refusal;
+        return isVacant || IsAbove(actor) ? null : Refusal;
     }
 
     private bool IsAbove(Actor officer) => Rights.AuthorizeSuperior(officer, Path) is null;

@@ -2,7 +2,7 @@ namespace Platform.Core;
 
 /// <summary>Who reads an answer with people in it, and whose list it is.</summary>
 /// <param name="Place">The path of the organisation that the answer is about, if there is one.</param>
-public sealed record ListReader(Actor By, string? Place = null)
+public sealed record ListReader(Actor Actor, string? Place = null)
 {
     /// <summary>The place is above branches, so its officers are nobody's own but those on its own roster.</summary>
     public bool IsAboveBranches { get; init; }
@@ -20,7 +20,7 @@ public sealed record ListReader(Actor By, string? Place = null)
     public bool HasOtherGround { get; init; }
 
     /// <summary>The reader as the rule of <see cref="Privacy"/> is asked about them.</summary>
-    public Actor Viewer => IsOneRoster ? By with { Path = Place! } : By;
+    public Actor Viewer => IsOneRoster ? Actor with { Path = Place! } : Actor;
 
     /// <summary>On which roster somebody counts as standing. Whoever has left the place is still known there as one of its people.</summary>
     public string RosterOf(string home)

@@ -65,8 +65,8 @@ public static partial class Rights
         from != to && IsPartyMember(to) && from is not (Category.Full or Category.Disciplined);
 
     /// <summary>Posts that organise training and services. Virtual branches and life groups have none.</summary>
-    public static IEnumerable<Office> OrganisingPosts(Actor by) =>
-        by.TrustedOffices.Where(static office =>
+    public static IEnumerable<Office> OrganisingPosts(Actor actor) =>
+        actor.TrustedOffices.Where(static office =>
             OrganisingRoles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path)
         );
 

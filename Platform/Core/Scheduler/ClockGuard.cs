@@ -56,7 +56,7 @@ public sealed partial class ClockGuard(
         await Read(cancellation) is { } trusted && IsJump(trusted, now) ? Describe(trusted, now) : null;
 
     /// <summary>Accepts the clock's time, so that deletions go on. Returns false if they were not waiting.</summary>
-    public async Task<bool> Confirm(string by, CancellationToken cancellation = default)
+    public async Task<bool> Confirm(string actorId, CancellationToken cancellation = default)
     {
         var now = clock.Now();
         return await Read(cancellation) is { } trusted
@@ -71,7 +71,7 @@ public sealed partial class ClockGuard(
                     }
 
                     await transaction.Execute($"delete from misdated_span where true_at > {now + MaxGap}");
-                    AuditFact fact = new(now, by, ClockActions.Confirm, "clock", $"{trusted:u}");
+                    AuditFact fact = new(now, actorId, ClockActions.Confirm, "clock", $"{trusted:u}");
                     await AuditRows.AppendAsync(database, connection, transaction, [fact], cancellation);
                     return true;
                 },

@@ -72,13 +72,13 @@ public sealed class SettingService(
     }
 
     /// <summary>Refused where somebody else has changed one of them since the operator saw it.</summary>
-    public Task<Refusal?> Save(string by, SaveSettings request) =>
+    public Task<Refusal?> Save(string actorId, SaveSettings request) =>
         request.Edits is not { Count: > 0 and <= MaxEdits }
         || request.Edits.Any(static edit => edit is not { Key: not null, Value: not null })
         || request.Edits.DistinctBy(static edit => edit.Key).Count() < request.Edits.Count
             ? Task.FromResult<Refusal?>(Rulebook.Invalid)
             : Run(
-                by,
+                actorId,
                 request.RequestId,
                 $"settings {string.Join(' ', request.Edits.Select(static edit => $"{edit.Key}@{edit.Seen}"))}",
                 _ => request.Edits
@@ -87,8 +87,8 @@ public sealed class SettingService(
     /// <summary>
     /// Gives each setting of a save the value that it had before. Refused where one of them was changed again since.
     /// </summary>
-    public Task<Refusal?> Undo(string by, UndoSettings request) =>
-        Run(by, request.RequestId, $"undo settings {request.Save}", history =>
+    public Task<Refusal?> Undo(string actorId, UndoSettings request) =>
+        Run(actorId, request.RequestId, $"undo settings {request.Save}", history =>
             [
                 .. history
                     .Changes.Where(change => change.Save == request.Save)
@@ -136,16 +136,16 @@ public sealed class SettingService(
     }
 
     private async Task<Refusal?> Run(
-        string by,
+        string actorId,
         string request,
         string subject,
         Func<SettingHistory, IReadOnlyList<SettingEdit>> edits
     )
     {
-        var refusal = await commands.Run(by, request, subject, async now =>
+        var refusal = await commands.Run(actorId, request, subject, async now =>
         {
             var history = await SettingHistory.Read(database);
-            return Decide(history, edits(history), by, now);
+            return Decide(history, edits(history), actorId, now);
         });
         if (refusal is null)
         {
@@ -155,7 +155,7 @@ public sealed class SettingService(
         return refusal;
     }
 
-    private Changes Decide(SettingHistory history, IReadOnlyList<SettingEdit> edits, string by, DateTimeOffset now)
+    private Changes Decide(SettingHistory history, IReadOnlyList<SettingEdit> edits, string actorId, DateTimeOffset now)
     {
         var (console, saved) = (history.Values(), new List<(Setting Setting, string? Value)>());
         var known = server.Resolve(sections, console).ToDictionary(static it => it.Key);
@@ -204,7 +204,7 @@ public sealed class SettingService(
                 .FirstOrDefault(static it => it is not null)
                 is { } incomplete
                 ? incomplete
-            : history.Add(saved, by, now);
+            : history.Add(saved, actorId, now);
     }
 
     private Refusal? CheckStart(Section section, Dictionary<string, string> console) =>

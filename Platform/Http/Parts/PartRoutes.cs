@@ -11,17 +11,17 @@ public sealed class PartRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/parts", Read);
-        api.MapLazyPost("/parts", async (SwitchPart request, Acting by, PartSwitches parts) =>
-            Answers.Done(await parts.Switch(by, request))
+        api.MapLazyPost("/parts", async (SwitchPart request, Acting acting, PartSwitches parts) =>
+            Answers.Done(await parts.Switch(acting, request))
         );
     }
 
-    private static async Task<Answer<PartsView>> Read(Acting by, PartSwitches parts, CancellationToken cancellation)
+    private static async Task<Answer<PartsView>> Read(Acting acting, PartSwitches parts, CancellationToken cancellation)
     {
         var states = await parts.Read(cancellation);
         return new PartsView(
             [.. Enum.GetValues<OptionalPart>().Select(it => new PartView(it, states.IsOn(it), PartStates.BaseOf(it)))],
-            Rights.AuthorizePolicy(by) is null
+            Rights.AuthorizePolicy(acting) is null
         );
     }
 }

@@ -14,20 +14,20 @@ public sealed class RetentionRoutes : IRoutes
         system.MapLazyGet("/retention", static async (RetentionJob job, CancellationToken cancellation) =>
             Answers.Ok(await job.Read(cancellation))
         );
-        system.MapLazyPost("/retention", static async (SetRetention request, Operating by, RetentionPolicies policies) =>
-            Answers.Done(await policies.Set(by, request))
+        system.MapLazyPost("/retention", static async (SetRetention request, Operating caller, RetentionPolicies policies) =>
+            Answers.Done(await policies.Set(caller, request))
         );
         system.MapLazyPost(
             "/retention/confirm",
-            static async (ConfirmRetention request, Operating by, IRetentionHolds holds, TimeProvider clock) =>
-                Answers.Done(await holds.Confirm(((Operator)by).Id, request, clock.GetUtcNow()))
+            static async (ConfirmRetention request, Operating caller, IRetentionHolds holds, TimeProvider clock) =>
+                Answers.Done(await holds.Confirm(((Operator)caller).Id, request, clock.GetUtcNow()))
         );
 
-        api.MapLazyGet("/me/consents", static async (Acting by, Consents consents) =>
-            Answers.Ok(await consents.Of(by.Actor.Member))
+        api.MapLazyGet("/me/consents", static async (Acting acting, Consents consents) =>
+            Answers.Ok(await consents.Of(acting.Actor.Member))
         );
-        api.MapLazyPost("/me/consents/withdraw", static async (WithdrawConsent request, Acting by, Consents consents) =>
-            Answers.Done(await consents.Withdraw(by, request))
+        api.MapLazyPost("/me/consents/withdraw", static async (WithdrawConsent request, Acting acting, Consents consents) =>
+            Answers.Done(await consents.Withdraw(acting, request))
         );
     }
 }

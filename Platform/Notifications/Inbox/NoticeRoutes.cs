@@ -12,8 +12,8 @@ namespace Platform.Notifications;
 public sealed class NoticeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
-        api.MapLazyGet("/me/notices", async (Acting by, OwnNotices own, CancellationToken cancellation) =>
-                Answers.Ok(await own.Read(by, cancellation))
+        api.MapLazyGet("/me/notices", async (Acting acting, OwnNotices own, CancellationToken cancellation) =>
+                Answers.Ok(await own.Read(acting, cancellation))
             )
             .Shows(Shown.Office);
 }

@@ -16,9 +16,9 @@ public sealed class OwnNotices(
     /// <summary>How long a notice is shown.</summary>
     private static readonly TimeSpan Shown = TimeSpan.FromDays(30);
 
-    public async Task<NoticesView> Read(Actor by, CancellationToken cancellation)
+    public async Task<NoticesView> Read(Actor actor, CancellationToken cancellation)
     {
-        var request = new NoticeRequest(by, clock.Now() - Shown, clock.Now())
+        var request = new NoticeRequest(actor, clock.Now() - Shown, clock.Now())
         {
             Parts = await parts.Recent(cancellation),
         };
@@ -33,7 +33,7 @@ public sealed class OwnNotices(
         }
 
         // Read last, so that a notice that has just arrived is never shown as read.
-        var unread = unmarked is [] ? [] : await Unread(by.Member, cancellation);
+        var unread = unmarked is [] ? [] : await Unread(actor.Member, cancellation);
         var all = unmarked.Select(notice => notice with { New = unread.Contains(notice.At) }).Concat(marked);
         return new NoticesView([
             .. all.OrderByDescending(static notice => notice.At)

@@ -87,7 +87,7 @@ public sealed partial class Webhooks(
             "/admin/tokens"
         );
 
-    public async Task<(Refusal? Refusal, WebhookSecret? Secret)> Add(string by, string? url)
+    public async Task<(Refusal? Refusal, WebhookSecret? Secret)> Add(string actorId, string? url)
     {
         if (outside.Read(url) is not { } address)
         {
@@ -107,28 +107,28 @@ public sealed partial class Webhooks(
                     """
                 )
                 .Audit(WebhookActions.Add, made.Id),
-            by
+            actorId
         );
         return (refusal, refusal is null ? made : null);
     }
 
-    public Task<Refusal?> Remove(string by, string id) =>
+    public Task<Refusal?> Remove(string actorId, string id) =>
         commands.Run(
             new Changes()
                 .May($"delete from webhook where id = {id}")
                 .May($"delete from webhook_call where webhook = {id}")
                 .Audit(WebhookActions.Remove, id),
-            by
+            actorId
         );
 
     /// <summary>All calls that wait are made at once.</summary>
-    public Task<Refusal?> Resume(string by, string id) =>
+    public Task<Refusal?> Resume(string actorId, string id) =>
         commands.Run(
             new Changes()
                 .May($"update webhook set paused_at = null where id = {id}")
                 .May($"update webhook_call set tries = 0, next_at = {clock.Now()} where webhook = {id}")
                 .Audit(WebhookActions.Resume, id),
-            by
+            actorId
         );
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();

@@ -9,13 +9,13 @@ public static class AccountRules
     /// so there another officer who keeps its files does. Posts in what members
     /// founded themselves do not count: they govern nobody in the tree, and their holder's file is kept like any member's.
     /// </summary>
-    public static Refusal? AuthorizeCode(Actor by, Actor member) =>
-        Approval.Bars(by, member.Member) ? AccountRefusals.Own
-        : Rights.AuthorizePersonnel(by, member.Path) is not null ? Rulebook.NotFound
+    public static Refusal? AuthorizeCode(Actor actor, Actor member) =>
+        Approval.Bars(actor, member.Member) ? AccountRefusals.Own
+        : Rights.AuthorizePersonnel(actor, member.Path) is not null ? Rulebook.NotFound
         : member.Offices.All(office =>
             OutsideTree.IsOutside(office.Path)
-            || Rights.AuthorizeSuperior(by, office.Path) is null
-            || (Rights.IsRoot(office.Path) && Rights.AuthorizePersonnel(by, office.Path) is null)
+            || Rights.AuthorizeSuperior(actor, office.Path) is null
+            || (Rights.IsRoot(office.Path) && Rights.AuthorizePersonnel(actor, office.Path) is null)
         )
             ? null
         : AccountRefusals.Above;

@@ -136,17 +136,17 @@ public sealed class Identities(
     /// <summary>
     /// Whoever has the 工号 at the company can sign in as the member, so entering it follows the rules of a sign-in code.
     /// </summary>
-    public Task<Refusal?> Set(Actor by, string member, SetStaffNumber request) =>
-        commands.Run(by.Member, request.RequestId, $"staff-number {member}", async now =>
+    public Task<Refusal?> Set(Actor caller, string member, SetStaffNumber request) =>
+        commands.Run(caller.Member, request.RequestId, $"staff-number {member}", async now =>
         {
             var stored = await database.First<string>($"select staff_number from member where id = {member}");
             var clash = Edits.Merge(request, request with { StaffNumber = stored }, out var edit);
             var staffNumber = RosterWords.ToStaffNumber(edit.StaffNumber);
             var refusal =
                 await organisation.Actor(member, default) is not { } actor
-                || Rights.AuthorizePersonnel(by, actor.Path) is not null
+                || Rights.AuthorizePersonnel(caller, actor.Path) is not null
                     ? Rulebook.NotFound
-                : AccountRules.AuthorizeCode(by, actor) is not null ? AccountRefusals.StaffNumberAbove
+                : AccountRules.AuthorizeCode(caller, actor) is not null ? AccountRefusals.StaffNumberAbove
                 : staffNumber is null && !string.IsNullOrWhiteSpace(edit.StaffNumber) ? AccountRefusals.StaffNumberShape
                 : IdentityCard.IsWholeIn(staffNumber ?? "") ? AccountRefusals.StaffNumberIdentityCard
                 : clash;
@@ -155,7 +155,7 @@ public sealed class Identities(
                 : new Changes()
                     .Must(
                         $"""
-                        update member set staff_number = {staffNumber}, staff_by = {by.Member}, staff_at = {now}
+                        update member set staff_number = {staffNumber}, staff_by = {caller.Member}, staff_at = {now}
                         where id = {member} and coalesce(staff_number, '') = {stored ?? ""}
                         """
                     )

@@ -82,15 +82,15 @@ public sealed class MessagePolicies(HubDatabase database, CommandRunner commands
         await database.First<MessagePolicy>($"{Columns} order by version desc limit 1", cancellation)
         ?? MessagePolicy.Usual;
 
-    public Task<Refusal?> Set(Actor by, SetMessagePolicy request) =>
-        commands.Run(by.Member, request.RequestId, $"message-policy/{request.Version}", async now =>
+    public Task<Refusal?> Set(Actor actor, SetMessagePolicy request) =>
+        commands.Run(actor.Member, request.RequestId, $"message-policy/{request.Version}", async now =>
         {
             var (reason, source, last) = (
                 Texts.Required(() => request.Reason),
                 Texts.Required(() => request.Source),
                 await Latest()
             );
-            var refusal = Rights.AuthorizePolicy(by)
+            var refusal = Rights.AuthorizePolicy(actor)
                 ?? (
                     reason is null || source is null ? Rulebook.PolicyReason
                     : request.Founded is < 0 or > MessagePolicy.MaxFounded
@@ -112,7 +112,7 @@ public sealed class MessagePolicies(HubDatabase database, CommandRunner commands
                             factor_over, reason, source, since, decided_by, at)
                         values ({last.Version + 1}, {request.Topic}, {request.Founded}, {request.Sms},
                             {request.ProofMonths ?? last.ProofMonths}, {request.OutsideDays ?? last.OutsideDays},
-                            {request.FactorOver ?? last.FactorOver}, {reason}, {source}, {request.Since}, {by.Member},
+                            {request.FactorOver ?? last.FactorOver}, {reason}, {source}, {request.Since}, {actor.Member},
                             {now})
                         """
                     )

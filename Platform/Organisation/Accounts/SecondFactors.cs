@@ -131,7 +131,7 @@ public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IF
     /// For a member who has lost them: takes every factor away, ends every session, and notifies the member.
     /// </summary>
     /// <returns>The sessions that ended.</returns>
-    public Task<IReadOnlyList<string>> Remove(string member, string by) =>
+    public Task<IReadOnlyList<string>> Remove(string member, string actorId) =>
         database.WriteAsync(
             async (connection, transaction) =>
             {
@@ -141,7 +141,7 @@ public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IF
                 var ended = await transaction.Query<string>(
                     $"delete from session where member = {member} returning id"
                 );
-                await Note(connection, transaction, member, by, FactorActions.Remove);
+                await Note(connection, transaction, member, actorId, FactorActions.Remove);
                 return ended;
             },
             default
@@ -271,17 +271,17 @@ public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IF
         DbConnection connection,
         DbTransaction transaction,
         string member,
-        string by,
+        string actorId,
         string action
     )
     {
         var now = clock.Now();
-        await transaction.Execute(new Word(member, Urgency.Security, now) { IsReset = by != member }.Line);
+        await transaction.Execute(new Word(member, Urgency.Security, now) { IsReset = actorId != member }.Line);
         await AuditRows.AppendAsync(
             database,
             connection,
             transaction,
-            [new AuditFact(now, by, action, member, "")],
+            [new AuditFact(now, actorId, action, member, "")],
             default
         );
         return true;

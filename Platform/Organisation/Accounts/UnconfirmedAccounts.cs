@@ -39,14 +39,14 @@ public sealed class UnconfirmedAccounts(CommandRunner commands, HubDatabase data
         );
 
     /// <summary>Puts the account on the officers' desks. A first code is not there by itself unless the branch keeps dues.</summary>
-    public Task<Refusal?> Request(Actor by, RequestConfirmation request) =>
-        commands.Run(by.Member, request.RequestId, "ask-confirmation", async _ =>
-            await Find(by.Member) is not null
-            && (await WaitsFor(by)).Posts is []
-            && await checks.Confirmers(by.Member) is []
+    public Task<Refusal?> Request(Actor actor, RequestConfirmation request) =>
+        commands.Run(actor.Member, request.RequestId, "ask-confirmation", async _ =>
+            await Find(actor.Member) is not null
+            && (await WaitsFor(actor)).Posts is []
+            && await checks.Confirmers(actor.Member) is []
                 ? AccountRefusals.NoConfirmer
-                : (await checks.Notify(by.Member))
-                    .May($"update dues_request set note = {Note} where member = {by.Member} and {IdentityLock.Locks}")
-                    .TellDesk(by.Branch.Id)
+                : (await checks.Notify(actor.Member))
+                    .May($"update dues_request set note = {Note} where member = {actor.Member} and {IdentityLock.Locks}")
+                    .TellDesk(actor.Branch.Id)
         );
 }

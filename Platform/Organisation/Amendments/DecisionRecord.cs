@@ -57,22 +57,22 @@ public sealed record DecisionRecord
     public AmendmentKind? TakesBack { get; init; }
 
     /// <summary>Refuses without a reason.</summary>
-    public Changes By(Actor by, string? typedReason, DateTimeOffset now)
+    public Changes By(Actor actor, string? typedReason, DateTimeOffset now)
     {
         var reason = PlainText.Clean(typedReason, lines: true);
         return PlainText.CodePoints(reason) is 0 or > MaxReasonLength
             ? AmendmentRefusals.Reason
-            : Store(by, reason, now);
+            : Store(actor, reason, now);
     }
 
     /// <summary>For a reason that the feature has checked by a rule of its own. It may be empty.</summary>
-    public Changes Store(Actor by, string reason, DateTimeOffset now)
+    public Changes Store(Actor actor, string reason, DateTimeOffset now)
     {
         string?[] people = Members.Count == 0 ? [null] : [.. Members];
         var changes = _remedy is null
-            ? InsertAmendments(people, by, reason, now)
-            : InsertRemedies(people, by, reason, now);
-        string[] told = [.. Members.Where(it => it != by.Member)];
+            ? InsertAmendments(people, actor, reason, now)
+            : InsertRemedies(people, actor, reason, now);
+        string[] told = [.. Members.Where(it => it != actor.Member)];
         changes
             .AuditByDefault(DecisionActions.Record, people[0] ?? Node ?? _subject, $"{_kind}{_remedy}")
             .Then(InboxLines.AddForEach(told, InboxLine(now), Urgency, Platform.Core.Word.Place, now))
@@ -82,19 +82,19 @@ public sealed record DecisionRecord
 
     private static string InboxLine(DateTimeOffset now) => $"{Platform.Core.Word.Place}/{now.Ms()}";
 
-    private Changes InsertRemedies(string?[] people, Actor by, string reason, DateTimeOffset now) =>
+    private Changes InsertRemedies(string?[] people, Actor actor, string reason, DateTimeOffset now) =>
         new Changes().Insert(
             $"remedy (id, kind, subject, member, was, was_reason, reason, made_by, made_name, at)",
             people,
             member =>
-                $"{Ids.New("rm-")}, {_remedy}, {_subject}, {member}, {Word}, {Was}, {reason}, {by.Member}, {by.Name}, {now}"
+                $"{Ids.New("rm-")}, {_remedy}, {_subject}, {member}, {Word}, {Was}, {reason}, {actor.Member}, {actor.Name}, {now}"
         );
 
-    private Changes InsertAmendments(string?[] people, Actor by, string reason, DateTimeOffset now)
+    private Changes InsertAmendments(string?[] people, Actor actor, string reason, DateTimeOffset now)
     {
         var rows = Array.ConvertAll(people, static it => (Id: Ids.New("am-"), Member: it));
-        var author = RequestedBy ?? by.Member;
-        var confirmer = author == by.Member ? null : by.Member;
+        var author = RequestedBy ?? actor.Member;
+        var confirmer = author == actor.Member ? null : actor.Member;
         var changes = new Changes().Insert(
             $"amendment (id, kind, subject, what, was, was_member, word, reason, member, node, page, actor, confirmed_by, at)",
             rows,
@@ -118,7 +118,7 @@ public sealed record DecisionRecord
 
         Sql told = $"""
             select id as member from member
-            where id in ({audience}) and id not in ({author}, {by.Member}) and node <> {OutsideFounded.Node}
+            where id in ({audience}) and id not in ({author}, {actor.Member}) and node <> {OutsideFounded.Node}
             """;
         return changes
             .May(

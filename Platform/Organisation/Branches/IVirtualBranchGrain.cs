@@ -9,7 +9,7 @@ public interface IVirtualBranchGrain : IGrainWithStringKey
 {
     /// <summary>Decides, commits, answers, then tells whom it concerns. Idempotent by actor and request id.</summary>
     [Alias("submit")]
-    Task<CommandOutcome> Submit(Actor by, VirtualCommand command);
+    Task<CommandOutcome> Submit(Actor actor, VirtualCommand command);
 
     /// <summary>
     /// In the running election. It is asked here because the key of the tally changes with each ballot.
@@ -22,7 +22,7 @@ public interface IVirtualBranchGrain : IGrainWithStringKey
     /// <c>VirtualBranchLimits.SeenEvery</c>.
     /// </summary>
     [Alias("seen")]
-    Task Seen(Actor by);
+    Task Seen(Actor actor);
 
     /// <summary>
     /// Opens an election after a long silence and closes elections that have run out. Called by the scheduler.

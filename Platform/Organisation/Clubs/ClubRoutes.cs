@@ -14,18 +14,18 @@ public sealed class ClubRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/nodes/{id}/clubs", Read);
-        api.MapLazyPost("/nodes/{id}/clubs", async (string id, LinkClub request, Acting by, ClubService clubs) =>
-            Answers.Done(await clubs.Link(by, id, request))
+        api.MapLazyPost("/nodes/{id}/clubs", async (string id, LinkClub request, Acting acting, ClubService clubs) =>
+            Answers.Done(await clubs.Link(acting, id, request))
         );
-        api.MapLazyPost("/nodes/{id}/clubs/end", async (string id, UnlinkClub request, Acting by, ClubService clubs) =>
-            Answers.Done(await clubs.Unlink(by, id, request))
+        api.MapLazyPost("/nodes/{id}/clubs/end", async (string id, UnlinkClub request, Acting acting, ClubService clubs) =>
+            Answers.Done(await clubs.Unlink(acting, id, request))
         );
     }
 
     private static async Task<Answer<ClubLinksView>> Read(
         string id,
         HttpContext context,
-        Acting by,
+        Acting acting,
         NodeDoor nodes,
         ClubService clubs,
         IGatheringHistory history,
@@ -45,7 +45,7 @@ public sealed class ClubRoutes : IRoutes
                             b.Id,
                             b.Name,
                             b.Since,
-                            ClubService.Leads(by, id) || TreeRules.AuthorizeBelow(by, b.Path) is null
+                            ClubService.Leads(acting, id) || TreeRules.AuthorizeBelow(acting, b.Path) is null
                         )),
                     ],
                     false,

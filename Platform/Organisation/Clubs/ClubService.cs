@@ -26,27 +26,27 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
     public const int MaxBranches = 10;
     public const int MaxLines = 200;
 
-    public Task<Refusal?> Link(Actor by, string branch, LinkClub request) =>
-        commands.Run(by.Member, request.RequestId, $"link {request.Club} {branch}", async now =>
+    public Task<Refusal?> Link(Actor actor, string branch, LinkClub request) =>
+        commands.Run(actor.Member, request.RequestId, $"link {request.Club} {branch}", async now =>
         {
             var node = await organisation.Node(branch, default);
             var club = await Find(request.Club, node);
-            return AuthorizeLink(by, node, club) is { } refusal
+            return AuthorizeLink(actor, node, club) is { } refusal
                 ? refusal
-                : Change(ClubActions.Link, branch, club!.Id).Must(LinkSql(club.Id, branch, now, by.Member));
+                : Change(ClubActions.Link, branch, club!.Id).Must(LinkSql(club.Id, branch, now, actor.Member));
         });
 
-    public Task<Refusal?> Unlink(Actor by, string branch, UnlinkClub request) =>
-        commands.Run(by.Member, request.RequestId, $"unlink {request.Club} {branch}", async now =>
+    public Task<Refusal?> Unlink(Actor actor, string branch, UnlinkClub request) =>
+        commands.Run(actor.Member, request.RequestId, $"unlink {request.Club} {branch}", async now =>
         {
             var node = await organisation.Node(branch, default);
             var club = await Find(request.Club, node);
-            return AuthorizeUnlink(by, node, club) is { } refusal
+            return AuthorizeUnlink(actor, node, club) is { } refusal
                 ? refusal
                 : Change(ClubActions.Unlink, branch, club!.Id)
                     .Must(
                         $"""
-                        update club_link set until = {now}, ended_by = {by.Member} where club = {club.Id}
+                        update club_link set until = {now}, ended_by = {actor.Member} where club = {club.Id}
                             and branch = {branch} and until is null
                         """
                     );
@@ -74,8 +74,8 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
     public static bool Leads(Actor actor, string club) => actor.Offices.Any(o => o.Node == club);
 
     /// <summary>A link from the start, as a demo tenant has it.</summary>
-    public static RelationWrite Linked(string club, string branch, DateTimeOffset at, string by) =>
-        new StatementWrite(LinkSql(club, branch, at, by).Write(must: true));
+    public static RelationWrite Linked(string club, string branch, DateTimeOffset at, string actorId) =>
+        new StatementWrite(LinkSql(club, branch, at, actorId).Write(must: true));
 
     // A branch that is merged into another one takes its clubs along.
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
@@ -96,10 +96,10 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
 
     // Inserts nothing if the club or the branch has been dissolved, they are linked already, or the club has reached its limit.
     // The command is then decided again.
-    private static Sql LinkSql(string club, string branch, DateTimeOffset at, string by) =>
+    private static Sql LinkSql(string club, string branch, DateTimeOffset at, string actorId) =>
         $"""
             insert into club_link (club, branch, since, linked_by)
-            select c.id, b.id, {at}, {by} from node c join node b on b.id = {branch}
+            select c.id, b.id, {at}, {actorId} from node c join node b on b.id = {branch}
             where c.id = {club} and c.dissolved_at is null and b.dissolved_at is null
                 and not exists (select 1 from club_link l where l.club = c.id and l.branch = b.id
                     and (l.until is null or l.since = {at}))
@@ -127,9 +127,9 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
                 """
             );
 
-    private static Refusal? AuthorizeLink(Actor by, NodeRow? branch, ClubRow? club) =>
-        AuthorizeSeen(by, branch, club)
-        ?? TreeRules.AuthorizeBelow(by, branch!.Path)
+    private static Refusal? AuthorizeLink(Actor actor, NodeRow? branch, ClubRow? club) =>
+        AuthorizeSeen(actor, branch, club)
+        ?? TreeRules.AuthorizeBelow(actor, branch!.Path)
         ?? (
             !Takes(branch.Kind) ? ClubRefusals.Branch
             : club!.Linked > 0 ? TreeRefusals.Same
@@ -138,20 +138,20 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
             : null
         );
 
-    private static Refusal? AuthorizeUnlink(Actor by, NodeRow? branch, ClubRow? club) =>
-        AuthorizeSeen(by, branch, club)
+    private static Refusal? AuthorizeUnlink(Actor actor, NodeRow? branch, ClubRow? club) =>
+        AuthorizeSeen(actor, branch, club)
         ?? (
-            !Leads(by, club!.Id) && TreeRules.AuthorizeBelow(by, branch!.Path) is not null ? ClubRefusals.Officer
+            !Leads(actor, club!.Id) && TreeRules.AuthorizeBelow(actor, branch!.Path) is not null ? ClubRefusals.Officer
             : club.Linked == 0 ? TreeRefusals.Same
             : null
         );
 
     // For who neither sees the branch nor leads the club there is no such link.
-    private static Refusal? AuthorizeSeen(Actor by, NodeRow? branch, ClubRow? club) =>
+    private static Refusal? AuthorizeSeen(Actor actor, NodeRow? branch, ClubRow? club) =>
         branch is not null
         && club is not null
         && TreeRules.InTree(branch.Kind)
-        && (Rights.Belongs(by, branch.Path) || Rights.IsOfficerOf(by, branch.Path) || Leads(by, club.Id))
+        && (Rights.Belongs(actor, branch.Path) || Rights.IsOfficerOf(actor, branch.Path) || Leads(actor, club.Id))
             ? null
             : Rulebook.NotFound;
 

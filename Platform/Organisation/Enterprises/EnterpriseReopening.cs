@@ -8,15 +8,15 @@ public sealed record ReopenEnterprise(string? RequestId);
 /// </summary>
 public sealed class EnterpriseReopening(TreeService tree, TreeQueries nodes, EnterpriseRegistry registry) : IFeature
 {
-    public Task<OrganisationAnswer> Reopen(Actor by, string id, ReopenEnterprise request) =>
-        tree.Run(by, request.RequestId, EnterpriseActions.Reopen, $"reopen {id}", async change =>
+    public Task<OrganisationAnswer> Reopen(Actor actor, string id, ReopenEnterprise request) =>
+        tree.Run(actor, request.RequestId, EnterpriseActions.Reopen, $"reopen {id}", async change =>
         {
-            if (await registry.One(id) is not { } enterprise || !Rights.IsOfficerOf(by, enterprise.NodePath))
+            if (await registry.One(id) is not { } enterprise || !Rights.IsOfficerOf(actor, enterprise.NodePath))
             {
                 return Rulebook.NotFound;
             }
 
-            return TreeRules.AuthorizeBelow(by, enterprise.NodePath) is { } refusal ? refusal
+            return TreeRules.AuthorizeBelow(actor, enterprise.NodePath) is { } refusal ? refusal
                 : enterprise.State == EnterpriseState.Active ? EnterpriseRefusals.Running
                 : await nodes.One(enterprise.Node) is null ? EnterpriseRefusals.CoverEnded
                 : TreeService

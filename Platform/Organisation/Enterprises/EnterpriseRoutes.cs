@@ -17,45 +17,45 @@ public sealed class EnterpriseRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/enterprises", List);
-        api.MapLazyPost("/enterprises", (RegisterEnterprise request, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Register(by, request))
+        api.MapLazyPost("/enterprises", (RegisterEnterprise request, Acting acting, EnterpriseService service) =>
+            TreeRoutes.Done(service.Register(acting, request))
         );
         var enterprise = api.MapGroup("/enterprises/{id}");
-        enterprise.MapLazyPost("/amend", (string id, AmendEnterprise request, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Amend(by, id, request))
+        enterprise.MapLazyPost("/amend", (string id, AmendEnterprise request, Acting acting, EnterpriseService service) =>
+            TreeRoutes.Done(service.Amend(acting, id, request))
         );
-        enterprise.MapLazyPost("/cover", (string id, CoverEnterprise request, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Cover(by, id, request))
+        enterprise.MapLazyPost("/cover", (string id, CoverEnterprise request, Acting acting, EnterpriseService service) =>
+            TreeRoutes.Done(service.Cover(acting, id, request))
         );
-        enterprise.MapLazyPost("/declare", (string id, DeclareMember request, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Declare(by, id, request))
+        enterprise.MapLazyPost("/declare", (string id, DeclareMember request, Acting acting, EnterpriseService service) =>
+            TreeRoutes.Done(service.Declare(acting, id, request))
         );
-        enterprise.MapLazyPost("/withdraw", (string id, WithdrawMember request, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Withdraw(by, id, request))
+        enterprise.MapLazyPost("/withdraw", (string id, WithdrawMember request, Acting acting, EnterpriseService service) =>
+            TreeRoutes.Done(service.Withdraw(acting, id, request))
         );
-        enterprise.MapLazyPost("/seat", (string id, GrantSeat request, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.Seat(by, id, request))
+        enterprise.MapLazyPost("/seat", (string id, GrantSeat request, Acting acting, EnterpriseService service) =>
+            TreeRoutes.Done(service.Seat(acting, id, request))
         );
-        enterprise.MapLazyPost("/end-seat", (string id, EndSeat request, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.EndSeat(by, id, request))
+        enterprise.MapLazyPost("/end-seat", (string id, EndSeat request, Acting acting, EnterpriseService service) =>
+            TreeRoutes.Done(service.EndSeat(acting, id, request))
         );
         enterprise.MapLazyPost(
             "/mass",
-            async (string id, SetMassOrganisation request, Acting by, MassOrganisations masses) =>
-                Answers.Done(await masses.Set(by, id, request))
+            async (string id, SetMassOrganisation request, Acting acting, MassOrganisations masses) =>
+                Answers.Done(await masses.Set(acting, id, request))
         );
         enterprise.MapLazyPost(
             "/reopen",
-            (string id, ReopenEnterprise request, Acting by, EnterpriseReopening reopening) =>
-                TreeRoutes.Done(reopening.Reopen(by, id, request))
+            (string id, ReopenEnterprise request, Acting acting, EnterpriseReopening reopening) =>
+                TreeRoutes.Done(reopening.Reopen(acting, id, request))
         );
-        enterprise.MapLazyPost("/end", (string id, EndEnterprise request, Acting by, EnterpriseService service) =>
-            TreeRoutes.Done(service.End(by, id, request))
+        enterprise.MapLazyPost("/end", (string id, EndEnterprise request, Acting acting, EnterpriseService service) =>
+            TreeRoutes.Done(service.End(acting, id, request))
         );
     }
 
     private static async Task<Answer<EnterprisesView>> List(
-        Acting by,
+        Acting acting,
         TreeQueries tree,
         EnterpriseRegistry enterprises,
         string? node,
@@ -78,14 +78,14 @@ public sealed class EnterpriseRoutes : IRoutes
         }
 
         var top = string.IsNullOrEmpty(node)
-            ? by.Actor.Offices.Where(static o => Rights.IsOfficer(o.Role)).MinBy(static o => o.Path.Length)?.Node
+            ? acting.Actor.Offices.Where(static o => Rights.IsOfficer(o.Role)).MinBy(static o => o.Path.Length)?.Node
             : node;
         if (top is null)
         {
             return RightRefusals.OfficerOnly;
         }
 
-        if (await tree.One(top, cancellation) is not { Path: var path } || !Rights.IsOfficerOf(by, path))
+        if (await tree.One(top, cancellation) is not { Path: var path } || !Rights.IsOfficerOf(acting, path))
         {
             return Rulebook.NotFound;
         }

@@ -78,7 +78,7 @@ public sealed class EnterpriseService(
     internal const int MaxStaff = 10_000_000;
     internal const int MaxDeclared = 500;
 
-    public Task<OrganisationAnswer> Register(Actor by, RegisterEnterprise request)
+    public Task<OrganisationAnswer> Register(Actor actor, RegisterEnterprise request)
     {
         var fields = Fields.Of(request.Name, request.Region, request.Industry, request.Staff) with
         {
@@ -86,7 +86,7 @@ public sealed class EnterpriseService(
             Large = request.Large,
         };
         return tree.Run(
-            by,
+            actor,
             request.RequestId,
             EnterpriseActions.Register,
             $"register {request.Id} {request.Node}{request.Cover} {fields}",
@@ -97,14 +97,14 @@ public sealed class EnterpriseService(
                     return Rulebook.Invalid;
                 }
 
-                if (await nodes.Seen(by, request.Node) is not { } node)
+                if (await nodes.Seen(actor, request.Node) is not { } node)
                 {
                     return Rulebook.NotFound;
                 }
 
                 var id = request.Id!;
                 var cover = request.Cover ?? await UsualCover(id, fields.Name, node);
-                var refusal = TreeRules.AuthorizeBelow(by, node.Path)
+                var refusal = TreeRules.AuthorizeBelow(actor, node.Path)
                     ?? (
                         id.Length != IdLength || !id.StartsWith("e-", StringComparison.Ordinal)
                             ? EnterpriseRefusals.Id
@@ -132,7 +132,7 @@ public sealed class EnterpriseService(
         );
     }
 
-    public Task<OrganisationAnswer> Amend(Actor by, string id, AmendEnterprise request)
+    public Task<OrganisationAnswer> Amend(Actor actor, string id, AmendEnterprise request)
     {
         static Fields FieldsOf(AmendEnterprise it) =>
             Fields.Of(it.Name, it.Region, it.Industry, it.Staff) with
@@ -142,7 +142,7 @@ public sealed class EnterpriseService(
             };
 
         return Change(
-            by,
+            actor,
             id,
             request.RequestId,
             EnterpriseActions.Amend,
@@ -182,9 +182,9 @@ public sealed class EnterpriseService(
         );
     }
 
-    public Task<OrganisationAnswer> Cover(Actor by, string id, CoverEnterprise request) =>
+    public Task<OrganisationAnswer> Cover(Actor actor, string id, CoverEnterprise request) =>
         Change(
-            by,
+            actor,
             id,
             request.RequestId,
             EnterpriseActions.Cover,
@@ -198,7 +198,7 @@ public sealed class EnterpriseService(
 
                 var stays = node.Id == enterprise.Node;
                 var cover = request.Cover ?? (stays ? enterprise.Cover : await UsualCover(id, enterprise.Name, node));
-                var refusal = TreeRules.AuthorizeBelow(by, node.Path)
+                var refusal = TreeRules.AuthorizeBelow(actor, node.Path)
                     ?? (stays && cover == enterprise.Cover ? TreeRefusals.Same : await CheckCover(id, node, cover));
                 if (refusal is not null)
                 {
@@ -212,11 +212,11 @@ public sealed class EnterpriseService(
             }
         );
 
-    public Task<OrganisationAnswer> Declare(Actor by, string id, DeclareMember request)
+    public Task<OrganisationAnswer> Declare(Actor actor, string id, DeclareMember request)
     {
         var name = PlainText.Clean(request.Name);
         return Change(
-            by,
+            actor,
             id,
             request.RequestId,
             EnterpriseActions.Declare,
@@ -261,9 +261,9 @@ public sealed class EnterpriseService(
         );
     }
 
-    public Task<OrganisationAnswer> Withdraw(Actor by, string id, WithdrawMember request) =>
+    public Task<OrganisationAnswer> Withdraw(Actor actor, string id, WithdrawMember request) =>
         Change(
-            by,
+            actor,
             id,
             request.RequestId,
             EnterpriseActions.Withdraw,
@@ -280,10 +280,10 @@ public sealed class EnterpriseService(
                         .Then(await guard.BeforeEnd(declared.Member, request.OtherCause))
         );
 
-    public Task<OrganisationAnswer> Seat(Actor by, string id, GrantSeat request)
+    public Task<OrganisationAnswer> Seat(Actor actor, string id, GrantSeat request)
     {
         var name = PlainText.Clean(request.Name);
-        return Change(by, id, request.RequestId, SeatActions.Grant, $"seat {id} {name}", async (enterprise, change) =>
+        return Change(actor, id, request.RequestId, SeatActions.Grant, $"seat {id} {name}", async (enterprise, change) =>
         {
             if (enterprise.Cover == UnitCover.Own || enterprise.HolderId is not null)
             {
@@ -314,17 +314,17 @@ public sealed class EnterpriseService(
         });
     }
 
-    public Task<OrganisationAnswer> EndSeat(Actor by, string id, EndSeat request) =>
-        Change(by, id, request.RequestId, SeatActions.End, $"end-seat {id}", async (enterprise, change) =>
+    public Task<OrganisationAnswer> EndSeat(Actor actor, string id, EndSeat request) =>
+        Change(actor, id, request.RequestId, SeatActions.End, $"end-seat {id}", async (enterprise, change) =>
             enterprise.HolderId is null
                 ? EnterpriseRefusals.SeatNone
                 : Vacate(TreeService.Touch(enterprise.Seat, enterprise.HolderId), enterprise, change)
                     .Answer(OrganisationAnswer.Text(id))
         );
 
-    public Task<OrganisationAnswer> End(Actor by, string id, EndEnterprise request) =>
+    public Task<OrganisationAnswer> End(Actor actor, string id, EndEnterprise request) =>
         Change(
-            by,
+            actor,
             id,
             request.RequestId,
             EnterpriseActions.End,
@@ -337,7 +337,7 @@ public sealed class EnterpriseService(
                     if (
                         request.Into == id
                         || await registry.One(request.Into) is not { } into
-                        || TreeRules.AuthorizeBelow(by, into.NodePath) is not null
+                        || TreeRules.AuthorizeBelow(actor, into.NodePath) is not null
                     )
                     {
                         return Rulebook.NotFound;
@@ -359,7 +359,7 @@ public sealed class EnterpriseService(
                 var fold =
                     string.IsNullOrEmpty(request.To) ? new Changes().Answer(OrganisationAnswer.Text(id))
                     : enterprise.Cover != UnitCover.Own ? TreeRefusals.Target
-                    : await tree.Fold(by, enterprise.Node, request.To, "merged", change);
+                    : await tree.Fold(actor, enterprise.Node, request.To, "merged", change);
                 if (fold.Refusal is not null)
                 {
                     return fold;
@@ -399,7 +399,7 @@ public sealed class EnterpriseService(
     /// Founds the organisation of an enterprise in one commit: the node, the cover, those of its people whom the officer may
     /// place, and the end of the seat.
     /// </summary>
-    public Task<OrganisationAnswer> Found(Actor by, FoundNode request) => tree.Found(by, request, async (node, change) =>
+    public Task<OrganisationAnswer> Found(Actor actor, FoundNode request) => tree.Found(actor, request, async (node, change) =>
         {
             if (await registry.One(request.Enterprise) is not { } enterprise)
             {
@@ -407,7 +407,7 @@ public sealed class EnterpriseService(
             }
 
             var cover = request.Kind == NodeKind.JointBranch ? UnitCover.Joint : UnitCover.Own;
-            var refusal = TreeRules.AuthorizeBelow(by, enterprise.NodePath)
+            var refusal = TreeRules.AuthorizeBelow(actor, enterprise.NodePath)
                 ?? (
                     enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                     : request.Kind
@@ -422,7 +422,7 @@ public sealed class EnterpriseService(
                 return refusal;
             }
 
-            var movers = await Movers(by, enterprise, cover);
+            var movers = await Movers(actor, enterprise, cover);
             var changes = Cover(
                     TreeService.Touch([enterprise.Node, .. movers.Select(static m => m.Member)]),
                     enterprise.Id,
@@ -455,7 +455,7 @@ public sealed class EnterpriseService(
 
     // Those on the roster of the node that covered the enterprise go along, and the seat's holder where the officer may place
     // a member there. Everyone else has a branch that has to let them go first: a transfer (rules §7).
-    private async Task<List<Standing>> Movers(Actor by, Enterprise enterprise, UnitCover cover)
+    private async Task<List<Standing>> Movers(Actor actor, Enterprise enterprise, UnitCover cover)
     {
         List<Standing> movers =
         [
@@ -477,7 +477,7 @@ public sealed class EnterpriseService(
             && await organisation.Standing(holder, default) is { } head
             && Rights.IsPartyMember(head.Category)
             && await organisation.Actor(holder, default) is { } there
-            && TreeRules.AuthorizeBelow(by, there.Path) is null
+            && TreeRules.AuthorizeBelow(actor, there.Path) is null
         )
         {
             movers.Add(head);
@@ -487,16 +487,16 @@ public sealed class EnterpriseService(
     }
 
     private Task<OrganisationAnswer> Change(
-        Actor by,
+        Actor actor,
         string id,
         string? request,
         string action,
         string subject,
         Func<Enterprise, TreeEvent, Task<Changes>> decide
-    ) => tree.Run(by, request, action, subject, async change => await registry.One(id) is not { } enterprise
-            || !Rights.IsOfficerOf(by, enterprise.NodePath)
+    ) => tree.Run(actor, request, action, subject, async change => await registry.One(id) is not { } enterprise
+            || !Rights.IsOfficerOf(actor, enterprise.NodePath)
                 ? Rulebook.NotFound
-            : TreeRules.AuthorizeBelow(by, enterprise.NodePath) is { } refusal ? refusal
+            : TreeRules.AuthorizeBelow(actor, enterprise.NodePath) is { } refusal ? refusal
             : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
             : await decide(enterprise, change));
 

@@ -27,12 +27,12 @@ public sealed class MassOrganisations(
 {
     private static readonly DateOnly Earliest = new(1921, 1, 1);
 
-    public Task<Refusal?> Set(Actor by, string id, SetMassOrganisation request) =>
-        commands.Run(by.Member, request.RequestId, $"mass {id} {request.Kind} {request.FoundedOn:O}", async now =>
+    public Task<Refusal?> Set(Actor actor, string id, SetMassOrganisation request) =>
+        commands.Run(actor.Member, request.RequestId, $"mass {id} {request.Kind} {request.FoundedOn:O}", async now =>
         {
             if (
                 await registry.One(id) is not { } enterprise
-                || Rights.AuthorizePersonnel(by, enterprise.NodePath) is not null
+                || Rights.AuthorizePersonnel(actor, enterprise.NodePath) is not null
             )
             {
                 return Rulebook.NotFound;
@@ -50,7 +50,7 @@ public sealed class MassOrganisations(
                 : request.FoundedOn is not { } day
                     ? changes.May($"delete from mass_organisation where enterprise = {id} and kind = {kind}")
                 : (await Of(id)).Any(it => it.Kind == kind) ? EnterpriseRefusals.MassEntered
-                : changes.Must(Founded(id, kind, day, by.Member, now));
+                : changes.Must(Founded(id, kind, day, actor.Member, now));
         });
 
     public Task<IReadOnlyList<MassOrganisation>> Of(string enterprise, CancellationToken cancellation = default) =>
@@ -59,6 +59,6 @@ public sealed class MassOrganisations(
             cancellation
         );
 
-    public static Sql Founded(string enterprise, MassKind kind, DateOnly day, string by, DateTimeOffset at) =>
-        $"insert into mass_organisation (enterprise, kind, founded_on, entered_by, at) values ({enterprise}, {kind}, {day}, {by}, {at})";
+    public static Sql Founded(string enterprise, MassKind kind, DateOnly day, string actorId, DateTimeOffset at) =>
+        $"insert into mass_organisation (enterprise, kind, founded_on, entered_by, at) values ({enterprise}, {kind}, {day}, {actorId}, {at})";
 }

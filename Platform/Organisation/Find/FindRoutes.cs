@@ -51,7 +51,7 @@ public sealed class FindRoutes : IRoutes
     }
 
     private static async Task<Answer<FoundPageView>> Find(
-        Acting by,
+        Acting acting,
         FindQueries find,
         IInterests readers,
         string? kind,
@@ -71,9 +71,9 @@ public sealed class FindRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        var search = new FindSearch(Shape.Short(q).Trim(), place, by.Actor.Path, last, Page)
+        var search = new FindSearch(Shape.Short(q).Trim(), place, acting.Actor.Path, last, Page)
         {
-            Topics = await readers.Interests(by, cancellation),
+            Topics = await readers.Interests(acting, cancellation),
         };
         var hits = (kind ?? "organisation") switch
         {
@@ -93,7 +93,7 @@ public sealed class FindRoutes : IRoutes
                         hit.Kind is { } sort ? Word(sort) : Enterprise,
                         hit.Line,
                         hit.Region,
-                        Opens(by, hit)
+                        Opens(acting, hit)
                     )),
                 ],
                 // The page after a full one begins behind its last hit, which is told by its place in the order.
@@ -104,17 +104,17 @@ public sealed class FindRoutes : IRoutes
     }
 
     // The one page of what members founded shows a stranger what it is and how to join.
-    private static bool Opens(Actor by, Hit hit) =>
+    private static bool Opens(Actor actor, Hit hit) =>
         hit.Kind switch
         {
-            null => Rights.IsOfficerOf(by, hit.Path),
+            null => Rights.IsOfficerOf(actor, hit.Path),
             NodeKind.Virtual or NodeKind.LifeGroup => true,
-            _ => NodeDoor.Opens(by, hit.Path),
+            _ => NodeDoor.Opens(actor, hit.Path),
         };
 
     private static async Task<Answer<FoundCardView>> Card(
         string id,
-        Acting by,
+        Acting acting,
         TreeQueries tree,
         EnterpriseRegistry enterprises,
         CancellationToken cancellation
@@ -130,7 +130,7 @@ public sealed class FindRoutes : IRoutes
                 enterprise.Region,
                 [.. await LineAsync(enterprise.NodePath)],
                 [],
-                Rights.IsOfficerOf(by, enterprise.NodePath),
+                Rights.IsOfficerOf(acting, enterprise.NodePath),
                 false,
                 false
             );
@@ -141,7 +141,7 @@ public sealed class FindRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var actor = by.Actor;
+        var actor = acting.Actor;
         var below = await tree.Children(id, sector: false, null, null, Paging.Max, cancellation);
         var (joins, here) = (
             Rights.IsPartyMember(actor.Category) && TreeRules.TakesMembers(node.Kind),

@@ -27,9 +27,9 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Name
     public const int AtOnce = 200;
 
     /// <summary>What waits for an officer who keeps the files of the node at this path, the oldest first.</summary>
-    public async Task<ClaimLine[]> Waiting(Actor by, string path, DateTimeOffset now) =>
+    public async Task<ClaimLine[]> Waiting(Actor actor, string path, DateTimeOffset now) =>
         [
-            .. (await Judged(by, path, now)).Select(static it => new ClaimLine(
+            .. (await Judged(actor, path, now)).Select(static it => new ClaimLine(
                 it.Claim.Id,
                 it.Claim.Name,
                 it.Claim.Phone,
@@ -41,21 +41,21 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Name
         ];
 
     /// <param name="node">One whose files the officer keeps.</param>
-    public Task<Refusal?> Decide(Actor by, NodeRow node, DecideClaims request) =>
-        commands.Run(by.Member, request.RequestId, $"claims {node.Id}", async now =>
+    public Task<Refusal?> Decide(Actor actor, NodeRow node, DecideClaims request) =>
+        commands.Run(actor.Member, request.RequestId, $"claims {node.Id}", async now =>
         {
             if (request is not { Claims.Length: > 0 and <= AtOnce, Confirm: { } confirm })
             {
                 return Rulebook.Invalid;
             }
 
-            var chosen = (await Judged(by, node.Path, now)).FindAll(it => request.Claims.Contains(it.Claim.Id));
+            var chosen = (await Judged(actor, node.Path, now)).FindAll(it => request.Claims.Contains(it.Claim.Id));
             return
                 chosen.Count < request.Claims.Distinct().Count()
                 || (confirm && !chosen.TrueForAll(static it => it.MayBeConfirmed))
                 ? InvitationRefusals.Claim
                 : chosen.Aggregate(await news.Around(node.Path), (all, it) =>
-                    all.Then(confirm ? Confirm(by, it, now) : Refuse(node, it))
+                    all.Then(confirm ? Confirm(actor, it, now) : Refuse(node, it))
                 );
         });
 
@@ -75,7 +75,7 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Name
             ]
         );
 
-    private static Changes Confirm(Actor by, JudgedClaim it, DateTimeOffset now)
+    private static Changes Confirm(Actor actor, JudgedClaim it, DateTimeOffset now)
     {
         var (claim, member) = (it.Claim, it.Person!.Id);
         return new Changes()
@@ -86,11 +86,11 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Name
                     and not {IsReserved($"{member}")}
                 """
             )
-            .Then(Joining.Open(member, claim.Hash, by.Member, now, isClaim: true))
+            .Then(Joining.Open(member, claim.Hash, actor.Member, now, isClaim: true))
             // Without a phone on the roster they could not sign in a second time: they do not know their number.
             .May(
                 $"""
-                update member set phone = {claim.Phone}, phone_by = {by.Member}, phone_at = {now}
+                update member set phone = {claim.Phone}, phone_by = {actor.Member}, phone_at = {now}
                 where id = {member} and coalesce(phone, '') = '' and not exists (select 1 from member o
                     where o.phone = {claim.Phone})
                 """
@@ -116,7 +116,7 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Name
         $"exists (select 1 from credential c where c.member = {member} and (c.code_until is not null or c.locked_at is not null or c.claimed = 1))";
 
     // A member of the node may have scanned the code of any organisation on their line, so all of those are judged together.
-    private async Task<List<JudgedClaim>> Judged(Actor by, string path, DateTimeOffset now)
+    private async Task<List<JudgedClaim>> Judged(Actor actor, string path, DateTimeOffset now)
     {
         var claims = await database.Query<WaitingClaim>(
             $"""
@@ -135,7 +135,7 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Name
 
         var people = await Meant(claims, now);
         // Otherwise an officer could find out, by a claim of their own, about somebody who hides from them.
-        var withheld = await names.Withheld(new ListReader(by), people.Select(static it => it.Id));
+        var withheld = await names.Withheld(new ListReader(actor), people.Select(static it => it.Id));
         return ClaimRules
             .Judge(claims, people)
             .ConvertAll(it =>

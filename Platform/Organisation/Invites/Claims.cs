@@ -46,7 +46,7 @@ public sealed class Claims(CommandRunner commands, HubDatabase database, Invitat
                     on conflict do nothing
                     """
                 ),
-                by: ""
+                actorId: ""
             );
     }
 

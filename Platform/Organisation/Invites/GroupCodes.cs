@@ -17,7 +17,7 @@ public sealed class GroupCodes(CommandRunner commands, HubDatabase database, Tim
 {
     /// <summary>The node's code, valid for the full time from now on.</summary>
     /// <param name="renew">The code that has been passed around stops working.</param>
-    public async Task<(Refusal? Refusal, GroupCode? Code)> Show(Actor by, string node, bool renew)
+    public async Task<(Refusal? Refusal, GroupCode? Code)> Show(Actor actor, string node, bool renew)
     {
         var now = clock.Now();
         var refusal = await commands.Run(
@@ -31,7 +31,7 @@ public sealed class GroupCodes(CommandRunner commands, HubDatabase database, Tim
                     """
                 )
                 .Audit(InvitationActions.GroupCode, node),
-            by.Member
+            actor.Member
         );
         return (refusal, await database.First<GroupCode>($"select secret, until from group_code where node = {node}"));
     }

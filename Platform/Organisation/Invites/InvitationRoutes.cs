@@ -22,7 +22,7 @@ public sealed class InvitationRoutes : IRoutes
 
     private static async Task<Answer<JoiningView>> Joining(
         string id,
-        Acting by,
+        Acting acting,
         HttpRequest request,
         NodeDoor door,
         InvitationQueries queries,
@@ -35,13 +35,13 @@ public sealed class InvitationRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var (refusal, node) = await OpenAsync(door, id, by, cancellation);
-        await links.Learn(by, request, cancellation);
+        var (refusal, node) = await OpenAsync(door, id, acting, cancellation);
+        await links.Learn(acting, request, cancellation);
         return node is null
             ? refusal!
             : new JoiningView(
                 await queries.Of(node, cancellation),
-                await claims.Waiting(by, node.Path, clock.Now()),
+                await claims.Waiting(acting, node.Path, clock.Now()),
                 await history.HasGathered(node, cancellation),
                 reach.ReachesClosedPhones,
                 address.For(request)
@@ -50,14 +50,14 @@ public sealed class InvitationRoutes : IRoutes
 
     private static async Task<Answer<InviteesView>> Invitees(
         string id,
-        Acting by,
+        Acting acting,
         NodeDoor door,
         InvitationQueries queries,
         IOrganisationStore organisation,
         CancellationToken cancellation
     )
     {
-        var (refusal, node) = await OpenAsync(door, id, by, cancellation);
+        var (refusal, node) = await OpenAsync(door, id, acting, cancellation);
         if (refusal is not null)
         {
             return refusal;
@@ -71,7 +71,7 @@ public sealed class InvitationRoutes : IRoutes
         var own = people
             .Take(Slips.AtOnce)
             .ToLookup(it =>
-                !officers.TryGetValue(it.Member, out var officer) || AccountRules.AuthorizeCode(by, officer) is null
+                !officers.TryGetValue(it.Member, out var officer) || AccountRules.AuthorizeCode(acting, officer) is null
             );
         return new InviteesView(
             [.. own[true]],
@@ -84,13 +84,13 @@ public sealed class InvitationRoutes : IRoutes
     private static async Task<Answer<SlipsView>> Issue(
         string id,
         SlipsRequest request,
-        Acting by,
+        Acting acting,
         NodeDoor door,
         Slips slips,
         CancellationToken cancellation
     )
     {
-        var (refusal, node) = await OpenAsync(door, id, by, cancellation);
+        var (refusal, node) = await OpenAsync(door, id, acting, cancellation);
         if (
             node is null
             || request.Members is not { Length: > 0 and <= Slips.AtOnce } members
@@ -101,7 +101,7 @@ public sealed class InvitationRoutes : IRoutes
         }
 
         var codes = members.Distinct().ToDictionary(static it => it, static _ => InitialCode.Create());
-        var (refused, until) = await slips.Issue(by, node, codes);
+        var (refused, until) = await slips.Issue(acting, node, codes);
         return refused is not null
             ? refused
             : new SlipsView([.. codes.Select(static it => new SlipView(it.Key, it.Value))], until);
@@ -110,36 +110,36 @@ public sealed class InvitationRoutes : IRoutes
     private static async Task<Answer<GroupCode>> Code(
         string id,
         GroupCodeRequest request,
-        Acting by,
+        Acting acting,
         NodeDoor door,
         GroupCodes codes,
         CancellationToken cancellation
     )
     {
-        var (refusal, node) = await OpenAsync(door, id, by, cancellation);
-        return node is null ? refusal! : Answers.Either(await codes.Show(by, node.Id, request.Renew));
+        var (refusal, node) = await OpenAsync(door, id, acting, cancellation);
+        return node is null ? refusal! : Answers.Either(await codes.Show(acting, node.Id, request.Renew));
     }
 
     private static async Task<Answer> Decide(
         string id,
         DecideClaims request,
-        Acting by,
+        Acting acting,
         NodeDoor door,
         ClaimDesk claims,
         CancellationToken cancellation
     )
     {
-        var (refusal, node) = await OpenAsync(door, id, by, cancellation);
-        return Answers.Done(node is null ? refusal : await claims.Decide(by, node, request));
+        var (refusal, node) = await OpenAsync(door, id, acting, cancellation);
+        return Answers.Done(node is null ? refusal : await claims.Decide(acting, node, request));
     }
 
     private static async Task<(Refusal? Refusal, NodeRow? Node)> OpenAsync(
         NodeDoor door,
         string id,
-        Actor by,
+        Actor actor,
         CancellationToken cancellation
     ) =>
-        await door.OpenAsync(id, by, cancellation) is not { Node: var node } ? (Rulebook.NotFound, null)
-        : Rights.AuthorizePersonnel(by, node.Path) is { } refusal ? (refusal, null)
+        await door.OpenAsync(id, actor, cancellation) is not { Node: var node } ? (Rulebook.NotFound, null)
+        : Rights.AuthorizePersonnel(actor, node.Path) is { } refusal ? (refusal, null)
         : (null, node);
 }

@@ -23,7 +23,7 @@ public sealed class Slips(
     /// <summary>Gives all of the slips or none. Answers until when they are valid.</summary>
     /// <param name="codes">The code for each member; only its hash is kept.</param>
     public async Task<(Refusal? Refusal, DateTimeOffset Until)> Issue(
-        Actor by,
+        Actor actor,
         NodeRow node,
         IReadOnlyDictionary<string, string> codes
     )
@@ -32,7 +32,7 @@ public sealed class Slips(
         var (members, until) = (await organisation.Actors(ids, default), clock.Now() + AccountLimits.CodeLife);
         var refusal = ids.Select(id =>
                 members.TryGetValue(id, out var it) && it.Path.StartsWith(node.Path, StringComparison.Ordinal)
-                    ? AccountRules.AuthorizeCode(by, it)
+                    ? AccountRules.AuthorizeCode(actor, it)
                     : Rulebook.NotFound
             )
             .FirstOrDefault(static it => it is not null);
@@ -45,10 +45,10 @@ public sealed class Slips(
             .Insert(
                 $"slip (member, id, issued_by, until)",
                 codes,
-                it => $"{it.Key}, {IdOf(it.Value)}, {by.Member}, {until}",
+                it => $"{it.Key}, {IdOf(it.Value)}, {actor.Member}, {until}",
                 $"on conflict (member) do update set id = excluded.id, issued_by = excluded.issued_by, until = excluded.until"
             );
-        return (await commands.Run(changes, by.Member), until);
+        return (await commands.Run(changes, actor.Member), until);
     }
 
     /// <summary>Null where the code is unknown, used or expired, or its issuer could no longer give it.</summary>

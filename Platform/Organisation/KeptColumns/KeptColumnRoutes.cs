@@ -14,30 +14,30 @@ public sealed class KeptColumnRoutes : IRoutes
         api.MapLazyGet("/members/{id}/columns", Read).Shows(Shown.Roster, MemberActions.Look, "file");
         api.MapLazyPost(
             "/members/{id}/columns",
-            async (string id, CorrectKeptValue request, Acting by, KeptColumnService columns) =>
-                Answers.Done(await columns.CorrectValue(by, id, request))
+            async (string id, CorrectKeptValue request, Acting acting, KeptColumnService columns) =>
+                Answers.Done(await columns.CorrectValue(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/columns",
-            async (string id, CorrectKeptColumn request, Acting by, KeptColumnService columns) =>
-                Answers.Done(await columns.CorrectColumn(by, id, request))
+            async (string id, CorrectKeptColumn request, Acting acting, KeptColumnService columns) =>
+                Answers.Done(await columns.CorrectColumn(acting, id, request))
         );
     }
 
     private static async Task<Answer<KeptColumnsView>> Read(
         string id,
-        Acting by,
+        Acting acting,
         KeptColumnService columns,
         Showing showing,
         CancellationToken cancellation
     )
     {
-        if (await columns.Read(by, id, cancellation) is not { } view)
+        if (await columns.Read(acting, id, cancellation) is not { } view)
         {
             return Rulebook.NotFound;
         }
 
-        var isLook = by.Actor.Member != id && view.Values.Count > 0;
+        var isLook = acting.Actor.Member != id && view.Values.Count > 0;
         return showing.Look(view, isLook ? id : null);
     }
 }

@@ -44,15 +44,15 @@ public sealed class KeptColumnService(
         ];
 
     /// <summary>Null unless it is the caller's own, or they keep the member's file.</summary>
-    public async Task<KeptColumnsView?> Read(Actor by, string id, CancellationToken cancellation)
+    public async Task<KeptColumnsView?> Read(Actor actor, string id, CancellationToken cancellation)
     {
         if (await organisation.Actor(id, cancellation) is not { } member)
         {
             return null;
         }
 
-        var keeps = await Keeps(by, member);
-        if (!keeps && by.Member != id)
+        var keeps = await Keeps(actor, member);
+        if (!keeps && actor.Member != id)
         {
             return null;
         }
@@ -63,15 +63,15 @@ public sealed class KeptColumnService(
         );
         var top =
             keeps && values.Count > 0
-                ? await organisation.Node(OfficeRules.Reach(by, member.Path).Split('/')[^2], cancellation)
+                ? await organisation.Node(OfficeRules.Reach(actor, member.Path).Split('/')[^2], cancellation)
                 : null;
         return new KeptColumnsView(values, top is null ? null : new KeptColumnsKeeper(top.Id, top.Name));
     }
 
-    public Task<Refusal?> CorrectValue(Actor by, string id, CorrectKeptValue request) =>
-        commands.Run(by.Member, request.RequestId, $"kept-value {id}", async _ =>
+    public Task<Refusal?> CorrectValue(Actor actor, string id, CorrectKeptValue request) =>
+        commands.Run(actor.Member, request.RequestId, $"kept-value {id}", async _ =>
         {
-            if (await organisation.Actor(id, default) is not { } member || !await Keeps(by, member))
+            if (await organisation.Actor(id, default) is not { } member || !await Keeps(actor, member))
             {
                 return Rulebook.NotFound;
             }
@@ -105,10 +105,10 @@ public sealed class KeptColumnService(
         });
 
     /// <summary>For everybody at and below the organisation.</summary>
-    public Task<Refusal?> CorrectColumn(Actor by, string id, CorrectKeptColumn request) =>
-        commands.Run(by.Member, request.RequestId, $"kept-column {id}", async _ =>
+    public Task<Refusal?> CorrectColumn(Actor actor, string id, CorrectKeptColumn request) =>
+        commands.Run(actor.Member, request.RequestId, $"kept-column {id}", async _ =>
         {
-            if (await organisation.Node(id, default) is not { } node || DataRights.AuthorizeRolls(by, node.Path) is not null)
+            if (await organisation.Node(id, default) is not { } node || DataRights.AuthorizeRolls(actor, node.Path) is not null)
             {
                 return Rulebook.NotFound;
             }
@@ -144,8 +144,8 @@ public sealed class KeptColumnService(
     private async Task<bool> Exists(Sql which) =>
         await database.First<string>($"select member from member_column where {which} limit 1") is not null;
 
-    private async Task<bool> Keeps(Actor by, Actor member) =>
-        DataRights.AuthorizeRolls(by, member.Path) is null && await names.Shows(by, member.Member);
+    private async Task<bool> Keeps(Actor actor, Actor member) =>
+        DataRights.AuthorizeRolls(actor, member.Path) is null && await names.Shows(actor, member.Member);
 }
 
 /// <summary>Audit action names. They are stored: never rename one.</summary>

@@ -15,7 +15,7 @@ public sealed class BirthdayRoutes : IRoutes
                 async Task<Answer<BirthdaysView>> (
                     string id,
                     int? month,
-                    Acting by,
+                    Acting acting,
                     NodeDoor door,
                     BirthdayQueries birthdays,
                     TimeProvider clock,
@@ -25,13 +25,13 @@ public sealed class BirthdayRoutes : IRoutes
                     var today = new HubCalendar().DateOf(clock.Now());
                     if (
                         month is < 1 or > 12
-                        || await door.OpenAsync(id, by.Actor.Member, cancellation) is not { } place
+                        || await door.OpenAsync(id, acting.Actor.Member, cancellation) is not { } place
                     )
                     {
                         return month is < 1 or > 12 ? Rulebook.Invalid : Rulebook.NotFound;
                     }
 
-                    if (Rights.AuthorizePersonnel(by, place.Node.Path) is { } refusal)
+                    if (Rights.AuthorizePersonnel(acting, place.Node.Path) is { } refusal)
                     {
                         return refusal;
                     }

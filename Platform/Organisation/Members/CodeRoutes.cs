@@ -15,7 +15,7 @@ public sealed class CodeRoutes : IRoutes
 
     private static async Task<Answer<CodeView>> Give(
         string id,
-        Acting by,
+        Acting acting,
         IOrganisationStore organisation,
         INewcomers newcomers,
         SessionEnds ends,
@@ -27,13 +27,13 @@ public sealed class CodeRoutes : IRoutes
             return Answers.Refused(Rulebook.NotFound);
         }
 
-        if (AccountRules.AuthorizeCode(by, member) is { } refusal)
+        if (AccountRules.AuthorizeCode(acting, member) is { } refusal)
         {
             return Answers.Refused(refusal);
         }
 
         var code = InitialCode.Create();
-        await ends.ResetAsync(member.Member, InitialCode.Hash(code), by.Actor.Member);
+        await ends.ResetAsync(member.Member, InitialCode.Hash(code), acting.Actor.Member);
         return Answers.Ok(new CodeView(code, await newcomers.NewNumber(id)));
     }
 }

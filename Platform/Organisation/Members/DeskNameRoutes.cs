@@ -16,16 +16,16 @@ public sealed class DeskNameRoutes : IRoutes
         api.MapLazyGet("/desk/names", Read).Shows(Shown.Roster | Shown.Request, MemberActions.Look, "desk");
 
     private static async Task<Answer<DeskName[]>> Read(
-        Acting by,
+        Acting acting,
         DeskService desk,
         NameRule names,
         Showing showing,
         CancellationToken cancellation
     )
     {
-        var lines = Array.FindAll((await desk.Read(by, cancellation)).Matters, static it => it.Name is not null);
+        var lines = Array.FindAll((await desk.Read(acting, cancellation)).Matters, static it => it.Name is not null);
         var withheld = await names.Withheld(
-            new ListReader(by),
+            new ListReader(acting),
             lines.Select(static it => it.Name!.Person).OfType<string>()
         );
         bool IsShown(MatterView line) => line.Name!.Person is not { } person || !withheld.Contains(person);

@@ -13,12 +13,12 @@ public sealed class NamesakeRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api) => api.MapLazyGet("/namesakes", Read);
 
-    private static async Task<Answer<NamesakeHintsView>> Read(string? members, Acting by, NamesakeHints namesakes)
+    private static async Task<Answer<NamesakeHintsView>> Read(string? members, Acting acting, NamesakeHints namesakes)
     {
         var ids = (members ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries);
         return ids.Length > MaxMembers || !ids.All(static id => Shape.Id(id))
             ? Rulebook.Invalid
-            : new NamesakeHintsView(await namesakes.Of(by, ids));
+            : new NamesakeHintsView(await namesakes.Of(acting, ids));
     }
 }
 

@@ -12,8 +12,8 @@ public sealed class PeopleSearchRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api) =>
         api.MapLazyPost(
                 "/search/people",
-                async (FindPeople request, Acting by, PeopleSearch search, CancellationToken cancellation) =>
-                    await search.Find(by, request, cancellation)
+                async (FindPeople request, Acting acting, PeopleSearch search, CancellationToken cancellation) =>
+                    await search.Find(acting, request, cancellation)
             )
             .Shows(Shown.Roster, MemberActions.Look, "search");
 }
@@ -30,7 +30,7 @@ public sealed class PeopleSearch(
     TimeProvider clock
 ) : IWebFeature
 {
-    public async Task<Answer<MemberLine[]>> Find(Actor by, FindPeople request, CancellationToken cancellation)
+    public async Task<Answer<MemberLine[]>> Find(Actor actor, FindPeople request, CancellationToken cancellation)
     {
         var words = PlainText.Clean(request.Words);
         if (words.Length == 0 || PlainText.CodePoints(words) > MemberFinder.MaxWords)
@@ -38,13 +38,13 @@ public sealed class PeopleSearch(
             return showing.Look(Array.Empty<MemberLine>(), subject: null);
         }
 
-        var paths = DeskScope.PathsOf(by, DataRights.AuthorizeRolls);
+        var paths = DeskScope.PathsOf(actor, DataRights.AuthorizeRolls);
         if (request.Node is not null)
         {
             if (
                 !Shape.Id(request.Node)
                 || await organisation.Node(request.Node, cancellation) is not { } node
-                || DataRights.AuthorizeRolls(by, node.Path) is not null
+                || DataRights.AuthorizeRolls(actor, node.Path) is not null
             )
             {
                 return Rulebook.NotFound;
@@ -60,7 +60,7 @@ public sealed class PeopleSearch(
                 .Select(static path => NodePaths.Upwards(path)[0])
         );
 
-        var comrades = request.Node is null ? await finder.InBranch(by.Branch, words, cancellation) : [];
+        var comrades = request.Node is null ? await finder.InBranch(actor.Branch, words, cancellation) : [];
         return (await members.WithStanding(files, clock.Now(), cancellation))
             .UnionBy(comrades.Select(static it => it with { Category = null, Relation = null }), static it => it.Member)
             .ToArray();

@@ -12,18 +12,18 @@ public sealed class OfficeRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/nodes/{id}/offices", Read).Shows(Shown.Office);
-        api.MapLazyPost("/nodes/{id}/offices", async (string id, Appoint request, Acting by, OfficeService offices) =>
-            Answers.Done(await offices.Appoint(by, id, request))
+        api.MapLazyPost("/nodes/{id}/offices", async (string id, Appoint request, Acting acting, OfficeService offices) =>
+            Answers.Done(await offices.Appoint(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/offices/end",
-            async (string id, EndOffice request, Acting by, OfficeService offices) =>
-                Answers.Done(await offices.End(by, id, request))
+            async (string id, EndOffice request, Acting acting, OfficeService offices) =>
+                Answers.Done(await offices.End(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/offices/term",
-            async (string id, CorrectTerm request, Acting by, TermCorrections terms) =>
-                Answers.Done(await terms.Correct(by, id, request))
+            async (string id, CorrectTerm request, Acting acting, TermCorrections terms) =>
+                Answers.Done(await terms.Correct(acting, id, request))
         );
         api.MapLazyGet("/offices/due", Due).Shows(Shown.Office);
         api.MapLazyGet("/desk/nodes", Nodes);
@@ -31,7 +31,7 @@ public sealed class OfficeRoutes : IRoutes
 
     private static async Task<Answer<OfficesView>> Read(
         string id,
-        Acting by,
+        Acting acting,
         NodeDoor door,
         Amendments amendments,
         OfficeService offices,
@@ -39,7 +39,7 @@ public sealed class OfficeRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await door.OpenOnRecordAsync(id, by, cancellation) is not { } place)
+        if (await door.OpenOnRecordAsync(id, acting, cancellation) is not { } place)
         {
             return Answers.Refused(Rulebook.NotFound);
         }
@@ -78,13 +78,13 @@ public sealed class OfficeRoutes : IRoutes
     }
 
     private static async Task<Answer<DueOfficesView>> Due(
-        Acting by,
+        Acting acting,
         OfficeService offices,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
-        if (DeskScope.PathsOf(by) is not { Length: > 0 } paths)
+        if (DeskScope.PathsOf(acting) is not { Length: > 0 } paths)
         {
             return Answers.Refused(RightRefusals.PersonnelOnly);
         }
@@ -95,11 +95,11 @@ public sealed class OfficeRoutes : IRoutes
 
     /// <summary>The nodes whose roster the caller keeps: those of the offices, and those directly below.</summary>
     private static async Task<Answer<DeskNodeView[]>> Nodes(
-        Acting by,
+        Acting acting,
         NodeQueries pages,
         CancellationToken cancellation
     ) =>
-        DeskScope.NodesOf(by, DataRights.AuthorizeRolls) is { Length: > 0 } nodes
+        DeskScope.NodesOf(acting, DataRights.AuthorizeRolls) is { Length: > 0 } nodes
             ? Answers.Ok<DeskNodeView[]>([
                 .. (await pages.WithBelow(nodes, cancellation))
                     .OrderBy(n => nodes.Contains(n.Id) ? "" : UnitOrder.KeyOf(n.Name), StringComparer.Ordinal)

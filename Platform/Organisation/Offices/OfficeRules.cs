@@ -4,32 +4,32 @@ namespace Platform.Organisation;
 public static class OfficeRules
 {
     /// <summary>Null: the appointment is in order.</summary>
-    public static Refusal? Validate(Actor by, Appoint request, NodeRow? node, Actor? holder, IReadOnlyList<OfficeLine> running)
+    public static Refusal? Validate(Actor actor, Appoint request, NodeRow? node, Actor? holder, IReadOnlyList<OfficeLine> running)
     {
         if (request.Role is not { } role || string.IsNullOrEmpty(request.Member))
         {
             return Rulebook.Invalid;
         }
 
-        if (node is null || (Rights.AuthorizeAppoint(by, role, node.Kind, node.Path) is not null && !IsThere(by, node)))
+        if (node is null || (Rights.AuthorizeAppoint(actor, role, node.Kind, node.Path) is not null && !IsThere(actor, node)))
         {
             return Rulebook.NotFound;
         }
 
-        return Rights.AuthorizeAppoint(by, role, node.Kind, node.Path)
+        return Rights.AuthorizeAppoint(actor, role, node.Kind, node.Path)
             ?? (
                 !Has(node.Kind, role) ? OfficeRefusals.Role
                 : request.Years is < OfficeService.MinYears or > OfficeService.MaxYears ? OfficeRefusals.Term
                 : holder is null ? Rulebook.NotFound
-                : Approval.Bars(by, holder.Member) ? OfficeRefusals.Self
+                : Approval.Bars(actor, holder.Member) ? OfficeRefusals.Self
                 : AuthorizeHolder(
-                    by,
+                    actor,
                     role,
                     node.Kind,
                     node.Path,
                     holder.Category,
                     holder.Relation,
-                    holder.Path.StartsWith(Reach(by, node.Path), StringComparison.Ordinal)
+                    holder.Path.StartsWith(Reach(actor, node.Path), StringComparison.Ordinal)
                 )
                     ?? (
                         running.Any(o => o.Role == role && o.Member == holder.Member) ? OfficeRefusals.Held
@@ -46,36 +46,36 @@ public static class OfficeRules
     /// one below it.
     /// </summary>
     public static Refusal? AuthorizePost(
-        Actor by,
+        Actor actor,
         Role role,
         NodeKind kind,
         string nodePath,
         Category category,
         Relation relation
     ) =>
-        Rights.AuthorizeAppoint(by, role, kind, nodePath)
+        Rights.AuthorizeAppoint(actor, role, kind, nodePath)
         ?? (
             Has(kind, role)
-                ? AuthorizeHolder(by, role, kind, nodePath, category, relation, isInReach: true)
+                ? AuthorizeHolder(actor, role, kind, nodePath, category, relation, isInReach: true)
                 : OfficeRefusals.Role
         );
 
     /// <summary>Null: the post may be ended by this person, its holder or who may appoint to it.</summary>
     /// <param name="running">The post, if it runs.</param>
-    public static Refusal? ValidateEnd(Actor by, EndOffice request, NodeRow? node, OfficeLine? running)
+    public static Refusal? ValidateEnd(Actor actor, EndOffice request, NodeRow? node, OfficeLine? running)
     {
         if (request.Role is not { } role || string.IsNullOrEmpty(request.Member))
         {
             return Rulebook.Invalid;
         }
 
-        var own = by.Member == request.Member;
+        var own = actor.Member == request.Member;
         return node is null ? Rulebook.NotFound
-            : !own && Rights.AuthorizeAppoint(by, role, node.Kind, node.Path) is { } notYours
-                ? IsThere(by, node) ? notYours
+            : !own && Rights.AuthorizeAppoint(actor, role, node.Kind, node.Path) is { } notYours
+                ? IsThere(actor, node) ? notYours
                     : Rulebook.NotFound
             : running is null
-                ? own && !Rights.Belongs(by, node.Path) ? Rulebook.NotFound
+                ? own && !Rights.Belongs(actor, node.Path) ? Rulebook.NotFound
                     : OfficeRefusals.Ended
             : Texts.Read(() => request.Reason, required: !own) is null ? OfficeRefusals.Reason
             : null;
@@ -84,9 +84,9 @@ public static class OfficeRules
     /// <summary>
     /// The path of the subtree from which the officer fills the node's posts: their own, if they stand above the node.
     /// </summary>
-    public static string Reach(Actor by, string nodePath) =>
+    public static string Reach(Actor actor, string nodePath) =>
         DataRights
-            .Files(by)
+            .Files(actor)
             .Where(path => nodePath.StartsWith(path, StringComparison.Ordinal))
             .MinBy(static path => path.Length)
         ?? nodePath;
@@ -107,13 +107,13 @@ public static class OfficeRules
     }
 
     // To a stranger the node is not there.
-    internal static bool IsThere(Actor by, NodeRow node) =>
-        Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path);
+    internal static bool IsThere(Actor actor, NodeRow node) =>
+        Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path);
 
     // Committee posts take the right to stand for election, which hangs on the formal relation; posts of work do not. But
     // a branch brings in guests itself: if it gave them posts too, one officer could be two wherever two have to agree.
     internal static Refusal? AuthorizeHolder(
-        Actor by,
+        Actor actor,
         Role role,
         NodeKind kind,
         string nodePath,
@@ -126,7 +126,7 @@ public static class OfficeRules
         : role != Role.Instructor && !isInReach ? OfficeRefusals.Place
         : Rights.IsPostOfWork(role)
             ? relation == Relation.Registered ? null
-                : DataRights.AuthorizeStanding(by, kind, nodePath) is null ? null
+                : DataRights.AuthorizeStanding(actor, kind, nodePath) is null ? null
                 : OfficeRefusals.Confirmed
         : Rights.Authorize(category, relation, Right.Stand);
 

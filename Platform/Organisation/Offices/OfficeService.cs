@@ -83,17 +83,17 @@ public sealed class OfficeService(
 
     public Job Job { get; } = new("terms-of-office", "登记任期届满", "Record expired terms of office");
 
-    public Task<Refusal?> Appoint(Actor by, string node, Appoint request) =>
-        commands.Run(by.Member, request.RequestId, $"{node}/{request.Role}/{request.Member}", now =>
-            Appointment(by, node, request, now)
+    public Task<Refusal?> Appoint(Actor actor, string node, Appoint request) =>
+        commands.Run(actor.Member, request.RequestId, $"{node}/{request.Role}/{request.Member}", now =>
+            Appointment(actor, node, request, now)
         );
 
-    public async Task<Changes> Appointment(Actor by, string node, Appoint request, DateTimeOffset now)
+    public async Task<Changes> Appointment(Actor actor, string node, Appoint request, DateTimeOffset now)
     {
         var place = await organisation.Node(node, default);
         var holder = await organisation.Actor(request.Member ?? "", default);
         var running = await Running(node, now);
-        var refusal = OfficeRules.Validate(by, request, place, holder, running)
+        var refusal = OfficeRules.Validate(actor, request, place, holder, running)
             ?? (request.BeganOn is { } day ? OfficeRules.ValidateStart(day, request.Years, calendar.DateOf(now)) : null);
         if (refusal is not null)
         {
@@ -101,7 +101,7 @@ public sealed class OfficeService(
         }
 
         // Nobody stands above the root who could give its new secretary a sign-in code.
-        var handsOverRoot = request.Replaces == by.Member && place!.Parent is null;
+        var handsOverRoot = request.Replaces == actor.Member && place!.Parent is null;
         if (handsOverRoot && !await KeepsWayIn(holder!.Member, node))
         {
             return OfficeRefusals.Successor;
@@ -109,7 +109,7 @@ public sealed class OfficeService(
 
         var vacated = request.Replaces is null
             ? new Changes()
-            : await Ending(by, running.First(static it => it.Role == Role.Secretary), request.OtherCause == true, now);
+            : await Ending(actor, running.First(static it => it.Role == Role.Secretary), request.OtherCause == true, now);
         if (vacated.Refusal is not null)
         {
             return vacated;
@@ -124,12 +124,12 @@ public sealed class OfficeService(
         return (handsOverRoot ? promotion.Then(vacated) : vacated.Then(promotion))
             .Then(Change(OfficeActions.Appoint, node, holder.Member, request.Role.Value))
             .May(new Word(holder.Member, Urgency.Soon, now).Line)
-            .Then(IdentityLock.AfterAppointment(holder.Member, by.Member, now))
+            .Then(IdentityLock.AfterAppointment(holder.Member, actor.Member, now))
             .May(Expire(node, request.Role.Value, now))
             .Must(
                 $"""
                 insert into office (member, node, role, since, until, appointed_by, reason, began_on, is_new_term)
-                values ({holder.Member}, {node}, {request.Role}, {now}, {until}, {by.Member}, {reason},
+                values ({holder.Member}, {node}, {request.Role}, {now}, {until}, {actor.Member}, {reason},
                     {request.BeganOn}, {request.BeganOn is null})
                 """
             );
@@ -148,29 +148,29 @@ public sealed class OfficeService(
         );
     }
 
-    public Task<Refusal?> End(Actor by, string node, EndOffice request) =>
-        commands.Run(by.Member, request.RequestId, $"{node}/{request.Role}/{request.Member}/end", async now =>
+    public Task<Refusal?> End(Actor actor, string node, EndOffice request) =>
+        commands.Run(actor.Member, request.RequestId, $"{node}/{request.Role}/{request.Member}/end", async now =>
         {
             var place = await organisation.Node(node, default);
             var running = (await Running(node, now)).FirstOrDefault(line =>
                 line.Member == request.Member && line.Role == request.Role
             );
-            if (OfficeRules.ValidateEnd(by, request, place, running) is { } refusal)
+            if (OfficeRules.ValidateEnd(actor, request, place, running) is { } refusal)
             {
                 return refusal;
             }
 
-            return await Ending(by, running!, request.OtherCause, now);
+            return await Ending(actor, running!, request.OtherCause, now);
         });
 
-    public async Task<Changes> Ending(Actor by, OfficeLine post, bool otherCause, DateTimeOffset now)
+    public async Task<Changes> Ending(Actor actor, OfficeLine post, bool otherCause, DateTimeOffset now)
     {
-        var own = by.Member == post.Member;
+        var own = actor.Member == post.Member;
         return Change(own ? OfficeActions.Resign : OfficeActions.Dismiss, post.Node, post.Member, post.Role)
             .Then(own ? new Changes() : new Changes().May(new Word(post.Member, Urgency.Soon, now).Line))
             .Must(
                 $"""
-                update office set term_until = until, until = {now}, ended_at = {now}, ended_by = {by.Member},
+                update office set term_until = until, until = {now}, ended_at = {now}, ended_by = {actor.Member},
                     ended_why = {(own ? "resigned" : "dismissed")}
                 where member = {post.Member} and node = {post.Node} and role = {post.Role} and since = {post.Since}
                     and ended_at is null and (until is null or until > {now})

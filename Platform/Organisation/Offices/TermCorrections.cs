@@ -21,21 +21,21 @@ public sealed class TermCorrections(
     HubCalendar calendar
 ) : IFeature
 {
-    public Task<Refusal?> Correct(Actor by, string id, CorrectTerm request) =>
-        commands.Run(by.Member, request.RequestId, $"{id}/{request.Role}/{request.Member}/term", async now =>
+    public Task<Refusal?> Correct(Actor actor, string id, CorrectTerm request) =>
+        commands.Run(actor.Member, request.RequestId, $"{id}/{request.Role}/{request.Member}/term", async now =>
         {
             if (request is not { Role: { } role, BeganOn: not null, Member: { } member })
             {
                 return Rulebook.Invalid;
             }
 
-            if (await organisation.Node(id, default) is not { } node || !OfficeRules.IsThere(by, node))
+            if (await organisation.Node(id, default) is not { } node || !OfficeRules.IsThere(actor, node))
             {
                 return Rulebook.NotFound;
             }
 
             var post = (await offices.Running(id, now)).FirstOrDefault(it => it.Member == member && it.Role == role);
-            var refusal = Rights.AuthorizeAppoint(by, role, node.Kind, node.Path)
+            var refusal = Rights.AuthorizeAppoint(actor, role, node.Kind, node.Path)
                 ?? (
                     !OfficeRules.Has(node.Kind, role) ? OfficeRefusals.Role
                     : post is null ? OfficeRefusals.Ended
@@ -86,7 +86,7 @@ public sealed class TermCorrections(
                         and coalesce(until, 0) = {post.Until ?? 0}
                     """
                 )
-                .Then(record.Store(by, reason, now));
+                .Then(record.Store(actor, reason, now));
         });
 
     /// <summary>What the corrected terms of a node are listed under.</summary>

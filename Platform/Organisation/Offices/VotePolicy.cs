@@ -30,15 +30,15 @@ public sealed record SetVotePolicy(
 public sealed class VotePolicyService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation)
     : IFeature
 {
-    public Task<Refusal?> Set(Actor by, string node, SetVotePolicy request) =>
-        commands.Run(by.Member, request.RequestId, $"{node}/vote-policy/{request.Version}/{request.Allowed}", async now =>
+    public Task<Refusal?> Set(Actor actor, string node, SetVotePolicy request) =>
+        commands.Run(actor.Member, request.RequestId, $"{node}/vote-policy/{request.Version}/{request.Allowed}", async now =>
         {
             var (place, last, reason) = (
                 await organisation.Node(node, default),
                 await Latest(node, default),
                 PlainText.Clean(request.Reason ?? "")
             );
-            if (Validate(by, request, place, last?.Version ?? 0, now.ToUnixTimeMilliseconds()) is { } refusal)
+            if (Validate(actor, request, place, last?.Version ?? 0, now.ToUnixTimeMilliseconds()) is { } refusal)
             {
                 return refusal;
             }
@@ -49,7 +49,7 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
                 .Must(
                     $"""
                     insert into vote_policy (node, version, allowed, reason, since, until, decided_by, at)
-                    values ({node}, {version}, {request.Allowed}, {reason}, {request.Since}, {request.Until}, {by.Member},
+                    values ({node}, {version}, {request.Allowed}, {reason}, {request.Since}, {request.Until}, {actor.Member},
                         {now})
                     """
                 )
@@ -73,10 +73,10 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
             cancellation
         );
 
-    private static Refusal? Validate(Actor by, SetVotePolicy request, NodeRow? node, long version, long now) =>
+    private static Refusal? Validate(Actor actor, SetVotePolicy request, NodeRow? node, long version, long now) =>
         node is null || !node.Path.StartsWith("/b-", StringComparison.Ordinal) ? Rulebook.NotFound
-        : DataRights.AuthorizeVotes(by, node.Kind, node.Path) is { } notYours
-            ? Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) ? notYours
+        : DataRights.AuthorizeVotes(actor, node.Kind, node.Path) is { } notYours
+            ? Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path) ? notYours
                 : Rulebook.NotFound
         : Texts.Required(() => request.Reason) is null ? OfficeRefusals.VotePolicyReason
         : !Moments.Is(request.Since)

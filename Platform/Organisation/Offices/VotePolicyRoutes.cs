@@ -17,8 +17,8 @@ public sealed class VotePolicyRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/vote-policy", Read);
         api.MapLazyPost(
             "/nodes/{id}/vote-policy",
-            async (string id, SetVotePolicy request, Acting by, VotePolicyService policies) =>
-                Answers.Done(await policies.Set(by, id, request))
+            async (string id, SetVotePolicy request, Acting acting, VotePolicyService policies) =>
+                Answers.Done(await policies.Set(acting, id, request))
         );
     }
 

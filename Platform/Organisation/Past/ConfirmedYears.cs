@@ -41,7 +41,7 @@ public sealed class ConfirmedYears(HubDatabase database, HubCalendar calendar) :
         && await Of(branch, calendar.DateOf(at).Year) is null;
 
     /// <summary>Confirms the year, or takes that back. The caller has checked who may.</summary>
-    public async Task<Changes> Set(Actor by, string branch, int year, bool isConfirmed, DateTimeOffset now)
+    public async Task<Changes> Set(Actor actor, string branch, int year, bool isConfirmed, DateTimeOffset now)
     {
         var changes = new Changes()
             .Audit(PastActions.ConfirmYear, branch, $"{year} {(isConfirmed ? "confirmed" : "withdrawn")}")
@@ -50,7 +50,7 @@ public sealed class ConfirmedYears(HubDatabase database, HubCalendar calendar) :
             ? changes.Must(
                 $"""
                 insert into confirmed_year (node, year, confirmed_by, digest, at)
-                values ({branch}, {year}, {by.Member}, {await Digest(branch, year, now)}, {now})
+                values ({branch}, {year}, {actor.Member}, {await Digest(branch, year, now)}, {now})
                 """
             )
             : changes;

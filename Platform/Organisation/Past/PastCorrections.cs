@@ -24,12 +24,12 @@ public sealed class PastCorrections(
     HubCalendar calendar
 ) : IFeature
 {
-    public Task<Refusal?> Correct(Actor by, string id, CorrectPastEntry request) =>
-        commands.Run(by.Member, request.RequestId, $"past-correct {id}", async now =>
+    public Task<Refusal?> Correct(Actor actor, string id, CorrectPastEntry request) =>
+        commands.Run(actor.Member, request.RequestId, $"past-correct {id}", async now =>
         {
             if (
                 await entries.Find(id) is not { Entry: var entry } stored
-                || await KeptBranch(by, stored) is not { } branch
+                || await KeptBranch(actor, stored) is not { } branch
             )
             {
                 return Rulebook.NotFound;
@@ -61,15 +61,15 @@ public sealed class PastCorrections(
             }
 
             return Update(entry, days, now)
-                .Then(Record(AmendmentKind.PastCorrected, by, branch, entry, request.Reason, now));
+                .Then(Record(AmendmentKind.PastCorrected, actor, branch, entry, request.Reason, now));
         });
 
-    public Task<Refusal?> Withdraw(Actor by, string id, TakeStepBack request) =>
-        commands.Run(by.Member, request.RequestId, $"past-withdraw {id}", async now =>
+    public Task<Refusal?> Withdraw(Actor actor, string id, TakeStepBack request) =>
+        commands.Run(actor.Member, request.RequestId, $"past-withdraw {id}", async now =>
         {
             if (
                 await entries.Find(id) is not { Entry: var entry } stored
-                || await KeptBranch(by, stored) is not { } branch
+                || await KeptBranch(actor, stored) is not { } branch
             )
             {
                 return Rulebook.NotFound;
@@ -79,7 +79,7 @@ public sealed class PastCorrections(
             var removal = entry.Kind == PastEntryKind.Leaver ? PastRows.WithdrawLeavers($"c.id = {id}", now) : deletion;
             return new Changes()
                 .Must(removal)
-                .Then(Record(AmendmentKind.PastWithdrawn, by, branch, entry, request.Reason, now));
+                .Then(Record(AmendmentKind.PastWithdrawn, actor, branch, entry, request.Reason, now));
         });
 
     private static Sql TableOf(PastEntry entry) =>
@@ -115,7 +115,7 @@ public sealed class PastCorrections(
 
     private static Changes Record(
         AmendmentKind kind,
-        Actor by,
+        Actor actor,
         string branch,
         PastEntry entry,
         string? reason,
@@ -129,16 +129,16 @@ public sealed class PastCorrections(
             Members = entry.Kind == PastEntryKind.Leaver ? [] : [entry.Member],
             Page = entry.Member,
         };
-        return PastService.Changed(branch, entry.Member, now).Then(record.By(by, reason, now));
+        return PastService.Changed(branch, entry.Member, now).Then(record.By(actor, reason, now));
     }
 
     /// <summary>The id of the branch by whose roster the officer may change it.</summary>
-    private async Task<string?> KeptBranch(Actor by, StoredPastEntry stored)
+    private async Task<string?> KeptBranch(Actor actor, StoredPastEntry stored)
     {
         string[] nodes = stored.Entry.Kind == PastEntryKind.Stay ? [stored.Node, stored.Home] : [stored.Node];
         foreach (var id in nodes)
         {
-            if (await archive.Open(by, id) is { } place && DataRights.AuthorizeRolls(place.Reader, place.Node.Path) is null)
+            if (await archive.Open(actor, id) is { } place && DataRights.AuthorizeRolls(place.Reader, place.Node.Path) is null)
             {
                 return place.Node.Kind == NodeKind.Group ? place.Node.Parent : id;
             }

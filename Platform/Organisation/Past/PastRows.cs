@@ -62,11 +62,11 @@ internal static class PastRows
                     $"{it.Id}, {it.Number}, {it.Name}, {it.Category}, {it.Relation}, {it.Joined}, {it.Arrived}, {it.Confirmed}, {it.Node}, {now}"
             )
             .Insert($"membership (member, node, since)", people, it => $"{it.Id}, {it.Node}, {now}");
-        var by = new Actor(officer, "", Category.Guest, Relation.Unknown, "", "", []);
+        var actor = new Actor(officer, "", Category.Guest, Relation.Unknown, "", "", []);
         foreach (var alike in leavers.GroupBy(static it => it.Why))
         {
             RosterChange[] ends = [.. alike.Select(it => DepartureOf(it, officer, now))];
-            var step = new RosterStep(Ids.New(""), ends, by, now, now);
+            var step = new RosterStep(Ids.New(""), ends, actor, now, now);
             changes
                 .Insert(
                     $"roster_change (id, kind, state, needs, member, node, was, wanted, reason, day, made_by, at, changed_at, decided_at, command, version)",

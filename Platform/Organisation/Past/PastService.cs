@@ -48,10 +48,10 @@ public sealed class PastService(
 {
     private const int FirstRegion = 100_000;
 
-    public Task<Refusal?> Enter(Actor by, string node, EnterPastStay request) =>
-        commands.Run(by.Member, request.RequestId, $"past-stay {node}", async now =>
+    public Task<Refusal?> Enter(Actor actor, string node, EnterPastStay request) =>
+        commands.Run(actor.Member, request.RequestId, $"past-stay {node}", async now =>
         {
-            if (await KeptBranch(by, node) is not { } branch)
+            if (await KeptBranch(actor, node) is not { } branch)
             {
                 return Rulebook.NotFound;
             }
@@ -71,14 +71,14 @@ public sealed class PastService(
             }
 
             return request.Member is { } member
-                ? await OfOwnMember(by, branch, member, elsewhere ?? part, request, now)
-                : await OfSomebodyGone(by, branch, part, elsewhere, request, now);
+                ? await OfOwnMember(actor, branch, member, elsewhere ?? part, request, now)
+                : await OfSomebodyGone(actor, branch, part, elsewhere, request, now);
         });
 
-    public Task<Refusal?> Enter(Actor by, string node, EnterPastPost request) =>
-        commands.Run(by.Member, request.RequestId, $"past-post {node}", async now =>
+    public Task<Refusal?> Enter(Actor actor, string node, EnterPastPost request) =>
+        commands.Run(actor.Member, request.RequestId, $"past-post {node}", async now =>
         {
-            if (await KeptBranch(by, node) is not { } branch)
+            if (await KeptBranch(actor, node) is not { } branch)
             {
                 return Rulebook.NotFound;
             }
@@ -105,7 +105,7 @@ public sealed class PastService(
 
             return PastRows
                 .Store([new PastPost(member, part.Id, role, request.FirstDay, request.LastDay!.Value)])
-                .Then(Entered(by, branch, part, member, now));
+                .Then(Entered(actor, branch, part, member, now));
         });
 
     /// <summary>What a branch's corrected entries are listed under.</summary>
@@ -150,18 +150,18 @@ public sealed class PastService(
     private static bool AreSisters(NodeRow branch, NodeRow? other) =>
         other is not null && other.Id != branch.Id && other.Parent == branch.Parent && RosterPath.IsBranch(other.Kind);
 
-    private static Changes Entered(Actor by, NodeRow branch, NodeRow place, string member, DateTimeOffset now)
+    private static Changes Entered(Actor actor, NodeRow branch, NodeRow place, string member, DateTimeOffset now)
     {
         var record = new DecisionRecord(AmendmentKind.PastEntered, $"{member}/past", place.Name)
         {
             Members = [member],
             Page = member,
         };
-        return Changed(branch.Id, member, now).Then(record.Store(by, "", now));
+        return Changed(branch.Id, member, now).Then(record.Store(actor, "", now));
     }
 
     private async Task<Changes> OfOwnMember(
-        Actor by,
+        Actor actor,
         NodeRow branch,
         string member,
         NodeRow place,
@@ -176,7 +176,7 @@ public sealed class PastService(
 
         if (request.Elsewhere is not null)
         {
-            return await Stay(by, branch, member, place, request, now);
+            return await Stay(actor, branch, member, place, request, now);
         }
 
         if (request.NextDay is null)
@@ -186,11 +186,11 @@ public sealed class PastService(
 
         var arrived = await database.First<DateOnly?>($"select arrived_on from member where id = {member}");
         var firstDay = request.FirstDay ?? (arrived <= request.LastDay ? arrived : null);
-        return await Stay(by, branch, member, place, request with { FirstDay = firstDay }, now);
+        return await Stay(actor, branch, member, place, request with { FirstDay = firstDay }, now);
     }
 
     private async Task<Changes> OfSomebodyGone(
-        Actor by,
+        Actor actor,
         NodeRow branch,
         NodeRow part,
         NodeRow? target,
@@ -213,21 +213,21 @@ public sealed class PastService(
 
         if (target is null)
         {
-            return !request.Namesake && await IsInSister(by, branch, name)
+            return !request.Namesake && await IsInSister(actor, branch, name)
                 ? PastRefusals.InSister
-                : await Leaver(by, branch, part, name, request, now);
+                : await Leaver(actor, branch, part, name, request, now);
         }
 
         var found = await database.Query<string>(
             $"select id from member where name = {name} and node in ({TreeAsItWas.Parts(target.Id)})"
         );
-        var withheld = await names.Withheld(new ListReader(by, target.Path) { IsOneRoster = true }, found);
+        var withheld = await names.Withheld(new ListReader(actor, target.Path) { IsOneRoster = true }, found);
         return found.Except(withheld).ToList() is [var member]
-            ? await Stay(by, branch, member, part, request, now)
+            ? await Stay(actor, branch, member, part, request, now)
             : PastRefusals.NotThere;
     }
 
-    private async Task<bool> IsInSister(Actor by, NodeRow branch, string name)
+    private async Task<bool> IsInSister(Actor actor, NodeRow branch, string name)
     {
         var found = await database.Query<(string Member, string Path)>(
             $"""
@@ -238,7 +238,7 @@ public sealed class PastService(
         );
         foreach (var (member, path) in found)
         {
-            if ((await names.Withheld(new ListReader(by, path) { IsOneRoster = true }, [member])).Count == 0)
+            if ((await names.Withheld(new ListReader(actor, path) { IsOneRoster = true }, [member])).Count == 0)
             {
                 return true;
             }
@@ -248,7 +248,7 @@ public sealed class PastService(
     }
 
     private async Task<Changes> Stay(
-        Actor by,
+        Actor actor,
         NodeRow branch,
         string member,
         NodeRow place,
@@ -266,11 +266,11 @@ public sealed class PastService(
             return refusal;
         }
 
-        return PastRows.Store([stay]).Then(Entered(by, branch, place, member, now));
+        return PastRows.Store([stay]).Then(Entered(actor, branch, place, member, now));
     }
 
     private async Task<Changes> Leaver(
-        Actor by,
+        Actor actor,
         NodeRow branch,
         NodeRow part,
         string name,
@@ -278,7 +278,7 @@ public sealed class PastService(
         DateTimeOffset now
     )
     {
-        var ownRegion = await database.First<string>($"select substr(number, 1, 6) from member where id = {by.Member}");
+        var ownRegion = await database.First<string>($"select substr(number, 1, 6) from member where id = {actor.Member}");
         var region = int.TryParse(ownRegion, CultureInfo.InvariantCulture, out var known)
             ? Math.Max(known, FirstRegion)
             : FirstRegion;
@@ -300,22 +300,22 @@ public sealed class PastService(
             Arrived = request.FirstDay,
         };
         return PastRows
-            .Store([new PastLeaver(person, request.LastDay!.Value, request.Why)], by.Member, now)
+            .Store([new PastLeaver(person, request.LastDay!.Value, request.Why)], actor.Member, now)
             .Must(
                 $"""
                 insert into organisation_change (at, kind, subject, version, cause, source, actor)
                 select {now}, 'Recount', {NodePaths.Upwards(
                     branch.Path
-                ).Last()}, version, 'import', '', {by.Member} from organisation_tree
+                ).Last()}, version, 'import', '', {actor.Member} from organisation_tree
                 """
             )
             .Then(Changed(branch.Id, person.Id, now));
     }
 
-    private async Task<NodeRow?> KeptBranch(Actor by, string id) =>
+    private async Task<NodeRow?> KeptBranch(Actor actor, string id) =>
         await organisation.Node(id, default) is { } node
         && RosterPath.IsBranch(node.Kind)
-        && DataRights.AuthorizeRolls(by, node.Path) is null
+        && DataRights.AuthorizeRolls(actor, node.Path) is null
             ? node
             : null;
 

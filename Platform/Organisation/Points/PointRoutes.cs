@@ -14,8 +14,8 @@ public sealed class PointRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/points", Read);
-        api.MapLazyGet("/points/today", (Acting by, PointsLeft left, CancellationToken cancellation) =>
-            left.Today(by, cancellation)
+        api.MapLazyGet("/points/today", (Acting acting, PointsLeft left, CancellationToken cancellation) =>
+            left.Today(acting, cancellation)
         );
     }
 

@@ -8,7 +8,7 @@ public sealed record PointChance(string Rule, int? Times, string? Target = null,
 /// <summary>Says what there is to do today. It need not know the caps.</summary>
 public interface IPointChances
 {
-    Task<IReadOnlyList<PointChance>> Today(Actor by, DateOnly today, CancellationToken cancellation);
+    Task<IReadOnlyList<PointChance>> Today(Actor actor, DateOnly today, CancellationToken cancellation);
 }
 
 /// <summary>A way to earn up to <paramref name="Left"/> more points today, <paramref name="Each"/> at a time.</summary>
@@ -26,19 +26,19 @@ public sealed class PointsLeft(
     TimeProvider clock
 ) : IFeature
 {
-    public async Task<EarnableToday> Today(Actor by, CancellationToken cancellation)
+    public async Task<EarnableToday> Today(Actor actor, CancellationToken cancellation)
     {
-        if (Rights.Authorize(by.Category, by.Relation, Right.EarnPoints) is not null)
+        if (Rights.Authorize(actor.Category, actor.Relation, Right.EarnPoints) is not null)
         {
             return new EarnableToday(0, []);
         }
 
         var today = calendar.DateOf(clock.Now());
         var rules = await ledger.Rules(cancellation);
-        var day = await ledger.Day(by.Member, today, cancellation);
+        var day = await ledger.Day(actor.Member, today, cancellation);
         var ways = new List<WayToEarn>();
         var capsLeft = new Dictionary<string, int>();
-        foreach (var chance in await Chances(by, today, cancellation))
+        foreach (var chance in await Chances(actor, today, cancellation))
         {
             if (Caps.RuleOn(rules, chance.Rule, today) is not { } rule)
             {
@@ -46,7 +46,7 @@ public sealed class PointsLeft(
             }
 
             var capLeft = Caps.Left(rule, day) ?? PointRules.DayTotalCap;
-            var times = await TimesLeft(by.Member, rule, chance, cancellation);
+            var times = await TimesLeft(actor.Member, rule, chance, cancellation);
             var left = Math.Min(capLeft, (times * rule.Points) ?? capLeft);
             if (left > 0)
             {
@@ -64,13 +64,13 @@ public sealed class PointsLeft(
         );
     }
 
-    private async Task<List<PointChance>> Chances(Actor by, DateOnly today, CancellationToken cancellation)
+    private async Task<List<PointChance>> Chances(Actor actor, DateOnly today, CancellationToken cancellation)
     {
         var switches = await parts.Read(cancellation);
         var chances = new List<PointChance>();
         foreach (var source in sources)
         {
-            chances.AddRange(await source.Today(by, today, cancellation));
+            chances.AddRange(await source.Today(actor, today, cancellation));
         }
 
         return chances.FindAll(it => PointRules.PartOf(it.Rule) is not { } part || switches.IsOn(part));

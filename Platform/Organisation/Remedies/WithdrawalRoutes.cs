@@ -14,19 +14,19 @@ public sealed class WithdrawalRoutes : IRoutes
         api.MapLazyGet("/members/{id}/decisions", List).Shows(Shown.Roster, RemedyActions.Look);
         api.MapLazyPost(
             "/members/{id}/decisions/withdraw",
-            async (string id, WithdrawDecision request, Acting by, WithdrawalService withdrawals) =>
-                Answers.Done(await withdrawals.Withdraw(by, id, request))
+            async (string id, WithdrawDecision request, Acting acting, WithdrawalService withdrawals) =>
+                Answers.Done(await withdrawals.Withdraw(acting, id, request))
         );
     }
 
     private static async Task<Answer<WithdrawableView>> List(
         string id,
-        Acting by,
+        Acting acting,
         WithdrawalService withdrawals,
         Showing showing
     )
     {
-        if (await withdrawals.List(by, id) is not { } decisions)
+        if (await withdrawals.List(acting, id) is not { } decisions)
         {
             return Rulebook.NotFound;
         }

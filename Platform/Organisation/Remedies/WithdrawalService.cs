@@ -16,16 +16,16 @@ public sealed class WithdrawalService(
 ) : IFeature
 {
     /// <summary>The newest first. Null for somebody who neither keeps the member's file nor may withdraw anything.</summary>
-    public async Task<WithdrawableDecision[]?> List(Actor by, string member) =>
-        (await Find(by, member))
+    public async Task<WithdrawableDecision[]?> List(Actor actor, string member) =>
+        (await Find(actor, member))
             ?.OrderByDescending(static it => it.At)
             .Select(static it => new WithdrawableDecision(it.Key, it.Kind, it.At, it.What))
             .ToArray();
 
-    public Task<Refusal?> Withdraw(Actor by, string member, WithdrawDecision request) =>
-        commands.Run(by.Member, request.RequestId, $"withdraw {member} {request.Key}", async now =>
+    public Task<Refusal?> Withdraw(Actor actor, string member, WithdrawDecision request) =>
+        commands.Run(actor.Member, request.RequestId, $"withdraw {member} {request.Key}", async now =>
         {
-            if (await Find(by, member) is not { } all)
+            if (await Find(actor, member) is not { } all)
             {
                 return Rulebook.NotFound;
             }
@@ -38,27 +38,27 @@ public sealed class WithdrawalService(
             return all.Find(it => it.Key == request.Key) is not { } chosen
                 ? RemedyRefusals.Gone
                 : new DecisionRecord(chosen.Kind, chosen.Id) { Word = chosen.Was, Members = [member] }
-                    .Store(by, reason, now)
+                    .Store(actor, reason, now)
                     .Audit(RemedyActions.Withdraw, member, $"{chosen.Kind}")
                     .Then(await chosen.Undo(now));
         });
 
-    private async Task<List<Withdrawal>?> Find(Actor by, string id)
+    private async Task<List<Withdrawal>?> Find(Actor actor, string id)
     {
-        if (by.Offices.Length == 0 || await organisation.Actor(id, default) is not { } member)
+        if (actor.Offices.Length == 0 || await organisation.Actor(id, default) is not { } member)
         {
             return null;
         }
 
         var found = new List<Withdrawal>();
-        foreach (var feature in features.Where(_ => by.Member != id))
+        foreach (var feature in features.Where(_ => actor.Member != id))
         {
-            found.AddRange(await feature.Withdrawals(by, member));
+            found.AddRange(await feature.Withdrawals(actor, member));
         }
 
-        var isShown = await names.Shows(by, id);
-        found.RemoveAll(it => !isShown && it.MadeBy != by.Member);
-        return found.Count > 0 || (isShown && Rights.AuthorizePersonnel(by, member.Path) is null) ? found : null;
+        var isShown = await names.Shows(actor, id);
+        found.RemoveAll(it => !isShown && it.MadeBy != actor.Member);
+        return found.Count > 0 || (isShown && Rights.AuthorizePersonnel(actor, member.Path) is null) ? found : null;
     }
 }
 

@@ -42,10 +42,10 @@ public sealed class BranchCorrections(HubDatabase database, IOrganisationStore o
     }
 
     /// <summary>The right branch may have entered the person too. Only those who keep its roster learn of that.</summary>
-    internal async Task<bool> ShowsNamesake(Actor by, RosterEntry entry, NodeRow target)
+    internal async Task<bool> ShowsNamesake(Actor actor, RosterEntry entry, NodeRow target)
     {
         var path = BranchPath(target);
-        return DataRights.AuthorizeRolls(by, path) is null
+        return DataRights.AuthorizeRolls(actor, path) is null
             && await database.First<long>(
                 $"""
                 select count(*) from member m join node n on n.id = m.node
@@ -81,7 +81,7 @@ public sealed class BranchCorrections(HubDatabase database, IOrganisationStore o
             TakesBack = isUndone ? AmendmentKind.Branch : null,
         };
         return record
-            .Store(draft.By, isUndone ? change.Answer ?? "" : change.Reason, draft.Now)
+            .Store(draft.Actor, isUndone ? change.Answer ?? "" : change.Reason, draft.Now)
             .TouchDuties(right.Id)
             .TellPage(right.Id, "members", right.Id);
     }

@@ -14,7 +14,7 @@ public static class DepartureRows
         // Somebody who has only moved away is still a member of the Party.
         Sql category = step.First.Ends(EndReason.TransferredOut) ? (Sql)$"m.category" : (Sql)$"{Category.Guest}";
         return new Changes()
-            .Write(new OutsideFounded(now, step.By.Member))
+            .Write(new OutsideFounded(now, step.Actor.Member))
             .Must(
                 $"""
                 insert into former_member (change, member, category, relation, phone, staff_number, locked_at)
@@ -29,7 +29,7 @@ public static class DepartureRows
                 $"""
                 insert into organisation_change (at, kind, subject, version, cause, source, actor,
                     from_node, from_category, from_relation, to_node, to_category, to_relation)
-                select {now}, 'Standing', m.id, m.version + 1, {RosterDraft.Cause}, c.id, {step.By.Member}, m.node,
+                select {now}, 'Standing', m.id, m.version + 1, {RosterDraft.Cause}, c.id, {step.Actor.Member}, m.node,
                     m.category, m.relation, {outside}, {category}, {Relation.Unknown}
                 from roster_change c join member m on m.id = c.member where {step.Holds} order by m.id
                 """
@@ -60,7 +60,7 @@ public static class DepartureRows
                 where id in {members}
                 """
             )
-            .May(EndPosts($"member in {members}", step.By, now))
+            .May(EndPosts($"member in {members}", step.Actor, now))
             .May(
                 $"update roster_change set state = 'Withdrawn', changed_at = {now} where member in {members} and state = 'Waiting'"
             )
@@ -70,7 +70,7 @@ public static class DepartureRows
 
     /// <summary>A registration number has 19 digits; whatever follows them marks it as let go.</summary>
     /// <param name="home">Where they stood, or the organisation that has taken its place.</param>
-    public static Changes Return(RosterChange change, RosterEntry entry, Standing home, Actor by, DateTimeOffset now)
+    public static Changes Return(RosterChange change, RosterEntry entry, Standing home, Actor actor, DateTimeOffset now)
     {
         var member = change.Member;
         Sql former = $"from former_member where change = {change.Id}";
@@ -92,7 +92,7 @@ public static class DepartureRows
                     now,
                     RosterDraft.Cause,
                     change.Id,
-                    by.Member
+                    actor.Member
                 )
             )
             .May(
@@ -141,9 +141,9 @@ public static class DepartureRows
             """;
 
     /// <summary>Ends running posts in the tree so that <see cref="ResumePosts"/> finds them.</summary>
-    public static Sql EndPosts(Sql which, Actor by, DateTimeOffset now) =>
+    public static Sql EndPosts(Sql which, Actor actor, DateTimeOffset now) =>
         $"""
-            update office set term_until = until, until = {now}, ended_at = {now}, ended_by = {by.Member}, ended_why = 'left'
+            update office set term_until = until, until = {now}, ended_at = {now}, ended_by = {actor.Member}, ended_why = 'left'
             where {which} and substr(node, 1, 2) = 'b-' and ended_at is null and (until is null or until > {now})
             """;
 

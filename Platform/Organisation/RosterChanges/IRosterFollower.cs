@@ -29,7 +29,7 @@ public interface IRosterFollower
 public sealed record RosterStep(
     string Command,
     RosterChange[] Changes,
-    Actor By,
+    Actor Actor,
     DateTimeOffset Since,
     DateTimeOffset Now
 )

@@ -98,7 +98,7 @@ public sealed class ImportUndo(
     private static readonly TimeSpan Window = TimeSpan.FromDays(RosterUpdates.MistakeDays);
 
     /// <summary>Those that touched the node's line and that the officer may look at, the latest first.</summary>
-    public async Task<RecentImport[]> Recent(Actor by, NodeRow node)
+    public async Task<RecentImport[]> Recent(Actor actor, NodeRow node)
     {
         var imports = await Imports(
             $"""
@@ -107,26 +107,26 @@ public sealed class ImportUndo(
             order by i.at desc, i.id limit {MaxListed}
             """
         );
-        return [.. imports.Where(it => DataRights.AuthorizeRolls(by, it.Path) is null)];
+        return [.. imports.Where(it => DataRights.AuthorizeRolls(actor, it.Path) is null)];
     }
 
-    public async Task<(Refusal? Refusal, ImportPreview? Preview)> Preview(Actor by, string id)
+    public async Task<(Refusal? Refusal, ImportPreview? Preview)> Preview(Actor actor, string id)
     {
-        var (refusal, plan) = await PlanFor(by, id, clock.Now());
+        var (refusal, plan) = await PlanFor(actor, id, clock.Now());
         return (refusal, plan?.Preview);
     }
 
-    public async Task<CommandOutcome> Undo(Actor by, string id, UndoImport request)
+    public async Task<CommandOutcome> Undo(Actor actor, string id, UndoImport request)
     {
-        var outcome = await commands.RunFor(by.Member, request.RequestId, $"undo {id}", async now =>
+        var outcome = await commands.RunFor(actor.Member, request.RequestId, $"undo {id}", async now =>
         {
-            var (refusal, plan) = await PlanFor(by, id, now);
-            return plan is null ? refusal! : await Write(new RosterDraft(by, now), plan, [.. request.Remove ?? []]);
+            var (refusal, plan) = await PlanFor(actor, id, now);
+            return plan is null ? refusal! : await Write(new RosterDraft(actor, now), plan, [.. request.Remove ?? []]);
         });
         // The tree decides about each organisation, and refuses one that still holds something.
         foreach (var node in outcome.Refusal is null ? await Founded(id) : [])
         {
-            await tree.Dissolve(by, node, new DissolveNode(Ids.New("r-"), null));
+            await tree.Dissolve(actor, node, new DissolveNode(Ids.New("r-"), null));
         }
 
         return outcome;
@@ -134,7 +134,7 @@ public sealed class ImportUndo(
 
     private async Task<Changes> Write(RosterDraft draft, Plan plan, HashSet<string> chosen)
     {
-        var (import, by, now) = (plan.Preview.Import, draft.By, draft.Now);
+        var (import, actor, now) = (plan.Preview.Import, draft.Actor, draft.Now);
         draft
             .Changes.Must($"update roster_import set undone_at = {now} where id = {import.Id} and undone_at is null")
             .Audit(RollActions.UndoImport, import.Node)
@@ -153,7 +153,7 @@ public sealed class ImportUndo(
                     .May(
                         DepartureRows.EndPosts(
                             $"member = {post.Member} and node = {post.Node} and role = {post.Role}",
-                            by,
+                            actor,
                             now
                         )
                     )
@@ -162,14 +162,14 @@ public sealed class ImportUndo(
 
         var removals = plan
             .Preview.People.Where(it => it.Stays is null || chosen.Contains(it.Member))
-            .Select(it => Removal(by, plan.Entries[it.Member], now) with { Parent = import.Id });
+            .Select(it => Removal(actor, plan.Entries[it.Member], now) with { Parent = import.Id });
         await effects.Apply(draft, draft.Record(removals), plan.Entries);
         return draft.Finish();
     }
 
-    private async Task<(Refusal? Refusal, Plan? Plan)> PlanFor(Actor by, string id, DateTimeOffset now)
+    private async Task<(Refusal? Refusal, Plan? Plan)> PlanFor(Actor actor, string id, DateTimeOffset now)
     {
-        if (await Imports($"i.id = {id}") is not [var import] || DataRights.AuthorizeRolls(by, import.Path) is not null)
+        if (await Imports($"i.id = {id}") is not [var import] || DataRights.AuthorizeRolls(actor, import.Path) is not null)
         {
             return (Rulebook.NotFound, null);
         }
@@ -188,7 +188,7 @@ public sealed class ImportUndo(
         var updates = await database.Query<RosterChange>(
             $"select * from roster_change where parent = {id} and state = 'Done'"
         );
-        var posts = (await RunningPosts(id)).Where(it => !added.Contains(it.Member) && MayEnd(by, it)).ToArray();
+        var posts = (await RunningPosts(id)).Where(it => !added.Contains(it.Member) && MayEnd(actor, it)).ToArray();
         var people = await entries.Of(added.Concat(updates.Select(static it => it.Member)));
         var later = await database.Query<(string Member, RosterChangeState State, RosterChangeKind Kind)>(
             $"""
@@ -210,7 +210,7 @@ public sealed class ImportUndo(
         {
             var entry = people[change.Member];
             var home = new NodeRow(entry.Person.Node, null, entry.Kind, "", entry.Path);
-            if ((RosterDecisions.AuthorizeUndo(by, change, entry, home) ?? await effects.AuthorizeUndo(by, change, entry)) is null)
+            if ((RosterDecisions.AuthorizeUndo(actor, change, entry, home) ?? await effects.AuthorizeUndo(actor, change, entry)) is null)
             {
                 reverted.Add(change);
             }
@@ -220,7 +220,7 @@ public sealed class ImportUndo(
         [
             .. added
                 .Select(it => people[it])
-                .Where(it => RosterEntries.Keeps(by, it))
+                .Where(it => RosterEntries.Keeps(actor, it))
                 .Select(it => new ImportedPerson(it.Member, it.Person.Name, it.Path, Stays(it)))
                 .OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal)
                 .ThenBy(static it => it.Member, StringComparer.Ordinal),
@@ -254,18 +254,18 @@ public sealed class ImportUndo(
             it.TookPart ? StayReason.TookPart
             : changed.Contains(it.Member) ? StayReason.Changed
             : listedAgain.Contains(it.Member) ? StayReason.ListedAgain
-            : Removal(by, it, now).Needs != Confirmation.Nobody ? StayReason.NeedsConfirmation
+            : Removal(actor, it, now).Needs != Confirmation.Nobody ? StayReason.NeedsConfirmation
             : null;
     }
 
-    private static RosterChange Removal(Actor by, RosterEntry entry, DateTimeOffset now)
+    private static RosterChange Removal(Actor actor, RosterEntry entry, DateTimeOffset now)
     {
-        var change = RosterChange.Of(entry, RosterChangeKind.Remove, "", "", by, now);
-        return change with { Needs = RosterChangeRules.Needs(by, change, entry) };
+        var change = RosterChange.Of(entry, RosterChangeKind.Remove, "", "", actor, now);
+        return change with { Needs = RosterChangeRules.Needs(actor, change, entry) };
     }
 
-    private static bool MayEnd(Actor by, GivenPost post) =>
-        post.Member != by.Member && Rights.AuthorizeAppoint(by, post.Role, post.Kind, post.Path) is null;
+    private static bool MayEnd(Actor actor, GivenPost post) =>
+        post.Member != actor.Member && Rights.AuthorizeAppoint(actor, post.Role, post.Kind, post.Path) is null;
 
     private Task<IReadOnlyList<GivenPost>> RunningPosts(string import) =>
         database.Query<GivenPost>(

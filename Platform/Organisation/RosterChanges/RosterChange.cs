@@ -158,10 +158,10 @@ public sealed record RosterChange(
         RosterChangeKind kind,
         string wanted,
         string reason,
-        Actor by,
+        Actor actor,
         DateTimeOffset now
     ) =>
-        new(Ids.New("u-"), kind, entry.Member, entry.Person.Node, entry.ValueOf(kind), wanted, reason, by.Member, now)
+        new(Ids.New("u-"), kind, entry.Member, entry.Person.Node, entry.ValueOf(kind), wanted, reason, actor.Member, now)
         {
             Version = entry.Version,
         };

@@ -81,9 +81,9 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
         IApprovals
 {
     /// <summary>A page of a subtree's changes, the latest first. What an import changed stands with the import.</summary>
-    public Task<RosterChangeView[]> Below(Actor by, string path, string? member, int offset) =>
+    public Task<RosterChangeView[]> Below(Actor actor, string path, string? member, int offset) =>
         Read(
-            by,
+            actor,
             $"""
             (node in ({Subtree(path)}) or id in ({ArrivalsIn(path)}))
                 and {(member is null ? (Sql)$"(parent is null or kind = 'Remove')" : Concerns(member))}
@@ -91,12 +91,12 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
             """
         );
 
-    public Task<RosterChangeView[]> Own(Actor by) =>
-        Read(by, $"{Concerns(by.Member)} order by changed_at desc, id limit {Paging.Max}");
+    public Task<RosterChangeView[]> Own(Actor actor) =>
+        Read(actor, $"{Concerns(actor.Member)} order by changed_at desc, id limit {Paging.Max}");
 
     /// <summary>What waits for the officer's confirmation, the oldest first.</summary>
-    public async Task<RosterChangeView[]> Waiting(Actor by) =>
-        [.. (await OpenAt(by)).Select(static it => it.View).Where(static it => it.MayDecide)];
+    public async Task<RosterChangeView[]> Waiting(Actor actor) =>
+        [.. (await OpenAt(actor)).Select(static it => it.View).Where(static it => it.MayDecide)];
 
     /// <summary>A page of those who have left the subtree, also for another part of the hub, the latest first. Wrong records are not among them.</summary>
     public Task<IReadOnlyList<FormerMember>> Former(string path, int offset, CancellationToken cancellation) =>
@@ -156,11 +156,11 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
     private static Sql Subtree(string path) => $"select id from node where path >= {path} and path < {Paths.End(path)}";
 
     /// <summary>An officer consents to a change of their own record on their own page, as any member does.</summary>
-    private async Task<(RosterChangeView View, Approval Approval)[]> OpenAt(Actor by)
+    private async Task<(RosterChangeView View, Approval Approval)[]> OpenAt(Actor actor)
     {
         string[] nodes =
         [
-            .. by.Offices.Where(static it => Rights.CommitteeRoles.Contains(it.Role)).Select(static it => it.Node),
+            .. actor.Offices.Where(static it => Rights.CommitteeRoles.Contains(it.Role)).Select(static it => it.Node),
         ];
         if (nodes is [])
         {
@@ -169,15 +169,15 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
 
         Sql near = $"node in ({DeskScope.Near(nodes)}) or ({MovesBelow(nodes)})";
         return await WithApprovals(
-            by,
-            $"state = 'Waiting' and member <> {by.Member} and ({near}) order by at, id limit {Paging.Max}"
+            actor,
+            $"state = 'Waiting' and member <> {actor.Member} and ({near}) order by at, id limit {Paging.Max}"
         );
     }
 
-    private async Task<RosterChangeView[]> Read(Actor by, Sql which) =>
-        Array.ConvertAll(await WithApprovals(by, which), static it => it.View);
+    private async Task<RosterChangeView[]> Read(Actor actor, Sql which) =>
+        Array.ConvertAll(await WithApprovals(actor, which), static it => it.View);
 
-    private async Task<(RosterChangeView View, Approval Approval)[]> WithApprovals(Actor by, Sql which)
+    private async Task<(RosterChangeView View, Approval Approval)[]> WithApprovals(Actor actor, Sql which)
     {
         var changes = await database.Query<RosterChange>($"select * from roster_change where {which}");
         if (changes.Count == 0)
@@ -215,7 +215,7 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
         var namesakes = new HashSet<string>();
         foreach (var change in changes.Where(static it => it.IsBranchCorrection && IsWaiting(it)))
         {
-            if (await branches.ShowsNamesake(by, people[change.Member], nodes[change.Wanted]))
+            if (await branches.ShowsNamesake(actor, people[change.Member], nodes[change.Wanted]))
             {
                 namesakes.Add(change.Id);
             }
@@ -261,8 +261,8 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
                 it.ChangedAt,
                 it.Answer,
                 [.. confirmers.Select(static person => person.Name)],
-                approval.Admits(by),
-                RosterDecisions.AuthorizeUndo(by, it, entry, home) is null
+                approval.Admits(actor),
+                RosterDecisions.AuthorizeUndo(actor, it, entry, home) is null
             )
             {
                 IsBranch = it.IsBranchCorrection ? true : null,

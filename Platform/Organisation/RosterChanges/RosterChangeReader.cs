@@ -17,38 +17,38 @@ public sealed class RosterChangeReader(
     Showing showing
 ) : IWebFeature
 {
-    public async Task<Answer<RosterChangeView[]>> Waiting(Actor by)
+    public async Task<Answer<RosterChangeView[]>> Waiting(Actor actor)
     {
-        var waiting = await changes.Waiting(by);
-        return showing.Look(await Unnamed(waiting), waiting is [] ? null : by.Node);
+        var waiting = await changes.Waiting(actor);
+        return showing.Look(await Unnamed(waiting), waiting is [] ? null : actor.Node);
     }
 
     public async Task<Answer<RosterChangesView>> Changes(
-        Actor by,
+        Actor actor,
         string id,
         string? member,
         int? offset,
         CancellationToken cancellation
     )
     {
-        if (await Kept(by, id, cancellation) is not { } node)
+        if (await Kept(actor, id, cancellation) is not { } node)
         {
             return Rulebook.NotFound;
         }
 
         var from = Math.Max(0, offset ?? 0);
-        var page = await changes.Below(by, node.Path, member, from);
+        var page = await changes.Below(actor, node.Path, member, from);
         return new RosterChangesView(await Unnamed(page), Next(from, page.Length));
     }
 
     public async Task<Answer<FormerMembersView>> Former(
-        Actor by,
+        Actor actor,
         string id,
         int? offset,
         CancellationToken cancellation
     )
     {
-        if (await Kept(by, id, cancellation) is not { } node)
+        if (await Kept(actor, id, cancellation) is not { } node)
         {
             return Rulebook.NotFound;
         }
@@ -56,24 +56,24 @@ public sealed class RosterChangeReader(
         var from = Math.Max(0, offset ?? 0);
         var page = await changes.Former(node.Path, from, cancellation);
         return new FormerMembersView(
-            [.. page.Select(it => it with { IsForAbove = it.NeedsAbove(by) ? true : null })],
+            [.. page.Select(it => it with { IsForAbove = it.NeedsAbove(actor) ? true : null })],
             Next(from, page.Count)
         );
     }
 
-    public async Task<Answer<RecentImport[]>> Imports(Actor by, string id, CancellationToken cancellation) =>
-        await Kept(by, id, cancellation) is { } node ? await imports.Recent(by, node) : Rulebook.NotFound;
+    public async Task<Answer<RecentImport[]>> Imports(Actor actor, string id, CancellationToken cancellation) =>
+        await Kept(actor, id, cancellation) is { } node ? await imports.Recent(actor, node) : Rulebook.NotFound;
 
-    public async Task<Answer<ImportPreview>> Preview(Actor by, string id)
+    public async Task<Answer<ImportPreview>> Preview(Actor actor, string id)
     {
-        var (refusal, preview) = await imports.Preview(by, id);
+        var (refusal, preview) = await imports.Preview(actor, id);
         return refusal ?? Answers.Ok(showing.Look(preview!, preview!.Import.Node));
     }
 
     private static int? Next(int offset, int count) => count == Paging.Default ? offset + count : null;
 
-    private async Task<NodeRow?> Kept(Actor by, string id, CancellationToken cancellation) =>
-        await archive.Open(by, id, cancellation) is var (node, reader) && DataRights.AuthorizeRolls(reader, node.Path) is null
+    private async Task<NodeRow?> Kept(Actor actor, string id, CancellationToken cancellation) =>
+        await archive.Open(actor, id, cancellation) is var (node, reader) && DataRights.AuthorizeRolls(reader, node.Path) is null
             ? node
             : null;
 

@@ -13,49 +13,49 @@ public sealed class RosterChangeRoutes : IRoutes
     {
         api.MapLazyPost(
             "/members/{id}/edit",
-            async (string id, EditMember request, Acting by, RosterChangeService roster) =>
-                Done(await roster.Edit(by, id, request))
+            async (string id, EditMember request, Acting acting, RosterChangeService roster) =>
+                Done(await roster.Edit(acting, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/merge",
-            async (string id, MergeMember request, Acting by, RosterChangeService roster) =>
-                Done(await roster.Merge(by, id, request))
+            async (string id, MergeMember request, Acting acting, RosterChangeService roster) =>
+                Done(await roster.Merge(acting, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/branch",
-            async (string id, CorrectBranch request, Acting by, RosterChangeService roster) =>
-                Done(await roster.CorrectBranch(by, id, request))
+            async (string id, CorrectBranch request, Acting acting, RosterChangeService roster) =>
+                Done(await roster.CorrectBranch(acting, id, request))
         );
-        api.MapLazyPost("/roster/group", async (AssignGroup request, Acting by, RosterChangeService roster) =>
-            Done(await roster.Group(by, request))
+        api.MapLazyPost("/roster/group", async (AssignGroup request, Acting acting, RosterChangeService roster) =>
+            Done(await roster.Group(acting, request))
         );
-        api.MapLazyPost("/roster/end", async (EndMemberships request, Acting by, RosterChangeService roster) =>
-            Done(await roster.End(by, request))
+        api.MapLazyPost("/roster/end", async (EndMemberships request, Acting acting, RosterChangeService roster) =>
+            Done(await roster.End(acting, request))
         );
-        api.MapLazyPost("/roster/remove", async (RemoveMembers request, Acting by, RosterChangeService roster) =>
-            Done(await roster.Remove(by, request))
+        api.MapLazyPost("/roster/remove", async (RemoveMembers request, Acting acting, RosterChangeService roster) =>
+            Done(await roster.Remove(acting, request))
         );
         api.MapLazyPost(
             "/roster/changes/{id}/decide",
-            async (string id, DecideRosterChange request, Acting by, RosterDecisions decisions) =>
-                Done(await decisions.Decide(by, id, request))
+            async (string id, DecideRosterChange request, Acting acting, RosterDecisions decisions) =>
+                Done(await decisions.Decide(acting, id, request))
         );
         api.MapLazyPost(
             "/roster/changes/{id}/undo",
-            async (string id, UndoRosterChange request, Acting by, RosterDecisions decisions) =>
-                Done(await decisions.Undo(by, id, request))
+            async (string id, UndoRosterChange request, Acting acting, RosterDecisions decisions) =>
+                Done(await decisions.Undo(acting, id, request))
         );
         api.MapLazyPost(
             "/roster/imports/{id}/undo",
-            async (string id, UndoImport request, Acting by, ImportUndo imports) =>
-                Done(await imports.Undo(by, id, request))
+            async (string id, UndoImport request, Acting acting, ImportUndo imports) =>
+                Done(await imports.Undo(acting, id, request))
         );
 
-        api.MapLazyGet("/me/roster-changes", async (Acting by, RosterChangeQueries changes) =>
-                Answers.Ok(await changes.Own(by))
+        api.MapLazyGet("/me/roster-changes", async (Acting acting, RosterChangeQueries changes) =>
+                Answers.Ok(await changes.Own(acting))
             )
             .Shows(Shown.Office);
-        api.MapLazyGet("/roster/waiting", (Acting by, RosterChangeReader reader) => reader.Waiting(by))
+        api.MapLazyGet("/roster/waiting", (Acting acting, RosterChangeReader reader) => reader.Waiting(acting))
             .Shows(Shown.Roster | Shown.Office, MemberActions.Look, "changes");
         api.MapLazyGet(
                 "/nodes/{id}/roster-changes",
@@ -63,26 +63,26 @@ public sealed class RosterChangeRoutes : IRoutes
                     string id,
                     string? member,
                     int? offset,
-                    Acting by,
+                    Acting acting,
                     RosterChangeReader reader,
                     CancellationToken cancellation
-                ) => reader.Changes(by, id, member, offset, cancellation)
+                ) => reader.Changes(acting, id, member, offset, cancellation)
             )
             .Shows(Shown.Roster | Shown.Office, MemberActions.Look, "changes");
         api.MapLazyGet(
                 "/nodes/{id}/former-members",
-                (string id, int? offset, Acting by, RosterChangeReader reader, CancellationToken cancellation) =>
-                    reader.Former(by, id, offset, cancellation)
+                (string id, int? offset, Acting acting, RosterChangeReader reader, CancellationToken cancellation) =>
+                    reader.Former(acting, id, offset, cancellation)
             )
             .Shows(Shown.Roster | Shown.Office, MemberActions.Look, "changes");
         api.MapLazyGet(
                 "/nodes/{id}/imports",
-                (string id, Acting by, RosterChangeReader reader, CancellationToken cancellation) =>
-                    reader.Imports(by, id, cancellation)
+                (string id, Acting acting, RosterChangeReader reader, CancellationToken cancellation) =>
+                    reader.Imports(acting, id, cancellation)
             )
             .Shows(Shown.Office);
-        api.MapLazyGet("/roster/imports/{id}", (string id, Acting by, RosterChangeReader reader) =>
-                reader.Preview(by, id)
+        api.MapLazyGet("/roster/imports/{id}", (string id, Acting acting, RosterChangeReader reader) =>
+                reader.Preview(acting, id)
             )
             .Shows(Shown.Roster | Shown.Office, MemberActions.Look, "changes");
     }

@@ -7,17 +7,17 @@ namespace Platform.Organisation;
 internal static class RosterChangeRules
 {
     /// <param name="kept">The record that a merge keeps.</param>
-    public static Confirmation Needs(Actor by, RosterChange change, RosterEntry entry, RosterEntry? kept = null) =>
+    public static Confirmation Needs(Actor actor, RosterChange change, RosterEntry entry, RosterEntry? kept = null) =>
         change.Kind switch
         {
             _ when change.IsBranchCorrection => change.Needs,
             RosterChangeKind.Department or RosterChangeKind.Place => Confirmation.Nobody,
             RosterChangeKind.Phone when entry.IsInUse => Confirmation.Second,
             RosterChangeKind.Merge when entry.IsInUse => Confirmation.Both,
-            _ when change.IsDeparture || change.IsStanding => DecidesAlone(by, change, entry, kept)
+            _ when change.IsDeparture || change.IsStanding => DecidesAlone(actor, change, entry, kept)
                 ? Confirmation.Nobody
                 : Confirmation.Above,
-            _ => Outranks(by, entry) ? Confirmation.Nobody : Confirmation.Second,
+            _ => Outranks(actor, entry) ? Confirmation.Nobody : Confirmation.Second,
         };
 
     /// <param name="officers">The committee members of the person's branch and above.</param>
@@ -29,7 +29,7 @@ internal static class RosterChangeRules
         {
             Authors = [change.MadeBy],
             Concerned = [.. change.People],
-            Officer = by => (target is null ? IsSecond(by) : DecidesBranch(by, entry, target)) ? null : refusal,
+            Officer = actor => (target is null ? IsSecond(actor) : DecidesBranch(actor, entry, target)) ? null : refusal,
             Settled = change.State == RosterChangeState.Waiting ? null : RosterChangeRefusals.Settled,
         };
         return change.Needs switch
@@ -48,12 +48,12 @@ internal static class RosterChangeRules
         };
 
         // One of the two officers has to outrank the person.
-        bool IsSecond(Actor by) =>
-            by.Offices.Any(it =>
+        bool IsSecond(Actor actor) =>
+            actor.Offices.Any(it =>
                 Rights.CommitteeRoles.Contains(it.Role) && entry.Path.StartsWith(it.Path, StringComparison.Ordinal)
             )
             && (
-                Outranks(by, entry)
+                Outranks(actor, entry)
                 || officers.Any(it =>
                     it.Member == change.MadeBy && !Approval.Bars(it, change.People) && Outranks(it, entry)
                 )
@@ -61,33 +61,33 @@ internal static class RosterChangeRules
     }
 
     /// <summary>A corrected branch changes who votes in two branches, so it is for an officer above both.</summary>
-    public static bool DecidesBranch(Actor by, RosterEntry entry, NodeRow target) =>
-        Outranks(by, entry) && HasStanding(by, entry) && DataRights.AuthorizeStanding(by, target.Kind, target.Path) is null;
+    public static bool DecidesBranch(Actor actor, RosterEntry entry, NodeRow target) =>
+        Outranks(actor, entry) && HasStanding(actor, entry) && DataRights.AuthorizeStanding(actor, target.Kind, target.Path) is null;
 
     /// <summary>Null: the officer may undo a change that holds.</summary>
     /// <param name="home">Where the person stands, or stood before they left.</param>
-    public static Refusal? AuthorizeUndo(Actor by, RosterChange change, RosterEntry entry, NodeRow home)
+    public static Refusal? AuthorizeUndo(Actor actor, RosterChange change, RosterEntry entry, NodeRow home)
     {
         if (change.IsDeparture)
         {
-            var wasOwn = change is { Needs: Confirmation.Nobody } && change.MadeBy == by.Member;
+            var wasOwn = change is { Needs: Confirmation.Nobody } && change.MadeBy == actor.Member;
             return !entry.HasLeft ? RosterChangeRefusals.Stale
-                : wasOwn || DataRights.AuthorizeStanding(by, home.Kind, home.Path) is null ? null
+                : wasOwn || DataRights.AuthorizeStanding(actor, home.Kind, home.Path) is null ? null
                 : RosterChangeRefusals.UndoAbove;
         }
 
         return entry.HasLeft || entry.ValueOf(change.Kind) != change.Wanted ? RosterChangeRefusals.Stale
             : change.IsStanding || change.IsBranchCorrection
-                ? (HasStanding(by, entry) && Outranks(by, entry) ? null : RosterChangeRefusals.UndoAbove)
-            : Needs(by, change, entry) == Confirmation.Nobody ? null
+                ? (HasStanding(actor, entry) && Outranks(actor, entry) ? null : RosterChangeRefusals.UndoAbove)
+            : Needs(actor, change, entry) == Confirmation.Nobody ? null
             : RosterChangeRefusals.UndoConfirmed;
     }
 
     /// <summary>Null: the officer may put the person back where they stood. An import may have taken them from another branch.</summary>
-    public static Refusal? AuthorizeMoveBack(Actor by, RosterEntry entry, NodeRow was) =>
+    public static Refusal? AuthorizeMoveBack(Actor actor, RosterEntry entry, NodeRow was) =>
         (was.Kind == NodeKind.Group ? NodePaths.Above(was.Path) : was.Path) == entry.BranchPath ? null
         : entry.Posts.Any() ? RosterChangeRefusals.Stale
-        : HasStanding(by, entry) && DataRights.AuthorizeStanding(by, was.Kind, was.Path) is null ? null
+        : HasStanding(actor, entry) && DataRights.AuthorizeStanding(actor, was.Kind, was.Path) is null ? null
         : RosterChangeRefusals.UndoAbove;
 
     /// <summary>Null: the person can still hold their posts in the standing that the change gives them.</summary>
@@ -104,19 +104,19 @@ internal static class RosterChangeRules
             : null;
     }
 
-    private static bool DecidesAlone(Actor by, RosterChange change, RosterEntry entry, RosterEntry? kept)
+    private static bool DecidesAlone(Actor actor, RosterChange change, RosterEntry entry, RosterEntry? kept)
     {
-        if (!Outranks(by, entry) || kept?.Member == by.Member || IsLateAdmission(change, entry))
+        if (!Outranks(actor, entry) || kept?.Member == actor.Member || IsLateAdmission(change, entry))
         {
             return false;
         }
 
-        return IsAbove(by, entry)
+        return IsAbove(actor, entry)
             || change.Kind switch
             {
                 RosterChangeKind.End => false,
-                RosterChangeKind.Category or RosterChangeKind.Relation => HasStanding(by, entry),
-                _ => !entry.TookPart && (HasStanding(by, entry) || entry.Person.Relation != Relation.Registered),
+                RosterChangeKind.Category or RosterChangeKind.Relation => HasStanding(actor, entry),
+                _ => !entry.TookPart && (HasStanding(actor, entry) || entry.Person.Relation != Relation.Registered),
             };
     }
 
@@ -126,11 +126,11 @@ internal static class RosterChangeRules
         && entry.EnteredAt < change.At.AddDays(-RosterUpdates.MistakeDays);
 
     /// <summary>Nobody changes their own record alone, or that of an officer beside or above them.</summary>
-    private static bool Outranks(Actor by, RosterEntry entry) =>
-        by.Member != entry.Member && (!entry.Posts.Any() || AccountRules.AuthorizeCode(by, entry.Person) is null);
+    private static bool Outranks(Actor actor, RosterEntry entry) =>
+        actor.Member != entry.Member && (!entry.Posts.Any() || AccountRules.AuthorizeCode(actor, entry.Person) is null);
 
-    private static bool IsAbove(Actor by, RosterEntry entry) => Rights.AuthorizeSuperior(by, entry.BranchPath) is null;
+    private static bool IsAbove(Actor actor, RosterEntry entry) => Rights.AuthorizeSuperior(actor, entry.BranchPath) is null;
 
-    private static bool HasStanding(Actor by, RosterEntry entry) =>
-        DataRights.AuthorizeStanding(by, entry.Kind, entry.Path) is null;
+    private static bool HasStanding(Actor actor, RosterEntry entry) =>
+        DataRights.AuthorizeStanding(actor, entry.Kind, entry.Path) is null;
 }

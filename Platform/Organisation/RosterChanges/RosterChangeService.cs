@@ -18,10 +18,10 @@ public sealed class RosterChangeService(
 {
     public const int MaxPeople = 200;
 
-    public Task<CommandOutcome> Edit(Actor by, string member, EditMember request) =>
-        commands.RunFor(by.Member, request.RequestId, $"edit {member}", async now =>
+    public Task<CommandOutcome> Edit(Actor actor, string member, EditMember request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"edit {member}", async now =>
         {
-            if (await entries.KeptBy(by, member) is not [var entry])
+            if (await entries.KeptBy(actor, member) is not [var entry])
             {
                 return Rulebook.NotFound;
             }
@@ -29,41 +29,41 @@ public sealed class RosterChangeService(
             var (refusal, values) = EditedValues.Of(request, entry, calendar.DateOf(now));
             var reason = Texts.Optional(() => request.Reason);
             var changes = values
-                .Select(it => RosterChange.Of(entry, it.Kind, it.Value, reason ?? "", by, now))
+                .Select(it => RosterChange.Of(entry, it.Kind, it.Value, reason ?? "", actor, now))
                 .Where(static it => it.Was != it.Wanted)
                 .ToList();
             return refusal is not null ? refusal
                 : reason is null || (reason.Length == 0 && changes.Exists(static it => it.IsStanding))
                     ? RosterChangeRefusals.Reason
-                : await Make(by, changes, [entry], now);
+                : await Make(actor, changes, [entry], now);
         });
 
-    public Task<CommandOutcome> Group(Actor by, AssignGroup request) =>
-        ForEach(by, request.RequestId, $"group {request.Group}", request.Members, async (people, now) =>
+    public Task<CommandOutcome> Group(Actor actor, AssignGroup request) =>
+        ForEach(actor, request.RequestId, $"group {request.Group}", request.Members, async (people, now) =>
         {
             var group = await organisation.Node(request.Group ?? "", default);
             var branch = group?.Kind == NodeKind.Group ? NodePaths.Above(group.Path) : group?.Path;
             return
                 group is null
                 || people.Any(it => it.BranchPath != branch)
-                || DataRights.AuthorizeRolls(by, branch!) is not null
+                || DataRights.AuthorizeRolls(actor, branch!) is not null
                 ? RosterChangeRefusals.Group
                 : await Make(
-                    by,
+                    actor,
                     [
                         .. people
                             .Where(it => it.Person.Node != group.Id)
-                            .Select(it => RosterChange.Of(it, RosterChangeKind.Place, group.Id, "", by, now)),
+                            .Select(it => RosterChange.Of(it, RosterChangeKind.Place, group.Id, "", actor, now)),
                     ],
                     people,
                     now
                 );
         });
 
-    public Task<CommandOutcome> CorrectBranch(Actor by, string member, CorrectBranch request) =>
-        commands.RunFor(by.Member, request.RequestId, $"branch {member}", async now =>
+    public Task<CommandOutcome> CorrectBranch(Actor actor, string member, CorrectBranch request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"branch {member}", async now =>
         {
-            if (await entries.KeptBy(by, member) is not [var entry])
+            if (await entries.KeptBy(actor, member) is not [var entry])
             {
                 return Rulebook.NotFound;
             }
@@ -81,7 +81,7 @@ public sealed class RosterChangeService(
                 return RosterChangeRefusals.Branch;
             }
 
-            if (!request.IsNamesake && await branches.ShowsNamesake(by, entry, target))
+            if (!request.IsNamesake && await branches.ShowsNamesake(actor, entry, target))
             {
                 return RosterChangeRefusals.BranchNamesake;
             }
@@ -91,15 +91,15 @@ public sealed class RosterChangeService(
                 return RosterChangeRefusals.BranchAbove;
             }
 
-            var change = RosterChange.Of(entry, RosterChangeKind.Place, target.Id, reason, by, now) with
+            var change = RosterChange.Of(entry, RosterChangeKind.Place, target.Id, reason, actor, now) with
             {
-                Needs = RosterChangeRules.DecidesBranch(by, entry, target) ? Confirmation.Nobody : Confirmation.Above,
+                Needs = RosterChangeRules.DecidesBranch(actor, entry, target) ? Confirmation.Nobody : Confirmation.Above,
             };
-            return await Make(by, [change], [entry], now);
+            return await Make(actor, [change], [entry], now);
         });
 
-    public Task<CommandOutcome> End(Actor by, EndMemberships request) =>
-        ForEach(by, request.RequestId, $"end {request.Why}", request.Members, async (people, now) =>
+    public Task<CommandOutcome> End(Actor actor, EndMemberships request) =>
+        ForEach(actor, request.RequestId, $"end {request.Why}", request.Members, async (people, now) =>
         {
             if (request.Why is not { } why || !Enum.IsDefined(why))
             {
@@ -115,10 +115,10 @@ public sealed class RosterChangeService(
                     ? RosterChangeRefusals.Day
                 : people.Any(it => it.Joined > day) ? RosterChangeRefusals.BeforeJoining
                 : await Make(
-                    by,
+                    actor,
                     [
                         .. people.Select(it =>
-                            RosterChange.Of(it, RosterChangeKind.End, $"{why}", reason, by, now) with
+                            RosterChange.Of(it, RosterChangeKind.End, $"{why}", reason, actor, now) with
                             {
                                 Day = day,
                             }
@@ -129,22 +129,22 @@ public sealed class RosterChangeService(
                 );
         });
 
-    public Task<CommandOutcome> Remove(Actor by, RemoveMembers request) =>
-        ForEach(by, request.RequestId, "remove", request.Members, async (people, now) =>
+    public Task<CommandOutcome> Remove(Actor actor, RemoveMembers request) =>
+        ForEach(actor, request.RequestId, "remove", request.Members, async (people, now) =>
             Texts.Required(() => request.Reason) is not { } reason
                 ? RosterChangeRefusals.Reason
                 : await Make(
-                    by,
-                    [.. people.Select(it => RosterChange.Of(it, RosterChangeKind.Remove, "", reason, by, now))],
+                    actor,
+                    [.. people.Select(it => RosterChange.Of(it, RosterChangeKind.Remove, "", reason, actor, now))],
                     people,
                     now
                 )
         );
 
-    public Task<CommandOutcome> Merge(Actor by, string member, MergeMember request) =>
-        commands.RunFor(by.Member, request.RequestId, $"merge {member} {request.Into}", async now =>
+    public Task<CommandOutcome> Merge(Actor actor, string member, MergeMember request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"merge {member} {request.Into}", async now =>
         {
-            if (await entries.KeptBy(by, member, request.Into) is not { } people)
+            if (await entries.KeptBy(actor, member, request.Into) is not { } people)
             {
                 return Rulebook.NotFound;
             }
@@ -153,9 +153,9 @@ public sealed class RosterChangeService(
                 : Texts.Required(() => request.Reason) is not { } reason ? RosterChangeRefusals.Reason
                 : duplicate.IsInUse && !kept.IsInUse ? RosterChangeRefusals.KeepUsed
                 : await Make(
-                    by,
+                    actor,
                     [
-                        RosterChange.Of(duplicate, RosterChangeKind.Merge, "", reason, by, now) with
+                        RosterChange.Of(duplicate, RosterChangeKind.Merge, "", reason, actor, now) with
                         {
                             Other = kept.Member,
                         },
@@ -166,21 +166,21 @@ public sealed class RosterChangeService(
         });
 
     private Task<CommandOutcome> ForEach(
-        Actor by,
+        Actor actor,
         string? request,
         string subject,
         string[]? members,
         Func<RosterEntry[], DateTimeOffset, Task<Changes>> decide
     ) =>
-        commands.RunFor(by.Member, request, $"{subject} {members?.Length} {members?.FirstOrDefault()}", async now =>
-            DataRights.Rolls(by).Count == 0 ? RightRefusals.DataRolls
+        commands.RunFor(actor.Member, request, $"{subject} {members?.Length} {members?.FirstOrDefault()}", async now =>
+            DataRights.Rolls(actor).Count == 0 ? RightRefusals.DataRolls
             : members is not { Length: > 0 and <= MaxPeople } ? RosterChangeRefusals.People
-            : await entries.KeptBy(by, members) is { } people ? await decide(people, now)
+            : await entries.KeptBy(actor, members) is { } people ? await decide(people, now)
             : Rulebook.NotFound
         );
 
     /// <summary>Those that need nobody's confirmation hold at once, and the others wait.</summary>
-    private async Task<Changes> Make(Actor by, List<RosterChange> changes, RosterEntry[] people, DateTimeOffset now)
+    private async Task<Changes> Make(Actor actor, List<RosterChange> changes, RosterEntry[] people, DateTimeOffset now)
     {
         if (changes.Count == 0)
         {
@@ -203,13 +203,13 @@ public sealed class RosterChangeService(
             }
         }
 
-        var draft = new RosterDraft(by, now);
+        var draft = new RosterDraft(actor, now);
         var done = draft.Record(
             changes.Select(it =>
                 it with
                 {
                     Needs = RosterChangeRules.Needs(
-                        by,
+                        actor,
                         it,
                         entryOf[it.Member],
                         entryOf.GetValueOrDefault(it.Other ?? "")

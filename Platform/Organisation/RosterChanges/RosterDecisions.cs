@@ -14,19 +14,19 @@ public sealed class RosterDecisions(
 {
     public DecisionKind Kind => DecisionKind.Roster;
 
-    public Task<CommandOutcome> Decide(Actor by, string id, DecideRosterChange request) =>
-        commands.RunFor(by.Member, request.RequestId, $"decide {id} {request.Confirm}", async now =>
+    public Task<CommandOutcome> Decide(Actor actor, string id, DecideRosterChange request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"decide {id} {request.Confirm}", async now =>
         {
             if (await Find(id) is not { } change || await organisation.Node(change.Node, default) is not { } home)
             {
                 return Rulebook.NotFound;
             }
 
-            var isConcerned = change.People.Contains(by.Member);
+            var isConcerned = change.People.Contains(actor.Member);
             var people = await entries.Of(change.People);
             var entry = people[change.Member];
             var reason = Texts.Read(() => request.Reason, required: request.Confirm == false && !isConcerned);
-            if (!isConcerned && !Rights.IsOfficerOf(by, home.Path))
+            if (!isConcerned && !Rights.IsOfficerOf(actor, home.Path))
             {
                 return Rulebook.NotFound;
             }
@@ -34,7 +34,7 @@ public sealed class RosterDecisions(
             var officers = await entries.OfficersOver(entry.Path);
             var approval = RosterChangeRules.ApprovalOf(change, entry, officers, await branches.TargetOf(change));
             var refusal = approval.Settled
-                ?? approval.Check(by)
+                ?? approval.Check(actor)
                 ?? (request.Confirm is null ? Rulebook.Invalid : null)
                 ?? (reason is null ? RosterChangeRefusals.Reason : null);
             if (refusal is not null)
@@ -42,15 +42,15 @@ public sealed class RosterDecisions(
                 return refusal;
             }
 
-            var draft = new RosterDraft(by, now);
-            var decided = change with { DecidedBy = by.Member, DecidedAt = now, Answer = reason };
+            var draft = new RosterDraft(actor, now);
+            var decided = change with { DecidedBy = actor.Member, DecidedAt = now, Answer = reason };
             if (request.Confirm == false)
             {
                 draft.Save(change, decided with { State = RosterChangeState.Declined }, RollActions.Decline);
             }
             else if (change is { Needs: Confirmation.Both, Agreed: null })
             {
-                draft.Save(change, change with { Agreed = by.Member }, RollActions.Confirm);
+                draft.Save(change, change with { Agreed = actor.Member }, RollActions.Confirm);
             }
             else
             {
@@ -63,14 +63,14 @@ public sealed class RosterDecisions(
                 {
                     Note = reason,
                 };
-                draft.Add(notice.Send([change.MadeBy], by.Member, now));
+                draft.Add(notice.Send([change.MadeBy], actor.Member, now));
             }
 
             return draft.Finish();
         });
 
-    public Task<CommandOutcome> Undo(Actor by, string id, UndoRosterChange request) =>
-        commands.RunFor(by.Member, request.RequestId, $"undo {id}", async now =>
+    public Task<CommandOutcome> Undo(Actor actor, string id, UndoRosterChange request) =>
+        commands.RunFor(actor.Member, request.RequestId, $"undo {id}", async now =>
         {
             if (await Find(id) is not { } change)
             {
@@ -80,20 +80,20 @@ public sealed class RosterDecisions(
             var entry = (await entries.Of([change.Member]))[change.Member];
             var reason = Texts.Optional(() => request.Reason);
             if (
-                (await AuthorizeUndo(by, change, entry) ?? (reason is null ? RosterChangeRefusals.Reason : null)) is
+                (await AuthorizeUndo(actor, change, entry) ?? (reason is null ? RosterChangeRefusals.Reason : null)) is
                 { } refusal
             )
             {
                 return refusal;
             }
 
-            var draft = new RosterDraft(by, now);
+            var draft = new RosterDraft(actor, now);
             if (change.State == RosterChangeState.Waiting)
             {
                 var withdrawn = change with
                 {
                     State = RosterChangeState.Withdrawn,
-                    UndoneBy = by.Member,
+                    UndoneBy = actor.Member,
                     Answer = reason,
                 };
                 draft.Save(change, withdrawn, RollActions.Undo);
@@ -126,20 +126,20 @@ public sealed class RosterDecisions(
     }
 
     /// <summary>Null: the officer may withdraw or undo it.</summary>
-    internal async Task<Refusal?> AuthorizeUndo(Actor by, RosterChange change, RosterEntry entry) =>
-        AuthorizeUndo(by, change, entry, await organisation.Node(entry.HasLeft ? change.Node : entry.Person.Node, default));
+    internal async Task<Refusal?> AuthorizeUndo(Actor actor, RosterChange change, RosterEntry entry) =>
+        AuthorizeUndo(actor, change, entry, await organisation.Node(entry.HasLeft ? change.Node : entry.Person.Node, default));
 
     /// <param name="home">Where the person stands, or stood before they left.</param>
-    internal static Refusal? AuthorizeUndo(Actor by, RosterChange change, RosterEntry entry, NodeRow? home) =>
-        home is null || DataRights.AuthorizeRolls(by, home.Path) is not null
+    internal static Refusal? AuthorizeUndo(Actor actor, RosterChange change, RosterEntry entry, NodeRow? home) =>
+        home is null || DataRights.AuthorizeRolls(actor, home.Path) is not null
             ? Rulebook.NotFound
             : change.State switch
             {
                 // Nobody withdraws what another officer has asked about them.
-                RosterChangeState.Waiting => change.Member == by.Member && change.MadeBy != by.Member
+                RosterChangeState.Waiting => change.Member == actor.Member && change.MadeBy != actor.Member
                     ? RosterChangeRefusals.Confirmer
                     : null,
-                RosterChangeState.Done => RosterChangeRules.AuthorizeUndo(by, change, entry, home),
+                RosterChangeState.Done => RosterChangeRules.AuthorizeUndo(actor, change, entry, home),
                 _ => RosterChangeRefusals.Settled,
             };
 

@@ -6,7 +6,7 @@ namespace Platform.Organisation;
 /// Collects the statements of one command on the roster: the changes themselves, the fields that they set, and whom to
 /// tell. It follows each person's standing, so one command can change it twice.
 /// </summary>
-public sealed class RosterDraft(Actor by, DateTimeOffset now)
+public sealed class RosterDraft(Actor actor, DateTimeOffset now)
 {
     /// <summary>The kind of live notice.</summary>
     public const string Notice = "roster-change";
@@ -24,14 +24,14 @@ public sealed class RosterDraft(Actor by, DateTimeOffset now)
 
     public Changes Changes { get; private set; } = new();
 
-    public Actor By => by;
+    public Actor Actor => actor;
 
     public DateTimeOffset Now => now;
 
     public void Add(Changes more) => Changes = Changes.Refusal is null ? Changes.Then(more) : Changes;
 
     /// <param name="changes">All of one kind that come to hold with this command.</param>
-    public RosterStep Step(RosterChange[] changes, DateTimeOffset since) => new(_command, changes, by, since, now);
+    public RosterStep Step(RosterChange[] changes, DateTimeOffset since) => new(_command, changes, actor, since, now);
 
     /// <summary>Stores new changes, each as waiting or as done. Answers those that are done.</summary>
     public RosterChange[] Record(params IEnumerable<RosterChange> changes)
@@ -106,7 +106,7 @@ public sealed class RosterDraft(Actor by, DateTimeOffset now)
                     now,
                     Cause,
                     change.Id,
-                    by.Member
+                    actor.Member
                 )
             );
             return;
@@ -125,7 +125,7 @@ public sealed class RosterDraft(Actor by, DateTimeOffset now)
         var enteredBy = change.Kind switch
         {
             RosterChangeKind.Phone => (Sql)$", phone_by = {change.MadeBy}, phone_at = {now}",
-            RosterChangeKind.StaffNumber => (Sql)$", staff_by = {by.Member}, staff_at = {now}",
+            RosterChangeKind.StaffNumber => (Sql)$", staff_by = {actor.Member}, staff_at = {now}",
             _ => (Sql)$"",
         };
         var column = Column(change.Kind);
@@ -172,7 +172,7 @@ public sealed class RosterDraft(Actor by, DateTimeOffset now)
             Changes.Tell(member, NoticeKinds.Me, member).Tell(member, Notice, member);
         }
 
-        var rung = _news.Where(Rings).SelectMany(static it => it.People).Where(it => it != by.Member).Distinct();
+        var rung = _news.Where(Rings).SelectMany(static it => it.People).Where(it => it != actor.Member).Distinct();
         foreach (var member in rung)
         {
             Changes.May(new Word(member, Urgency.Soon, now).Line);

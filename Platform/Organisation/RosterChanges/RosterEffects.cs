@@ -85,18 +85,18 @@ public sealed class RosterEffects(
     /// <param name="action">For the audit; null where another entry covers it.</param>
     internal async Task Undo(RosterDraft draft, RosterChange change, RosterEntry entry, string reason, string? action)
     {
-        if (await AuthorizeUndo(draft.By, change, entry) is { } refusal)
+        if (await AuthorizeUndo(draft.Actor, change, entry) is { } refusal)
         {
             draft.Add(refusal);
             return;
         }
 
-        var undone = change with { State = RosterChangeState.Undone, UndoneBy = draft.By.Member, Answer = reason };
+        var undone = change with { State = RosterChangeState.Undone, UndoneBy = draft.Actor.Member, Answer = reason };
         draft.Save(change, undone, action);
         if (change.IsDeparture)
         {
             await Disinherit(draft, change);
-            draft.Add(DepartureRows.Return(change, entry, (await Former(change))!, draft.By, draft.Now));
+            draft.Add(DepartureRows.Return(change, entry, (await Former(change))!, draft.Actor, draft.Now));
         }
         else
         {
@@ -128,14 +128,14 @@ public sealed class RosterEffects(
     }
 
     /// <summary>Null: the data still allows the change to be undone.</summary>
-    internal async Task<Refusal?> AuthorizeUndo(Actor by, RosterChange change, RosterEntry entry)
+    internal async Task<Refusal?> AuthorizeUndo(Actor actor, RosterChange change, RosterEntry entry)
     {
         if (!change.IsDeparture)
         {
             return entry.HasLeft || entry.ValueOf(change.Kind) != change.Wanted ? RosterChangeRefusals.Stale
                 : change.Kind != RosterChangeKind.Place ? await ValidateValue(change, change.Was, entry)
                 : await organisation.Node(change.Was, default) is { } was
-                    ? RosterChangeRules.AuthorizeMoveBack(by, entry, was)
+                    ? RosterChangeRules.AuthorizeMoveBack(actor, entry, was)
                 : RosterChangeRefusals.Stale;
         }
 
@@ -218,7 +218,7 @@ public sealed class RosterEffects(
             .Where(it => it != RosterChangeKind.Arrived || kept.BranchPath == duplicate.BranchPath)
             .Where(it => kept.ValueOf(it).Length == 0 && duplicate.ValueOf(it).Length > 0)
             .Select(it =>
-                RosterChange.Of(kept, it, duplicate.ValueOf(it), "", draft.By, draft.Now) with
+                RosterChange.Of(kept, it, duplicate.ValueOf(it), "", draft.Actor, draft.Now) with
                 {
                     Parent = merge.Id,
                 }
@@ -236,7 +236,7 @@ public sealed class RosterEffects(
         );
         foreach (var change in inherited)
         {
-            draft.Save(change, change with { State = RosterChangeState.Undone, UndoneBy = draft.By.Member }, null);
+            draft.Save(change, change with { State = RosterChangeState.Undone, UndoneBy = draft.Actor.Member }, null);
             draft.Changes.May(RosterDraft.Clear(change));
         }
     }
@@ -251,7 +251,7 @@ public sealed class RosterEffects(
         );
 
     private static Sql LeaveGroup(RosterEntry entry, RosterDraft draft) =>
-        DepartureRows.EndPosts(PostsInGroup(entry), draft.By, draft.Now);
+        DepartureRows.EndPosts(PostsInGroup(entry), draft.Actor, draft.Now);
 
     private static Sql PostsInGroup(RosterEntry entry) =>
         $"""

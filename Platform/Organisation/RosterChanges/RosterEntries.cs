@@ -86,15 +86,15 @@ public sealed class RosterEntries(
     }
 
     /// <summary>Null unless all of them stand on rosters that the officer keeps.</summary>
-    internal async Task<RosterEntry[]?> KeptBy(Actor by, params string?[] members)
+    internal async Task<RosterEntry[]?> KeptBy(Actor actor, params string?[] members)
     {
         var found = await Of(members.OfType<string>());
-        return members.All(it => found.GetValueOrDefault(it ?? "") is { } entry && Keeps(by, entry))
+        return members.All(it => found.GetValueOrDefault(it ?? "") is { } entry && Keeps(actor, entry))
             ? [.. members.Distinct().Select(it => found[it!])]
             : null;
     }
 
-    internal static bool Keeps(Actor by, RosterEntry entry) => DataRights.AuthorizeRolls(by, entry.Path) is null;
+    internal static bool Keeps(Actor actor, RosterEntry entry) => DataRights.AuthorizeRolls(actor, entry.Path) is null;
 
     /// <summary>The committee members of the person's branch and of everything above it.</summary>
     public async Task<Actor[]> OfficersOver(string path)

@@ -217,7 +217,7 @@ public sealed class ImportDesk(
         var book = await books.ReadAsync(cancellation);
         var options = RosterOptions.Now(order.Region) with
         {
-            By = order.Actor,
+            Actor = order.Actor,
             Choices = order.Choices,
             Withheld = order.Actor is { } importer ? await names.WithheldAnywhere(importer) : [],
         };

@@ -22,8 +22,8 @@ public sealed class ImportRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyPost("/imports/check", (HttpContext context, Acting by, int? region = null) =>
-                CheckAsync(context, new Importer(by), region)
+        api.MapLazyPost("/imports/check", (HttpContext context, Acting acting, int? region = null) =>
+                CheckAsync(context, new Importer(acting), region)
             )
             .Shows(Shown.Roster)
             .TakesTable()
@@ -32,12 +32,12 @@ public sealed class ImportRoutes : IRoutes
                 "/imports",
                 (
                     HttpContext context,
-                    Acting by,
+                    Acting acting,
                     string? requestId = null,
                     string? hash = null,
                     string? tree = null,
                     int? region = null
-                ) => ImportAsync(context, new Importer(by), requestId, hash, tree, region)
+                ) => ImportAsync(context, new Importer(acting), requestId, hash, tree, region)
             )
             .Shows(Shown.Roster)
             .TakesTable()

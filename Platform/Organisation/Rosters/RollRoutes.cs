@@ -63,20 +63,20 @@ public sealed class RollRoutes : IRoutes
     /// The organisations whose rolls the officer keeps: where an import may write and what may be exported.
     /// </summary>
     private static async Task<Answer<RollsView>> Mine(
-        Acting by,
+        Acting acting,
         IOrganisationStore organisation,
         CancellationToken cancellation
     )
     {
         var nodes = new List<RollNodeView>();
-        foreach (var path in DataRights.Rolls(by))
+        foreach (var path in DataRights.Rolls(acting))
         {
             if (
                 await organisation.Node(path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1], cancellation) is
                 { } node
             )
             {
-                nodes.Add(new RollNodeView(node.Id, node.Name, DataRights.AuthorizeNumbers(by, node.Path) is null));
+                nodes.Add(new RollNodeView(node.Id, node.Name, DataRights.AuthorizeNumbers(acting, node.Path) is null));
             }
         }
 

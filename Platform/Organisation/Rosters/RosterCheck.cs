@@ -20,14 +20,14 @@ public sealed record RosterOptions(int Region, DateOnly Today, Func<string> Mint
     /// <summary>
     /// The officer who imports, bound by the rights that bind officers everywhere else; null: the hub's operator.
     /// </summary>
-    public Actor? By { get; init; }
+    public Actor? Actor { get; init; }
 
     /// <summary>The members who hide from that officer. A preview gives away nothing that is stored about them.</summary>
     public HashSet<string> Withheld { get; init; } = [];
 
     public TableChoices Choices { get; init; } = TableChoices.None;
 
-    internal bool MayTouch(RosterNode node) => By is null || DataRights.AuthorizeRolls(By, node.Path) is null;
+    internal bool MayTouch(RosterNode node) => Actor is null || DataRights.AuthorizeRolls(Actor, node.Path) is null;
 }
 
 /// <summary>What a check found: a plan, or problems in the order of sheets and lines. Never both.</summary>

@@ -20,7 +20,7 @@ internal sealed class RosterLeavers(RosterBook book, RosterOptions options, Rost
 {
     private readonly ILookup<string, (RosterPerson Person, EarlierHome Home)> _byName = book
         .People.Join(
-            book.EarlierHomes.Where(it => options.By is not { } by || DataRights.AuthorizeRolls(by, it.Path) is null),
+            book.EarlierHomes.Where(it => options.Actor is not { } actor || DataRights.AuthorizeRolls(actor, it.Path) is null),
             static it => it.Actor.Member,
             static it => it.Member,
             static (person, home) => (person, home)

@@ -104,9 +104,9 @@ internal sealed class RosterOffices(RosterBook book, RosterOptions options, Tabl
     {
         var at = line.At.Line;
         var refusal =
-            options.By is not { } by ? null
-            : Approval.Bars(by, holder.Member) ? OfficeRefusals.Self
-            : OfficeRules.AuthorizePost(by, role, node.Kind, node.Path, holder.Category, holder.Relation);
+            options.Actor is not { } actor ? null
+            : Approval.Bars(actor, holder.Member) ? OfficeRefusals.Self
+            : OfficeRules.AuthorizePost(actor, role, node.Kind, node.Path, holder.Category, holder.Relation);
         var problem =
             !options.MayTouch(node) ? RosterProblem.PathScope(at)
             : !holder.Path.StartsWith(node.Path, StringComparison.Ordinal) ? RosterProblem.PostPlace(at)

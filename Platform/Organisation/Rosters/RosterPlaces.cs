@@ -30,7 +30,7 @@ internal sealed class RosterPlaces
     {
         (_tree, _options, _reading) = (tree, options, reading);
         _chosen = tree[options.Choices.Under];
-        var rolls = options.By is { } by ? DataRights.Rolls(by) : [];
+        var rolls = options.Actor is { } actor ? DataRights.Rolls(actor) : [];
         _own =
             rolls is [var top, ..] && rolls.All(it => it.StartsWith(top, StringComparison.Ordinal))
                 ? tree[top.Split('/')[^2]]

@@ -317,9 +317,9 @@ internal sealed class RosterReader
             || (line.Category == Category.Full && _book.Granting.Overlaps([node.Id, line.Branch.Id]));
         if (
             votes
-            && _options.By is { } by
+            && _options.Actor is { } actor
             && _options.MayTouch(node)
-            && DataRights.AuthorizeEnrol(by, node.Kind, node.Path) is not null
+            && DataRights.AuthorizeEnrol(actor, node.Kind, node.Path) is not null
         )
         {
             Refuse(line, RosterProblem.MemberAbove(line.At.Line));

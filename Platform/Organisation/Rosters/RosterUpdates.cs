@@ -144,7 +144,7 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
 
     private RosterPerson Particulars(ListedPerson line, RosterPerson was)
     {
-        var by = options.By;
+        var actor = options.Actor;
         var wanted = was with
         {
             Actor =
@@ -188,9 +188,9 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
             );
         }
 
-        if (by is null || AccountRules.AuthorizeCode(by, was.Actor) is null)
+        if (actor is null || AccountRules.AuthorizeCode(actor, was.Actor) is null)
         {
-            if (by is not null && was.IsInUse && wanted.Phone != was.Phone)
+            if (actor is not null && was.IsInUse && wanted.Phone != was.Phone)
             {
                 return Keep(
                     wanted with
@@ -205,14 +205,14 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
 
             // A phone that two people have signs in neither.
             return
-                by is not null
+                actor is not null
                 && wanted.Phone != was.Phone
                 && matches
                     .WithPhone(wanted.Phone!)
                     .Any(other =>
-                        other.Actor.Member != by.Member
+                        other.Actor.Member != actor.Member
                         && other.Actor.Offices.Length > 0
-                        && AccountRules.AuthorizeCode(by, other.Actor) is not null
+                        && AccountRules.AuthorizeCode(actor, other.Actor) is not null
                     )
                 ? Keep(
                     wanted with
@@ -267,10 +267,10 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
                     "they are on another organisation's roster and are not moved"
                 )
                 : person
-            : options.By is { } by
+            : options.Actor is { } actor
             && (
-                DataRights.AuthorizeCorrection(by, was.Member, tree[was.Node]!.Kind, was.Path, standing: true)
-                ?? DataRights.AuthorizeStanding(by, line.Node.Kind, now.Path)
+                DataRights.AuthorizeCorrection(actor, was.Member, tree[was.Node]!.Kind, was.Path, standing: true)
+                ?? DataRights.AuthorizeStanding(actor, line.Node.Kind, now.Path)
             )
                 is not null
                 ? Keep(

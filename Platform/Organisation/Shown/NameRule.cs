@@ -13,7 +13,7 @@ public readonly record struct Listed(string Member, string? At = null);
 /// </summary>
 public sealed class NameRule(HubDatabase database) : IFeature
 {
-    public async Task<bool> Shows(Actor by, string member) => (await Withheld(new ListReader(by), [member])).Count == 0;
+    public async Task<bool> Shows(Actor actor, string member) => (await Withheld(new ListReader(actor), [member])).Count == 0;
 
     /// <summary>The ids of those whom the reader may not see by name.</summary>
     public async Task<HashSet<string>> Withheld(ListReader reader, IEnumerable<string> members) =>
@@ -30,14 +30,14 @@ public sealed class NameRule(HubDatabase database) : IFeature
 
     public async Task<HashSet<Listed>> Withheld(ListReader reader, IEnumerable<Listed> people)
     {
-        Listed[] others = [.. people.Where(it => it.Member != reader.By.Member).Distinct()];
-        if (others is [] || reader.HasOtherGround || (reader.KeepsList && !await IsInDoubt(reader.By)))
+        Listed[] others = [.. people.Where(it => it.Member != reader.Actor.Member).Distinct()];
+        if (others is [] || reader.HasOtherGround || (reader.KeepsList && !await IsInDoubt(reader.Actor)))
         {
             return [];
         }
 
         var known = await Read([.. others.Select(static it => it.Member).Distinct()]);
-        var isInDoubt = known.Values.Any(static it => it.HasChosen) && await IsInDoubt(reader.By);
+        var isInDoubt = known.Values.Any(static it => it.HasChosen) && await IsInDoubt(reader.Actor);
         var viewer = reader.Viewer;
         return [.. others.Where(it => known.TryGetValue(it.Member, out var person) && !IsShown(it, person))];
 
@@ -54,10 +54,10 @@ public sealed class NameRule(HubDatabase database) : IFeature
     }
 
     // Whoever reset an officer's account may be the one from whom a member hides.
-    private async Task<bool> IsInDoubt(Actor by) =>
-        by.Offices.Length > 0
+    private async Task<bool> IsInDoubt(Actor actor) =>
+        actor.Offices.Length > 0
         && await database.First<bool>(
-            $"select case when {IdentityLock.AwaitsConfirmation($"{by.Member}")} then 1 else 0 end"
+            $"select case when {IdentityLock.AwaitsConfirmation($"{actor.Member}")} then 1 else 0 end"
         );
 
     private async Task<Dictionary<string, Person>> Read(string[] ids)

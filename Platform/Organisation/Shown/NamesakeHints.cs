@@ -42,9 +42,9 @@ public sealed class NamesakeHints(HubDatabase database, NameRule rule) : IFeatur
             """;
 
     /// <summary>For ids that a client names, whatever it may see.</summary>
-    public async Task<Dictionary<string, NamesakeHint>> Of(Actor by, string[] members)
+    public async Task<Dictionary<string, NamesakeHint>> Of(Actor actor, string[] members)
     {
-        var reader = new ListReader(by);
+        var reader = new ListReader(actor);
         return await Among(reader, members.Except(await rule.Withheld(reader, members)));
     }
 
@@ -61,7 +61,7 @@ public sealed class NamesakeHints(HubDatabase database, NameRule rule) : IFeatur
             $"select {Columns} from member m join node n on n.id = m.node where m.id in {ids}"
         );
         var others = await NamesakesAtHome(listed);
-        var hidden = await rule.Withheld(new ListReader(reader.By), others.Select(static it => it.Member));
+        var hidden = await rule.Withheld(new ListReader(reader.Actor), others.Select(static it => it.Member));
         var alike = listed
             .Concat(others.Where(it => !hidden.Contains(it.Member)))
             .OrderBy(static it => it.CreatedAt)
@@ -94,7 +94,7 @@ public sealed class NamesakeHints(HubDatabase database, NameRule rule) : IFeatur
 
     private static NamesakeHint HintOf(Bearer person, Bearer[] same, ListReader reader)
     {
-        var keepsRoster = DataRights.AuthorizeRolls(reader.By, reader.RosterOf(person.Path)) is null;
+        var keepsRoster = DataRights.AuthorizeRolls(reader.Actor, reader.RosterOf(person.Path)) is null;
         return new NamesakeHint(
             Array.IndexOf(same, person) + 1,
             keepsRoster ? Unique(static it => it.Phone is { Length: >= Digits } phone ? phone[^Digits..] : null) : null,

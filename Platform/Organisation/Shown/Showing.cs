@@ -99,11 +99,11 @@ public sealed class Showing(ShownPeople people, UnconfirmedAccounts accounts, No
 
     private async ValueTask<ListReader> CallerOf(Call call)
     {
-        var by = (call.Argument<Acting>() ?? await Acting.BindAsync(call.Context)).Actor;
+        var actor = (call.Argument<Acting>() ?? await Acting.BindAsync(call.Context)).Actor;
         var route = ((RouteEndpoint)call.Context.GetEndpoint()!).RoutePattern.RawText!;
-        return route.Contains("/nodes/{id}", StringComparison.Ordinal) && await archive.Open(by, call.Id) is { } place
+        return route.Contains("/nodes/{id}", StringComparison.Ordinal) && await archive.Open(actor, call.Id) is { } place
             ? place.AsReader()
-            : new ListReader(by);
+            : new ListReader(actor);
     }
 
     private sealed class Call(EndpointFilterInvocationContext invocation, ShowsPeople? declared)

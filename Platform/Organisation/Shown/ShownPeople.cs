@@ -26,7 +26,7 @@ public sealed class ShownPeople(HubDatabase database, NameRule rule, NamesInText
         where T : notnull
     {
         var content = PersonShape.ContentOf(answer.GetType());
-        var shown = content.HasFlag(PersonalContent.PrivateTexts) ? await WithoutPrivate(reader.By, answer) : answer;
+        var shown = content.HasFlag(PersonalContent.PrivateTexts) ? await WithoutPrivate(reader.Actor, answer) : answer;
         if (content.HasFlag(PersonalContent.Names) && !reader.HasOtherGround)
         {
             shown = await Withhold(reader, shown, inWords);
@@ -35,7 +35,7 @@ public sealed class ShownPeople(HubDatabase database, NameRule rule, NamesInText
         return inWords || content.HasFlag(PersonalContent.Hints) ? await TellApart(reader, shown, inWords) : shown;
     }
 
-    private async Task<T> WithoutPrivate<T>(Actor by, T answer)
+    private async Task<T> WithoutPrivate<T>(Actor actor, T answer)
         where T : notnull
     {
         var tree = new AnswerTree(PersonalContent.PrivateTexts);
@@ -45,7 +45,7 @@ public sealed class ShownPeople(HubDatabase database, NameRule rule, NamesInText
                     slot.Text.GetValue(it.Original) is not (null or "" or Array { Length: 0 })
                 )
             );
-        if (!hasAny || await IdentityLock.Find(database, by.Member) is not { } doubt)
+        if (!hasAny || await IdentityLock.Find(database, actor.Member) is not { } doubt)
         {
             return answer;
         }
@@ -54,7 +54,7 @@ public sealed class ShownPeople(HubDatabase database, NameRule rule, NamesInText
         {
             foreach (var slot in record.Shape.PrivateTexts)
             {
-                if (slot.IsKeptFrom(by.Member, doubt, record.Original))
+                if (slot.IsKeptFrom(actor.Member, doubt, record.Original))
                 {
                     record.Empty(slot.Text);
                 }

@@ -34,8 +34,8 @@ public sealed class SightRoutes : IRoutes
     {
         api.MapLazyGet("/me/sights", Sights);
         api.MapLazyGet("/me/confirmation", Confirmation);
-        api.MapLazyPost("/me/confirmation", async (RequestConfirmation request, Acting by, UnconfirmedAccounts accounts) =>
-            Answers.Done(await accounts.Request(by, request))
+        api.MapLazyPost("/me/confirmation", async (RequestConfirmation request, Acting acting, UnconfirmedAccounts accounts) =>
+            Answers.Done(await accounts.Request(acting, request))
         );
     }
 
@@ -70,20 +70,20 @@ public sealed class SightRoutes : IRoutes
         && looks.Any(static it => it is not null);
 
     private static async Task<Answer<ConfirmationView>> Confirmation(
-        Acting by,
+        Acting acting,
         UnconfirmedAccounts accounts,
         OwnerChecks checks
     )
     {
-        if (await accounts.Find(by.Actor.Member) is not { } doubt)
+        if (await accounts.Find(acting.Actor.Member) is not { } doubt)
         {
             return new ConfirmationView(false, false);
         }
 
-        var hasNobody = (await accounts.WaitsFor(by)).Posts is [];
+        var hasNobody = (await accounts.WaitsFor(acting)).Posts is [];
         return new ConfirmationView(true, !hasNobody && (doubt.IsReset || doubt.HasAsked))
         {
-            Confirmers = by.Actor.AwaitsConfirmation ? (await checks.Confirmers(by.Actor.Member)).Count : null,
+            Confirmers = acting.Actor.AwaitsConfirmation ? (await checks.Confirmers(acting.Actor.Member)).Count : null,
             HasAsked = doubt.HasAsked,
             HasNobody = hasNobody ? true : null,
         };

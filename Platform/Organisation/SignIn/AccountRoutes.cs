@@ -18,8 +18,8 @@ public sealed class AccountRoutes : IRoutes
         api.MapLazyGet("/members/{id}/account", OfMember);
         api.MapLazyPost(
             "/members/{id}/staff-number",
-            async (string id, SetStaffNumber request, Acting by, Identities identities) =>
-                Answers.Done(await identities.Set(by, id, request))
+            async (string id, SetStaffNumber request, Acting acting, Identities identities) =>
+                Answers.Done(await identities.Set(acting, id, request))
         );
     }
 
@@ -76,17 +76,17 @@ public sealed class AccountRoutes : IRoutes
 
     private static async Task<Answer<MemberAccountView>> OfMember(
         string id,
-        Acting by,
+        Acting acting,
         IOrganisationStore organisation,
         Identities identities,
         SecondFactors factors,
         CancellationToken cancellation
     ) =>
-        await organisation.Actor(id, cancellation) is { } member && Rights.AuthorizePersonnel(by, member.Path) is null
+        await organisation.Actor(id, cancellation) is { } member && Rights.AuthorizePersonnel(acting, member.Path) is null
             ? new MemberAccountView(
                 await identities.StaffNumberOf(id, cancellation),
                 await factors.IsOn(id),
-                AccountRules.AuthorizeCode(by, member) is null
+                AccountRules.AuthorizeCode(acting, member) is null
             )
             {
                 Department = await identities.DepartmentOf(id, cancellation),

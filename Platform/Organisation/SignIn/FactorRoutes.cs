@@ -31,9 +31,9 @@ public sealed class FactorRoutes : IRoutes
         });
         own.MapLazyPost("/me/factors/confirm", Confirm);
         var fresh = own.MapGroup("").AddEndpointFilter(OnlyFresh);
-        fresh.MapLazyPost("/me/factors/app/offer", async (Acting by, HttpContext context, SecondFactors factors) =>
+        fresh.MapLazyPost("/me/factors/app/offer", async (Acting acting, HttpContext context, SecondFactors factors) =>
             Answers.Ok(
-                Authenticator.KeyOf(await factors.Offer(by.Actor.Member), context.Request.Host.Host, by.Actor.Name)
+                Authenticator.KeyOf(await factors.Offer(acting.Actor.Member), context.Request.Host.Host, acting.Actor.Name)
             )
         );
         fresh.MapLazyPost("/me/factors/passkey/offer", OfferPasskey);
@@ -100,13 +100,13 @@ public sealed class FactorRoutes : IRoutes
         return Answers.Done(null);
     }
 
-    private static async Task<Answer<PasskeyOffer>> OfferPasskey(Acting by, HttpContext context, SecondFactors factors)
+    private static async Task<Answer<PasskeyOffer>> OfferPasskey(Acting acting, HttpContext context, SecondFactors factors)
     {
-        var member = by.Actor.Member;
+        var member = acting.Actor.Member;
         return new PasskeyOffer(
             new Passkeys(context.Request, member).Offer(
                 await factors.Offer(member),
-                by.Actor.Name,
+                acting.Actor.Name,
                 (await factors.Of(member)).Passkeys
             )
         );
@@ -155,7 +155,7 @@ public sealed class FactorRoutes : IRoutes
 
     private static async Task<Answer> Remove(
         string id,
-        Acting by,
+        Acting acting,
         IOrganisationStore organisation,
         SecondFactors factors,
         SessionEnds ends,
@@ -164,10 +164,10 @@ public sealed class FactorRoutes : IRoutes
     {
         var refusal = await organisation.Actor(id, cancellation) is not { } member
             ? Rulebook.NotFound
-            : AccountRules.AuthorizeCode(by, member) ?? (await factors.IsOn(id) ? null : AccountRefusals.FactorNone);
+            : AccountRules.AuthorizeCode(acting, member) ?? (await factors.IsOn(id) ? null : AccountRefusals.FactorNone);
         if (refusal is null)
         {
-            ends.Changed(id, await factors.Remove(id, by.Actor.Member));
+            ends.Changed(id, await factors.Remove(id, acting.Actor.Member));
         }
 
         return Answers.Done(refusal);

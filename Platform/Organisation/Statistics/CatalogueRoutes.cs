@@ -16,23 +16,23 @@ public sealed class CatalogueRoutes : IRoutes
         api.MapLazyGet("/definitions", static (Catalogue catalogue) => Answers.Ok(catalogue.All));
         api.MapLazyGet("/nodes/{id}/figures", Figures);
         api.MapLazyGet("/nodes/{id}/figures/parts", Parts);
-        api.MapLazyGet("/me/work", async (Acting by, StatedFigures stated, CancellationToken cancellation) =>
-            Answers.Ok(await stated.Of(by.Actor.Member, cancellation))
+        api.MapLazyGet("/me/work", async (Acting acting, StatedFigures stated, CancellationToken cancellation) =>
+            Answers.Ok(await stated.Of(acting.Actor.Member, cancellation))
         );
-        api.MapLazyPost("/me/work", async (WorkStatement said, Acting by, StatedFigures stated) =>
-            Answers.Done(await stated.State(by, said))
+        api.MapLazyPost("/me/work", async (WorkStatement said, Acting acting, StatedFigures stated) =>
+            Answers.Done(await stated.State(acting, said))
         );
     }
 
     private static async Task<Answer<PeriodFigures>> Figures(
         string id,
         string? period,
-        Acting by,
+        Acting acting,
         StatisticsDoor door,
         Catalogue catalogue,
         CancellationToken cancellation
     ) =>
-        await door.OpenOnRecordAsync(id, by, cancellation) is not { } place ? Rulebook.NotFound
+        await door.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
         : !place.Officer ? RightRefusals.OfficerOnly
         : Period.Parse(period) is not { } requested ? Rulebook.Invalid
         : await catalogue.Figures(place.Node, requested, cancellation);
@@ -42,12 +42,12 @@ public sealed class CatalogueRoutes : IRoutes
         string? figure,
         string? period,
         int? offset,
-        Acting by,
+        Acting acting,
         StatisticsDoor door,
         Catalogue catalogue,
         CancellationToken cancellation
     ) =>
-        await door.OpenOnRecordAsync(id, by, cancellation) is not { } place ? Rulebook.NotFound
+        await door.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
         : !place.Officer ? RightRefusals.OfficerOnly
         : Period.Parse(period) is not { } requested || catalogue.Find(figure) is not { } definition || offset < 0
             ? Rulebook.Invalid

@@ -11,20 +11,20 @@ public sealed class CoverageDoor(IOrganisationStore organisation, StatisticsDoor
     /// <param name="node">
     /// Null: the highest on which the officer keeps files, else the highest on which they hold a post.
     /// </param>
-    public async Task<(NodeRow? Top, Refusal? Refusal)> Figures(Actor by, string? node, CancellationToken cancellation)
+    public async Task<(NodeRow? Top, Refusal? Refusal)> Figures(Actor actor, string? node, CancellationToken cancellation)
     {
-        var highest = by
+        var highest = actor
             .Offices.Where(static it =>
                 Rights.IsOfficer(it.Role) && it.Path.StartsWith("/b-", StringComparison.Ordinal)
             )
-            .OrderBy(it => Rights.AuthorizePersonnel(by, it.Path) is not null)
+            .OrderBy(it => Rights.AuthorizePersonnel(actor, it.Path) is not null)
             .ThenBy(static it => it.Path.Length)
             .FirstOrDefault();
         return highest is null ? (null, RightRefusals.OfficerOnly)
             : await organisation.Node(string.IsNullOrEmpty(node) ? highest.Node : node, cancellation) is { } top
             && (
-                Rights.IsOfficerOf(by, top.Path)
-                || await figures.OpenAsync(top.Id, by.Member, Line.Sector, cancellation) is { Officer: true }
+                Rights.IsOfficerOf(actor, top.Path)
+                || await figures.OpenAsync(top.Id, actor.Member, Line.Sector, cancellation) is { Officer: true }
             )
                 ? (top, null)
             : (null, Rulebook.NotFound);
@@ -32,15 +32,15 @@ public sealed class CoverageDoor(IOrganisationStore organisation, StatisticsDoor
 
     /// <summary>A look that the route declares is noted at the node.</summary>
     public async Task<Answer<T>> List<T>(
-        Actor by,
+        Actor actor,
         string? node,
         Func<NodeRow, Task<T>> read,
         CancellationToken cancellation
     )
         where T : class
     {
-        var (top, refusal) = await Figures(by, node, cancellation);
-        refusal ??= Rights.AuthorizePersonnel(by, top!.Path);
+        var (top, refusal) = await Figures(actor, node, cancellation);
+        refusal ??= Rights.AuthorizePersonnel(actor, top!.Path);
         return refusal is not null ? refusal : showing.Look(await read(top!), top!.Id);
     }
 }

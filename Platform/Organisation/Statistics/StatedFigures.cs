@@ -93,7 +93,7 @@ public sealed class StatedFigures(
             cancellation
         ) ?? new WorkStatement(null, null, false);
 
-    public async Task<Refusal?> State(Actor by, WorkStatement said) =>
+    public async Task<Refusal?> State(Actor actor, WorkStatement said) =>
         said.KeySince < FirstYear
         || said.KeySince > calendar.DateOf(clock.Now()).Year
         || (said.Family is { } family && !Enum.IsDefined(family))
@@ -102,13 +102,13 @@ public sealed class StatedFigures(
                 new Changes().Must(
                     $"""
                     insert into work_statement (member, family, key_since, key_before_joining, at)
-                    values ({by.Member}, {said.Family}, cast({said.KeySince} as bigint),
+                    values ({actor.Member}, {said.Family}, cast({said.KeySince} as bigint),
                         {said.KeySince is not null && said.KeyBeforeJoining}, {clock.Now()})
                     on conflict (member) do update set family = excluded.family, key_since = excluded.key_since,
                         key_before_joining = excluded.key_before_joining, at = excluded.at
                     """
                 ),
-                by.Member
+                actor.Member
             );
 
     public async Task<IReadOnlyList<NodeShare>> Shares(

@@ -171,10 +171,10 @@ public sealed record StatisticsPlace(NodeRow Node, Actor Actor, bool Officer, bo
 public sealed class StatisticsDoor(NodeDoor nodes, IOrganisationStore organisation, IGrainFactory grains) : IWebFeature
 {
     /// <summary>For the figures of a period, which an ended node has too.</summary>
-    public async Task<StatisticsPlace?> OpenOnRecordAsync(string node, Actor by, CancellationToken cancellation) =>
-        await nodes.OpenOnRecordAsync(node, by, cancellation) is { } place
+    public async Task<StatisticsPlace?> OpenOnRecordAsync(string node, Actor actor, CancellationToken cancellation) =>
+        await nodes.OpenOnRecordAsync(node, actor, cancellation) is { } place
             ? new StatisticsPlace(place.Node, place.Actor, place.Officer, place.Officer)
-            : await OpenAsync(node, by.Member, Line.Sector, cancellation);
+            : await OpenAsync(node, actor.Member, Line.Sector, cancellation);
 
     public async Task<StatisticsPlace?> OpenAsync(string node, string member, Line line, CancellationToken cancellation)
     {

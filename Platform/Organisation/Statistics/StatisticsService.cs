@@ -68,7 +68,7 @@ public sealed class StatisticsService(
     /// <summary>The figures; null where the node is gone by now.</summary>
     /// <param name="names">Whether the reader may ask for the names behind them.</param>
     public async Task<NodeFigures?> Figures(
-        Actor by,
+        Actor actor,
         NodeRow node,
         Line line,
         bool names,
@@ -96,7 +96,7 @@ public sealed class StatisticsService(
             Math.Max(0, (long)(now - asOf).TotalMilliseconds),
             counts.Position.Seq,
             names,
-            Rights.AuthorizeOperator(by) is null,
+            Rights.AuthorizeOperator(actor) is null,
             counts.Above,
             totals,
             counts.Cells.Where(static cell => Rights.IsPartyMember(cell.Category)).Sum(static cell => cell.Own),

@@ -54,9 +54,9 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
         $"select t.id, t.name, t.scopes as scope_names, t.member, t.node, t.at, t.until, t.used_at from api_token t";
 
     /// <summary>The member's tokens, and the bots of the chats that they lead.</summary>
-    public Task<IReadOnlyList<ApiToken>> Of(Actor by, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<ApiToken>> Of(Actor actor, CancellationToken cancellation) =>
         database.Query<ApiToken>(
-            $"{Tokens} where t.until > {clock.Now()} and (t.member = {by.Member} or t.node in {Led(by)}) order by t.at, t.id",
+            $"{Tokens} where t.until > {clock.Now()} and (t.member = {actor.Member} or t.node in {Led(actor)}) order by t.at, t.id",
             cancellation
         );
 
@@ -70,10 +70,10 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
         ).Select(static it => it with { Name = "" });
 
     /// <summary>The chats that the member may give a bot.</summary>
-    public async Task<IEnumerable<BotChat>> BotChats(Actor by, CancellationToken cancellation) =>
-        (await chats.Of(by.Member, cancellation)).Where(chat => Led(by).Contains(chat.Node));
+    public async Task<IEnumerable<BotChat>> BotChats(Actor actor, CancellationToken cancellation) =>
+        (await chats.Of(actor.Member, cancellation)).Where(chat => Led(actor).Contains(chat.Node));
 
-    public async Task<(Refusal? Refusal, ShownOnce? Token)> Add(Actor by, NewToken request)
+    public async Task<(Refusal? Refusal, ShownOnce? Token)> Add(Actor actor, NewToken request)
     {
         var (name, now) = (Texts.Required(() => request.Name), clock.Now());
         if (
@@ -89,7 +89,7 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
             request.Node is not null
             && (
                 scopes is not [TokenScope.Post]
-                || (await BotChats(by, CancellationToken.None)).All(chat => chat.Node != request.Node)
+                || (await BotChats(actor, CancellationToken.None)).All(chat => chat.Node != request.Node)
             )
         )
         {
@@ -98,7 +98,7 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
 
         var (id, secret) = (Ids.New(request.Node is null ? "k-" : Bots.Prefix), Prefix + SessionToken.Create());
         var (member, owner) = request.Node is null
-            ? (by.Member, (Sql)$"member = {by.Member}")
+            ? (actor.Member, (Sql)$"member = {actor.Member}")
             : (null, (Sql)$"node = {request.Node}");
         var refusal = await commands.Run(
             new Changes()
@@ -108,22 +108,22 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
                     insert into api_token (id, hash, name, scopes, member, node, made_by, at, until)
                     select {id}, {SessionToken.IdOf(secret)}, {name}, {string.Join(' ', scopes.Distinct().Order())},
                         nullif({member ?? ""}, ''), nullif({request.Node ?? ""}, ''),
-                        {by.Member}, {now}, {now.AddDays(request.Days)}
+                        {actor.Member}, {now}, {now.AddDays(request.Days)}
                     where (select count(*) from api_token where {owner}) < {Max}
                     """
                 )
-                .Audit(TokenActions.Add, request.Node ?? by.Member, id),
-            by.Member
+                .Audit(TokenActions.Add, request.Node ?? actor.Member, id),
+            actor.Member
         );
         return refusal is null
             ? (null, new ShownOnce(secret))
             : (refusal == Rulebook.Overtaken ? TokenRefusals.Max : refusal, null);
     }
 
-    public Task<Refusal?> Revoke(Actor by, string id) =>
-        Revoke(by.Member, $"t.id = {id} and (t.member = {by.Member} or t.node in {Led(by)})");
+    public Task<Refusal?> Revoke(Actor actor, string id) =>
+        Revoke(actor.Member, $"t.id = {id} and (t.member = {actor.Member} or t.node in {Led(actor)})");
 
-    public Task<Refusal?> Revoke(Operator by, string id) => Revoke(by.Id, $"t.id = {id}");
+    public Task<Refusal?> Revoke(Operator caller, string id) => Revoke(caller.Id, $"t.id = {id}");
 
     /// <summary>
     /// Finds the token and records its use. Null if it is unknown or expired, its maker's account is locked, or its
@@ -160,17 +160,17 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
                     and not {SecondFactors.Has($"d.member")})
             """;
 
-    private static string[] Led(Actor by) =>
-        [.. by.Offices.Where(static it => Rights.ModeratorRoles.Contains(it.Role)).Select(static it => it.Node)];
+    private static string[] Led(Actor actor) =>
+        [.. actor.Offices.Where(static it => Rights.ModeratorRoles.Contains(it.Role)).Select(static it => it.Node)];
 
-    private async Task<Refusal?> Revoke(string by, Sql which) =>
+    private async Task<Refusal?> Revoke(string actorId, Sql which) =>
         await database.First<ApiToken>($"{Tokens} where {which}") is not { } token
             ? Rulebook.NotFound
             : await commands.Run(
                 new Changes()
                     .May($"delete from api_token where id = {token.Id}")
                     .Audit(TokenActions.Revoke, token.Node ?? token.Member!, token.Id),
-                by
+                actorId
             );
 }
 

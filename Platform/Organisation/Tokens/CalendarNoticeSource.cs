@@ -24,7 +24,7 @@ public sealed class CalendarNoticeSource(CalendarAddresses addresses) : IFeature
         var at = hasEnded ? until : until - CalendarAddresses.Warning;
         return
         [
-            new NoticeView(NoticeKind.Calendar, "calendar", request.By.Branch.Id, "", at)
+            new NoticeView(NoticeKind.Calendar, "calendar", request.Actor.Branch.Id, "", at)
             {
                 OpensAt = until,
                 Variant = hasEnded ? "ended" : "ending",

@@ -13,32 +13,32 @@ public sealed class TokenRoutes : IRoutes
     {
         api.MapLazyGet(
             "/me/tokens",
-            static async (Acting by, ApiTokens tokens, CalendarAddresses calendars, CancellationToken cancellation) =>
+            static async (Acting acting, ApiTokens tokens, CalendarAddresses calendars, CancellationToken cancellation) =>
             {
-                var calendar = await calendars.Of(by.Actor.Member, cancellation);
+                var calendar = await calendars.Of(acting.Actor.Member, cancellation);
                 return Answers.Ok(
                     new TokensView(
-                        [.. await tokens.Of(by, cancellation)],
-                        [.. await tokens.BotChats(by, cancellation)],
+                        [.. await tokens.Of(acting, cancellation)],
+                        [.. await tokens.BotChats(acting, cancellation)],
                         calendar?.Since,
                         calendar?.Until
                     )
                 );
             }
         );
-        api.MapLazyPost("/me/tokens", static async (NewToken request, Acting by, ApiTokens tokens) =>
-            Answers.Either(await tokens.Add(by, request))
+        api.MapLazyPost("/me/tokens", static async (NewToken request, Acting acting, ApiTokens tokens) =>
+            Answers.Either(await tokens.Add(acting, request))
         );
-        api.MapLazyDelete("/me/tokens/{id}", static async (string id, Acting by, ApiTokens tokens) =>
-            Answers.Done(await tokens.Revoke(by, id))
+        api.MapLazyDelete("/me/tokens/{id}", static async (string id, Acting acting, ApiTokens tokens) =>
+            Answers.Done(await tokens.Revoke(acting, id))
         );
 
         var security = api.MapAdmin(Duty.Security);
         security.MapLazyGet("/tokens", static async (ApiTokens tokens, CancellationToken cancellation) =>
             Answers.Ok<ApiToken[]>([.. await tokens.All(cancellation)])
         );
-        security.MapLazyDelete("/tokens/{id}", static async (string id, Operating by, ApiTokens tokens) =>
-            Answers.Done(await tokens.Revoke(by, id))
+        security.MapLazyDelete("/tokens/{id}", static async (string id, Operating caller, ApiTokens tokens) =>
+            Answers.Done(await tokens.Revoke(caller, id))
         );
     }
 }

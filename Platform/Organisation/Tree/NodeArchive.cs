@@ -46,11 +46,11 @@ public sealed class NodeArchive(HubDatabase database, IOrganisationStore organis
     /// Null if there never was such a node. It checks no right: the caller asks its usual rule about the reader. The files of
     /// an ended node went to its successor, so a post there counts as the same post here, and one above it as one above here.
     /// </summary>
-    public async Task<NodeOnRecord?> Open(Actor by, string id, CancellationToken cancellation = default)
+    public async Task<NodeOnRecord?> Open(Actor actor, string id, CancellationToken cancellation = default)
     {
         if (await organisation.Node(id, cancellation) is { } running)
         {
-            return new NodeOnRecord(running, by);
+            return new NodeOnRecord(running, actor);
         }
 
         if (await Ended(id, cancellation) is not { } node)
@@ -59,14 +59,14 @@ public sealed class NodeArchive(HubDatabase database, IOrganisationStore organis
         }
 
         var successors = await Successors(id, cancellation);
-        var inherited = by
+        var inherited = actor
             .Offices.Where(office => successors.Any(it => TreeRules.IsWithin(it.Path, office.Path)))
             .Select(office =>
                 successors.Any(it => it.Id == office.Node)
                     ? new Office(office.Role, node.Id, node.Path)
                     : new Office(office.Role, node.Parent!, NodePaths.Above(node.Path)!)
             );
-        return new NodeOnRecord(node, by with { Offices = [.. by.Offices, .. inherited] });
+        return new NodeOnRecord(node, actor with { Offices = [.. actor.Offices, .. inherited] });
     }
 
     /// <summary>The running node that answers for this one today: itself, its successor, or the nearest one above.</summary>

@@ -9,15 +9,15 @@ public sealed record CorrectNodeKind(string? RequestId, NodeKind? Kind, FieldVal
 public sealed class NodeKinds(HubDatabase database, TreeService tree, TreeQueries nodes, EnterpriseRegistry enterprises)
     : IFeature
 {
-    public Task<OrganisationAnswer> Correct(Actor by, string id, CorrectNodeKind request) =>
-        tree.Run(by, request.RequestId, TreeActions.Kind, $"kind {id} {request.Kind}", async change =>
+    public Task<OrganisationAnswer> Correct(Actor actor, string id, CorrectNodeKind request) =>
+        tree.Run(actor, request.RequestId, TreeActions.Kind, $"kind {id} {request.Kind}", async change =>
         {
-            if (await nodes.Seen(by, id) is not { } node)
+            if (await nodes.Seen(actor, id) is not { } node)
             {
                 return Rulebook.NotFound;
             }
 
-            if (TreeRules.AuthorizeNode(by, node.Path) is { } refusal)
+            if (TreeRules.AuthorizeNode(actor, node.Path) is { } refusal)
             {
                 return refusal;
             }

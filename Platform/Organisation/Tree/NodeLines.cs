@@ -6,13 +6,13 @@ namespace Platform.Organisation;
 public static class NodeLines
 {
     /// <summary>The nodes where the person takes part or holds a post, and all above them.</summary>
-    public static Sql Of(Actor by) =>
+    public static Sql Of(Actor actor) =>
         Of([
-            by.Node,
-            .. by
+            actor.Node,
+            .. actor
                 .Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat)
                 .Select(static it => it.Node),
-            .. Rights.OrganisingPosts(by).Select(static it => it.Node),
+            .. Rights.OrganisingPosts(actor).Select(static it => it.Node),
         ]);
 
     /// <summary>These nodes and all above them, on the territorial and the sector line.</summary>

@@ -18,15 +18,15 @@ public sealed class NodePapers(CommandRunner commands, HubDatabase database, Nod
 {
     private const int FirstYear = 1921;
 
-    public Task<Refusal?> Correct(Actor by, string id, CorrectNodePaper request) =>
-        commands.Run(by.Member, request.RequestId, $"paper {id} {request.Change}", async now =>
+    public Task<Refusal?> Correct(Actor actor, string id, CorrectNodePaper request) =>
+        commands.Run(actor.Member, request.RequestId, $"paper {id} {request.Change}", async now =>
         {
-            if (await archive.Open(by, id) is not { Node: var node } || !Rights.IsOfficerOf(by, node.Path))
+            if (await archive.Open(actor, id) is not { Node: var node } || !Rights.IsOfficerOf(actor, node.Path))
             {
                 return Rulebook.NotFound;
             }
 
-            if (TreeRules.AuthorizeNode(by, node.Path) is { } refusal)
+            if (TreeRules.AuthorizeNode(actor, node.Path) is { } refusal)
             {
                 return refusal;
             }
@@ -53,7 +53,7 @@ public sealed class NodePapers(CommandRunner commands, HubDatabase database, Nod
                     .May($"delete from {paper} and coalesce(day, '') = {day ?? ""} and number = {number ?? ""}")
                     .Must($"update node set name = name where id = {id} and not {Sql.AnyRow(paper)}")
                     .Audit(TreeActions.Paper, id)
-                    .Then(Note(id, edit.Paper, new TreeEvent(version, by.Member, now)));
+                    .Then(Note(id, edit.Paper, new TreeEvent(version, actor.Member, now)));
         });
 
     /// <summary>Part of the commit of the change.</summary>

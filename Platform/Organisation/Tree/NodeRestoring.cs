@@ -22,16 +22,16 @@ public sealed class NodeRestoring(
     private const string Cause = "restored";
     private const int MaxDays = 30;
 
-    public Task<OrganisationAnswer> Restore(Actor by, string id, RestoreNode request) =>
-        tree.Run(by, request.RequestId, TreeActions.Restore, $"restore {id}", async change =>
+    public Task<OrganisationAnswer> Restore(Actor actor, string id, RestoreNode request) =>
+        tree.Run(actor, request.RequestId, TreeActions.Restore, $"restore {id}", async change =>
         {
-            if (await archive.Open(by, id) is not { Node: var node } || !Rights.IsOfficerOf(by, node.Path))
+            if (await archive.Open(actor, id) is not { Node: var node } || !Rights.IsOfficerOf(actor, node.Path))
             {
                 return Rulebook.NotFound;
             }
 
             if (
-                (TreeRules.AuthorizeNode(by, node.Path) ?? (node.EndedAt is null ? TreeRefusals.Running : null)) is
+                (TreeRules.AuthorizeNode(actor, node.Path) ?? (node.EndedAt is null ? TreeRefusals.Running : null)) is
                 { } refusal
             )
             {
@@ -50,8 +50,8 @@ public sealed class NodeRestoring(
                 """
             );
             return end is null || end.At.AddDays(MaxDays) < change.At ? TreeRefusals.RestoreLate
-                : await Obstacle(by, node, end) is { } obstacle ? obstacle
-                : await BringBack(by, node, end, reason, change);
+                : await Obstacle(actor, node, end) is { } obstacle ? obstacle
+                : await BringBack(actor, node, end, reason, change);
         });
 
     /// <summary>The member has not moved since the node ended.</summary>
@@ -63,7 +63,7 @@ public sealed class NodeRestoring(
                 and not exists (select 1 from roster_change c where c.id = later.source and c.state = 'Undone'))
             """;
 
-    private async Task<Refusal?> Obstacle(Actor by, NodeRow node, End end)
+    private async Task<Refusal?> Obstacle(Actor actor, NodeRow node, End end)
     {
         var (parent, successor) = (await nodes.One(node.Parent), await nodes.One(end.Successor));
         if (parent is null || (end.Successor is not null && successor is null))
@@ -71,14 +71,14 @@ public sealed class NodeRestoring(
             return TreeRefusals.RestoreOrder;
         }
 
-        return successor is not null && TreeRules.AuthorizeNode(by, successor.Path) is { } refusal ? refusal
+        return successor is not null && TreeRules.AuthorizeNode(actor, successor.Path) is { } refusal ? refusal
             : !RosterPath.MayStand(node.Kind, parent.Kind) ? TreeRefusals.Kind
             : TreeRules.Depth(node.Path) > TreeRules.MaxDepth ? TreeRefusals.Depth
             : await tree.IsNameTaken(parent.Id, node.Name, node.Id) ? TreeRefusals.NameTaken
             : null;
     }
 
-    private async Task<Changes> BringBack(Actor by, NodeRow node, End end, string reason, TreeEvent change)
+    private async Task<Changes> BringBack(Actor actor, NodeRow node, End end, string reason, TreeEvent change)
     {
         var (people, children) = (await People(node.Id, end), await Children(node, end));
         var changes = TreeService
@@ -133,7 +133,7 @@ public sealed class NodeRestoring(
                 new DecisionRecord(RemedyKind.Organisation, node.Id)
                 {
                     Members = [.. people.Select(static it => it.Member)],
-                }.Store(by, reason, change.At)
+                }.Store(actor, reason, change.At)
             )
             .Answer(OrganisationAnswer.Text(node.Id, children.Count, people.Count));
     }

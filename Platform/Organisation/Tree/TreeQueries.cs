@@ -43,14 +43,14 @@ public sealed class TreeQueries(HubDatabase database) : IFeature
     /// The node, if the officer may see it: from their offices downwards, on either line. For everyone else it does not
     /// exist.
     /// </summary>
-    public async Task<TreeNode?> Seen(Actor by, string? id, CancellationToken cancellation = default) =>
-        by.Offices.Length > 0
+    public async Task<TreeNode?> Seen(Actor actor, string? id, CancellationToken cancellation = default) =>
+        actor.Offices.Length > 0
         && await One(id, cancellation) is { } node
         && (
-            Rights.IsOfficerOf(by, node.Path)
-            || DataRights.AuthorizeRolls(by, node.Path) is null
+            Rights.IsOfficerOf(actor, node.Path)
+            || DataRights.AuthorizeRolls(actor, node.Path) is null
             || (await SectorLine(node.Id, cancellation)).Any(step =>
-                by.Offices.Any(o => Rights.IsOfficer(o.Role) && o.Node == step.Id)
+                actor.Offices.Any(o => Rights.IsOfficer(o.Role) && o.Node == step.Id)
             )
         )
             ? node

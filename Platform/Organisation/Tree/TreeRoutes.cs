@@ -26,34 +26,34 @@ public sealed class TreeRoutes : IRoutes
         api.MapLazyGet("/org/nodes/{id}/history", History).Shows(Shown.Office);
         api.MapLazyGet("/org/nodes/{id}/roster", Roster).Shows(Shown.Roster, NodeActions.PastRoster);
         api.MapLazyGet("/org/members/{id}/place", PlaceOf).Shows(Shown.Roster, MemberActions.PastPlace);
-        api.MapLazyPost("/org/nodes", (FoundNode request, Acting by, TreeService tree, EnterpriseService enterprises) =>
-            Done(string.IsNullOrEmpty(request.Enterprise) ? tree.Found(by, request) : enterprises.Found(by, request))
+        api.MapLazyPost("/org/nodes", (FoundNode request, Acting acting, TreeService tree, EnterpriseService enterprises) =>
+            Done(string.IsNullOrEmpty(request.Enterprise) ? tree.Found(acting, request) : enterprises.Found(acting, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/rename", (string id, RenameNode request, Acting by, TreeService tree) =>
-            Done(tree.Rename(by, id, request))
+        api.MapLazyPost("/org/nodes/{id}/rename", (string id, RenameNode request, Acting acting, TreeService tree) =>
+            Done(tree.Rename(acting, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/move", (string id, MoveNode request, Acting by, TreeService tree) =>
-            Done(tree.Move(by, id, request))
+        api.MapLazyPost("/org/nodes/{id}/move", (string id, MoveNode request, Acting acting, TreeService tree) =>
+            Done(tree.Move(acting, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/merge", (string id, MergeNode request, Acting by, TreeService tree) =>
-            Done(tree.Merge(by, id, request))
+        api.MapLazyPost("/org/nodes/{id}/merge", (string id, MergeNode request, Acting acting, TreeService tree) =>
+            Done(tree.Merge(acting, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/dissolve", (string id, DissolveNode request, Acting by, TreeService tree) =>
-            Done(tree.Dissolve(by, id, request))
+        api.MapLazyPost("/org/nodes/{id}/dissolve", (string id, DissolveNode request, Acting acting, TreeService tree) =>
+            Done(tree.Dissolve(acting, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/restore", (string id, RestoreNode request, Acting by, NodeRestoring restoring) =>
-            Done(restoring.Restore(by, id, request))
+        api.MapLazyPost("/org/nodes/{id}/restore", (string id, RestoreNode request, Acting acting, NodeRestoring restoring) =>
+            Done(restoring.Restore(acting, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/kind", (string id, CorrectNodeKind request, Acting by, NodeKinds kinds) =>
-            Done(kinds.Correct(by, id, request))
+        api.MapLazyPost("/org/nodes/{id}/kind", (string id, CorrectNodeKind request, Acting acting, NodeKinds kinds) =>
+            Done(kinds.Correct(acting, id, request))
         );
         api.MapLazyPost(
             "/org/nodes/{id}/paper",
-            async (string id, CorrectNodePaper request, Acting by, NodePapers papers) =>
-                Answers.Done(await papers.Correct(by, id, request))
+            async (string id, CorrectNodePaper request, Acting acting, NodePapers papers) =>
+                Answers.Done(await papers.Correct(acting, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/sector", (string id, SetSector request, Acting by, TreeService tree) =>
-            Done(tree.Sector(by, id, request))
+        api.MapLazyPost("/org/nodes/{id}/sector", (string id, SetSector request, Acting acting, TreeService tree) =>
+            Done(tree.Sector(acting, id, request))
         );
     }
 
@@ -65,7 +65,7 @@ public sealed class TreeRoutes : IRoutes
 
     // Without a parent: the nodes of the caller's own offices, from which the tree opens.
     private static async Task<Answer<TreePageView>> Tree(
-        Acting by,
+        Acting acting,
         TreeQueries tree,
         string? parent,
         string? line,
@@ -86,12 +86,12 @@ public sealed class TreeRoutes : IRoutes
 
         if (string.IsNullOrEmpty(parent))
         {
-            return by.Actor.Offices.Any(ReadsTree)
-                ? new TreePageView(await Own(by, tree, cancellation), null)
+            return acting.Actor.Offices.Any(ReadsTree)
+                ? new TreePageView(await Own(acting, tree, cancellation), null)
                 : RightRefusals.OfficerOnly;
         }
 
-        if (await tree.Seen(by, parent, cancellation) is not { } node)
+        if (await tree.Seen(acting, parent, cancellation) is not { } node)
         {
             return Rulebook.NotFound;
         }
@@ -130,38 +130,38 @@ public sealed class TreeRoutes : IRoutes
     }
 
     private static async Task<Answer<EndedNodesView>> Ended(
-        Acting by,
+        Acting acting,
         NodeArchive archive,
         CancellationToken cancellation
     ) =>
-        DeskScope.PathsOf(by, DataRights.AuthorizeRolls) is { Length: > 0 } paths
+        DeskScope.PathsOf(acting, DataRights.AuthorizeRolls) is { Length: > 0 } paths
             ? new EndedNodesView(await archive.EndedIn(paths, cancellation))
             : RightRefusals.DataRolls;
 
     private static async Task<Answer<TreePlaceView>> Place(
         string id,
-        Acting by,
+        Acting acting,
         TreeQueries tree,
         NodeArchive archive,
         bool? orEnded,
         CancellationToken cancellation
     )
     {
-        if (await tree.Seen(by, id, cancellation) is { } node)
+        if (await tree.Seen(acting, id, cancellation) is { } node)
         {
             return new TreePlaceView(
                 node,
                 await tree.Line(node.Path, cancellation),
                 await tree.SectorLine(id, cancellation),
-                TreeRules.AuthorizeBelow(by, node.Path) is null,
-                TreeRules.AuthorizeNode(by, node.Path) is null
+                TreeRules.AuthorizeBelow(acting, node.Path) is null,
+                TreeRules.AuthorizeNode(acting, node.Path) is null
             );
         }
 
         // Programs know from the 404 that a node has ended.
         if (
             orEnded != true
-            || await ForOfficer(by, id, archive, cancellation) is not { Node: { EndedAt: not null } ended }
+            || await ForOfficer(acting, id, archive, cancellation) is not { Node: { EndedAt: not null } ended }
         )
         {
             return Rulebook.NotFound;
@@ -173,7 +173,7 @@ public sealed class TreeRoutes : IRoutes
             line,
             line,
             MayFound: false,
-            MayChange: TreeRules.AuthorizeNode(by, ended.Path) is null
+            MayChange: TreeRules.AuthorizeNode(acting, ended.Path) is null
         )
         {
             Ended = await archive.EndOf(id, cancellation),
@@ -181,12 +181,12 @@ public sealed class TreeRoutes : IRoutes
     }
 
     private static async Task<NodeOnRecord?> ForOfficer(
-        Actor by,
+        Actor actor,
         string id,
         NodeArchive archive,
         CancellationToken cancellation
     ) =>
-        await archive.Open(by, id, cancellation) is { } found
+        await archive.Open(actor, id, cancellation) is { } found
         && !OutsideTree.IsOutside(found.Node.Path)
         && Rights.IsOfficerOf(found.Reader, found.Node.Path)
             ? found
@@ -194,14 +194,14 @@ public sealed class TreeRoutes : IRoutes
 
     private static async Task<Answer<TreeReach>> Reach(
         string id,
-        Acting by,
+        Acting acting,
         TreeQueries tree,
         TreeService changes,
         NodeQueries nodes,
         TimeProvider clock,
         CancellationToken cancellation
     ) =>
-        await tree.Seen(by, id, cancellation) is { } node
+        await tree.Seen(acting, id, cancellation) is { } node
             ? await changes.Reach(node, cancellation) with
             {
                 Posts = await nodes.Officers(id, clock.Now(), cancellation),
@@ -210,7 +210,7 @@ public sealed class TreeRoutes : IRoutes
 
     private static async Task<Answer<NodeChangesView>> History(
         string id,
-        Acting by,
+        Acting acting,
         TreeQueries tree,
         TreePast past,
         NodeArchive archive,
@@ -218,7 +218,7 @@ public sealed class TreeRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await tree.Seen(by, id, cancellation) is null && await ForOfficer(by, id, archive, cancellation) is null)
+        if (await tree.Seen(acting, id, cancellation) is null && await ForOfficer(acting, id, archive, cancellation) is null)
         {
             return Rulebook.NotFound;
         }
@@ -229,7 +229,7 @@ public sealed class TreeRoutes : IRoutes
 
     private static async Task<Answer<PastRosterView>> Roster(
         string id,
-        Acting by,
+        Acting acting,
         NodeArchive archive,
         TreePast past,
         Showing showing,
@@ -247,7 +247,7 @@ public sealed class TreeRoutes : IRoutes
 
         // Names follow the territorial line alone: a sector's officer sees nodes there, not people.
         if (
-            await ForOfficer(by, id, archive, cancellation) is not var (node, reader)
+            await ForOfficer(acting, id, archive, cancellation) is not var (node, reader)
             || Rights.AuthorizeOfficer(reader, node.Path) is not null
         )
         {
@@ -268,7 +268,7 @@ public sealed class TreeRoutes : IRoutes
 
     private static async Task<Answer<PastPlaceView>> PlaceOf(
         string id,
-        Acting by,
+        Acting acting,
         IOrganisationStore organisation,
         TreePast past,
         NameRule names,
@@ -286,8 +286,8 @@ public sealed class TreeRoutes : IRoutes
 
         if (
             await organisation.Actor(id, cancellation) is not { } member
-            || Rights.AuthorizeOfficer(by, member.Path) is not null
-            || !await names.Shows(by, id)
+            || Rights.AuthorizeOfficer(acting, member.Path) is not null
+            || !await names.Shows(acting, id)
         )
         {
             return Rulebook.NotFound;

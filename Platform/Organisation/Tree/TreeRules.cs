@@ -61,10 +61,10 @@ public static class TreeRules
     /// <summary>
     /// Whether the officer may put a node of that kind on the line of this sector. Both sides have to be theirs.
     /// </summary>
-    internal static Refusal? AuthorizeSector(Actor by, NodeKind kind, TreeNode? sector) =>
+    internal static Refusal? AuthorizeSector(Actor actor, NodeKind kind, TreeNode? sector) =>
         sector is null ? Rulebook.NotFound
         : kind == NodeKind.Group || !LeadsSector(sector.Kind) ? TreeRefusals.Sector
-        : AuthorizeBelow(by, sector.Path);
+        : AuthorizeBelow(actor, sector.Path);
 
     /// <summary>A name as stored; empty where it is none.</summary>
     public static string Name(string? typed)

@@ -42,33 +42,33 @@ public sealed class TreeService(
 
     /// <param name="then">What else is to happen to the new node in the same commit.</param>
     public Task<OrganisationAnswer> Found(
-        Actor by,
+        Actor actor,
         FoundNode request,
         Func<string, TreeEvent, Task<Changes>>? then = null
     )
     {
         var (name, region) = (TreeRules.Name(request.Name), Texts.Optional(() => request.Region));
         var subject = $"found {request.Kind} {request.Parent} {request.SectorParent} {region} {request.Enterprise} {name}";
-        return Run(by, request.RequestId, TreeActions.Found, subject, async change =>
+        return Run(actor, request.RequestId, TreeActions.Found, subject, async change =>
         {
             if (request.Kind is not { } kind)
             {
                 return Rulebook.Invalid;
             }
 
-            if (await tree.Seen(by, request.Parent) is not { } parent)
+            if (await tree.Seen(actor, request.Parent) is not { } parent)
             {
                 return Rulebook.NotFound;
             }
 
             var (id, sector) = (Ids.New("b-"), request.SectorParent ?? "");
-            var refusal = TreeRules.AuthorizeBelow(by, parent.Path)
+            var refusal = TreeRules.AuthorizeBelow(actor, parent.Path)
                 ?? (
                     name.Length == 0 ? TreeRefusals.Name
                     : !TreeRules.InTree(kind) || region is null ? Rulebook.Invalid
                     : !RosterPath.MayStand(kind, parent.Kind) ? TreeRefusals.Kind
                     : TreeRules.Depth(parent.Path) + 1 > TreeRules.MaxDepth ? TreeRefusals.Depth
-                    : sector.Length > 0 ? TreeRules.AuthorizeSector(by, kind, await tree.One(sector))
+                    : sector.Length > 0 ? TreeRules.AuthorizeSector(actor, kind, await tree.One(sector))
                     : null
                 )
                 ?? (await IsNameTaken(parent.Id, name, "") ? TreeRefusals.NameTaken : null);
@@ -92,16 +92,16 @@ public sealed class TreeService(
         });
     }
 
-    public Task<OrganisationAnswer> Rename(Actor by, string id, RenameNode request)
+    public Task<OrganisationAnswer> Rename(Actor actor, string id, RenameNode request)
     {
         var name = TreeRules.Name(request.Name);
-        return Run(by, request.RequestId, TreeActions.Rename, $"rename {id} {name}", async change => await tree.Seen(
-                by,
+        return Run(actor, request.RequestId, TreeActions.Rename, $"rename {id} {name}", async change => await tree.Seen(
+                actor,
                 id
             )
                 is not { } node
                 ? Rulebook.NotFound
-            : TreeRules.AuthorizeNode(by, node.Path) is { } refusal ? refusal
+            : TreeRules.AuthorizeNode(actor, node.Path) is { } refusal ? refusal
             : name.Length == 0 ? TreeRefusals.Name
             : Edits.Merge(request, request with { Name = node.Name }, out var edit) is { } clash ? clash
             : name == node.Name || edit.Name == node.Name ? TreeRefusals.Same
@@ -109,16 +109,16 @@ public sealed class TreeService(
             : Set(node, change, "renamed", "", $"name = {name}").Answer(OrganisationAnswer.Text(id)));
     }
 
-    public Task<OrganisationAnswer> Move(Actor by, string id, MoveNode request) =>
-        RunWith(request.Paper, id, by, request.RequestId, TreeActions.Move, $"move {id} {request.Parent}", async change =>
+    public Task<OrganisationAnswer> Move(Actor actor, string id, MoveNode request) =>
+        RunWith(request.Paper, id, actor, request.RequestId, TreeActions.Move, $"move {id} {request.Parent}", async change =>
         {
-            if (await tree.Seen(by, id) is not { } node || await tree.One(request.Parent) is not { } parent)
+            if (await tree.Seen(actor, id) is not { } node || await tree.One(request.Parent) is not { } parent)
             {
                 return Rulebook.NotFound;
             }
 
-            var refusal = TreeRules.AuthorizeNode(by, node.Path)
-                ?? TreeRules.AuthorizeBelow(by, parent.Path)
+            var refusal = TreeRules.AuthorizeNode(actor, node.Path)
+                ?? TreeRules.AuthorizeBelow(actor, parent.Path)
                 ?? (
                     node.Parent is null ? TreeRefusals.Root
                     : node.Parent == parent.Id ? TreeRefusals.Same
@@ -143,16 +143,16 @@ public sealed class TreeService(
                     .Answer(OrganisationAnswer.Text(id, reach.Nodes, reach.Members));
         });
 
-    public Task<OrganisationAnswer> Merge(Actor by, string id, MergeNode request) =>
-        RunWith(request.Paper, id, by, request.RequestId, TreeActions.Merge, $"merge {id} {request.Into}", change =>
-            Fold(by, id, request.Into, "merged", change)
+    public Task<OrganisationAnswer> Merge(Actor actor, string id, MergeNode request) =>
+        RunWith(request.Paper, id, actor, request.RequestId, TreeActions.Merge, $"merge {id} {request.Into}", change =>
+            Fold(actor, id, request.Into, "merged", change)
         );
 
-    public Task<OrganisationAnswer> Dissolve(Actor by, string id, DissolveNode request) =>
-        RunWith(request.Paper, id, by, request.RequestId, TreeActions.Dissolve, $"dissolve {id} {request.To}", async change =>
-            !string.IsNullOrEmpty(request.To) ? await Fold(by, id, request.To, "dissolved", change)
-            : await tree.Seen(by, id) is not { } node ? Rulebook.NotFound
-            : TreeRules.AuthorizeNode(by, node.Path) is { } refusal ? refusal
+    public Task<OrganisationAnswer> Dissolve(Actor actor, string id, DissolveNode request) =>
+        RunWith(request.Paper, id, actor, request.RequestId, TreeActions.Dissolve, $"dissolve {id} {request.To}", async change =>
+            !string.IsNullOrEmpty(request.To) ? await Fold(actor, id, request.To, "dissolved", change)
+            : await tree.Seen(actor, id) is not { } node ? Rulebook.NotFound
+            : TreeRules.AuthorizeNode(actor, node.Path) is { } refusal ? refusal
             : node.Parent is null ? TreeRefusals.Root
             : await Reach(node) is not { Own: 0, Children: 0, SectorChildren: 0 } || await IsNeeded(id)
                 ? TreeRefusals.NotEmpty
@@ -161,19 +161,19 @@ public sealed class TreeService(
                 .Answer(OrganisationAnswer.Text(id, 1))
         );
 
-    public Task<OrganisationAnswer> Sector(Actor by, string id, SetSector request) =>
-        Run(by, request.RequestId, TreeActions.Sector, $"sector {id} {request.Sector}", async change =>
+    public Task<OrganisationAnswer> Sector(Actor actor, string id, SetSector request) =>
+        Run(actor, request.RequestId, TreeActions.Sector, $"sector {id} {request.Sector}", async change =>
         {
-            if (await tree.Seen(by, id) is not { } node)
+            if (await tree.Seen(actor, id) is not { } node)
             {
                 return Rulebook.NotFound;
             }
 
             var clash = Edits.Merge(request, request with { Sector = node.SectorParent }, out var edit);
             var sector = edit.Sector ?? "";
-            return (TreeRules.AuthorizeNode(by, node.Path) ?? clash) is { } refusal ? refusal
+            return (TreeRules.AuthorizeNode(actor, node.Path) ?? clash) is { } refusal ? refusal
                 : sector == (node.SectorParent ?? "") ? TreeRefusals.Same
-                : sector.Length > 0 && TreeRules.AuthorizeSector(by, node.Kind, await tree.One(sector)) is { } unfit ? unfit
+                : sector.Length > 0 && TreeRules.AuthorizeSector(actor, node.Kind, await tree.One(sector)) is { } unfit ? unfit
                 : (sector.Length > 0 ? sector : node.Parent) is { } above && await IsAboveBySector(id, above)
                     ? TreeRefusals.Cycle
                 : Set(node, change, "sector", sector, $"sector_parent = nullif({sector}, '')")
@@ -203,18 +203,18 @@ public sealed class TreeService(
     /// Runs a change of the tree or of what hangs on it; the version of the whole tree is part of the commit.
     /// </summary>
     internal async Task<OrganisationAnswer> Run(
-        Actor by,
+        Actor actor,
         string? request,
         string action,
         string subject,
         Func<TreeEvent, Task<Changes>> decide
     )
     {
-        var (refusal, result) = await commands.RunFor(by.Member, request, subject, async now =>
+        var (refusal, result) = await commands.RunFor(actor.Member, request, subject, async now =>
         {
             // Read before anything that is decided on: what changes after this reading shows in the version.
             var head = await database.First<long>($"select version from organisation_tree where id = 1");
-            var decided = await decide(new TreeEvent(head + 1, by.Member, now));
+            var decided = await decide(new TreeEvent(head + 1, actor.Member, now));
             return decided.Refusal is not null
                 ? decided
                 : new Changes()
@@ -226,15 +226,15 @@ public sealed class TreeService(
     }
 
     /// <summary>Everybody and everything of one node goes to another, and the node ends.</summary>
-    internal async Task<Changes> Fold(Actor by, string id, string? to, string cause, TreeEvent change)
+    internal async Task<Changes> Fold(Actor actor, string id, string? to, string cause, TreeEvent change)
     {
-        if (await tree.Seen(by, id) is not { } node || await tree.One(to) is not { } into)
+        if (await tree.Seen(actor, id) is not { } node || await tree.One(to) is not { } into)
         {
             return Rulebook.NotFound;
         }
 
-        var refusal = TreeRules.AuthorizeNode(by, node.Path)
-            ?? TreeRules.AuthorizeNode(by, into.Path)
+        var refusal = TreeRules.AuthorizeNode(actor, node.Path)
+            ?? TreeRules.AuthorizeNode(actor, into.Path)
             ?? (
                 id == into.Id ? TreeRefusals.Same
                 : node.Parent is null ? TreeRefusals.Root
@@ -329,12 +329,12 @@ public sealed class TreeService(
     private Task<OrganisationAnswer> RunWith(
         NodePaper? paper,
         string id,
-        Actor by,
+        Actor actor,
         string? request,
         string action,
         string subject,
         Func<TreeEvent, Task<Changes>> decide
-    ) => Run(by, request, action, subject, async change =>
+    ) => Run(actor, request, action, subject, async change =>
         {
             var decided = await decide(change);
             return decided.Refusal is null ? decided.Then(papers.Note(id, paper, change)) : decided;

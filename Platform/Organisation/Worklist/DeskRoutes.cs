@@ -14,23 +14,23 @@ public sealed class DeskRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/desk", async (Acting by, DeskService desk, CancellationToken cancellation) =>
-                Answers.Ok(await desk.Read(by, cancellation))
+        api.MapLazyGet("/desk", async (Acting acting, DeskService desk, CancellationToken cancellation) =>
+                Answers.Ok(await desk.Read(acting, cancellation))
             )
             .Shows(Shown.Request);
-        api.MapLazyPost("/desk/put-off", async (PutOffLine request, Acting by, DeskService desk) =>
-            Answers.Done(await desk.PutOff(by, request))
+        api.MapLazyPost("/desk/put-off", async (PutOffLine request, Acting acting, DeskService desk) =>
+            Answers.Done(await desk.PutOff(acting, request))
         );
-        api.MapLazyGet("/flows/{name}", async (string name, string? node, Acting by, FlowQueries flows) =>
+        api.MapLazyGet("/flows/{name}", async (string name, string? node, Acting acting, FlowQueries flows) =>
             Answers.Found(
                 Enum.GetValues<Flow>().Where(it => JsonNamingPolicy.CamelCase.ConvertName($"{it}") == name).ToArray()
                     is [var flow]
-                    ? await flows.WaitsFor(flow, by, node)
+                    ? await flows.WaitsFor(flow, acting, node)
                     : null
             )
         );
-        api.MapLazyGet("/outside-decisions", async (Acting by, FlowQueries flows) =>
-                Answers.Found(await flows.OutsideDecisions(by) is { } lines ? new OutsideDecisionsView(lines) : null)
+        api.MapLazyGet("/outside-decisions", async (Acting acting, FlowQueries flows) =>
+                Answers.Found(await flows.OutsideDecisions(acting) is { } lines ? new OutsideDecisionsView(lines) : null)
             )
             .Shows(Shown.Office);
     }

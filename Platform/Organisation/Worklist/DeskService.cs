@@ -93,8 +93,8 @@ public sealed class DeskService(
     }
 
     /// <summary>Only the matters that wait now are put off: a new one of the same kind shows at once.</summary>
-    public Task<Refusal?> PutOff(Actor by, PutOffLine request) =>
-        commands.Run(by.Member, request.RequestId, $"put off {request.Kind} {request.Node} {request.Days}", async now =>
+    public Task<Refusal?> PutOff(Actor actor, PutOffLine request) =>
+        commands.Run(actor.Member, request.RequestId, $"put off {request.Kind} {request.Node} {request.Days}", async now =>
         {
             // Putting a report off would store that there is one, and its deadline, where the reader's data and the commands are kept.
             Matter[] line =
@@ -102,7 +102,7 @@ public sealed class DeskService(
                     ? []
                     :
                     [
-                        .. (await Waiting(by, now, default))
+                        .. (await Waiting(actor, now, default))
                             .Where(it => it.Node == request.Node && it.Matter.Kind == request.Kind)
                             .Select(static it => it.Matter),
                     ];
@@ -122,14 +122,14 @@ public sealed class DeskService(
 
             var until = due < now.AddDays(request.Days) ? due.Value : now.AddDays(request.Days);
             var changes = new Changes()
-                .Tell(by.Member, NoticeKinds.Desk, request.Node!)
-                .May($"delete from desk_put_off where member = {by.Member} and until <= {now}");
+                .Tell(actor.Member, NoticeKinds.Desk, request.Node!)
+                .May($"delete from desk_put_off where member = {actor.Member} and until <= {now}");
             return line.Select(KeyOf)
                 .Distinct()
                 .Aggregate(changes, (all, matter) => all.May(
                         $"""
                         insert into desk_put_off (member, kind, matter, until)
-                        values ({by.Member}, {line[0].Kind}, {matter}, {until})
+                        values ({actor.Member}, {line[0].Kind}, {matter}, {until})
                         on conflict (member, kind, matter) do update set until = excluded.until
                         """
                     ));

@@ -58,8 +58,8 @@ public sealed class FlowQueries(
     }
 
     /// <summary>The latest first. Null for anybody but the root's officers.</summary>
-    public async Task<IReadOnlyList<OutsideDecisionLine>?> OutsideDecisions(Actor by) =>
-        by.TrustedOffices.Any(static it => Rights.IsOfficer(it.Role) && Rights.IsRoot(it.Path))
+    public async Task<IReadOnlyList<OutsideDecisionLine>?> OutsideDecisions(Actor actor) =>
+        actor.TrustedOffices.Any(static it => Rights.IsOfficer(it.Role) && Rights.IsRoot(it.Path))
             ? await database.Query<OutsideDecisionLine>(
                 $"""
                 select d.flow, d.day, d.reference, m.name as by_name, d.at, d.is_withdrawn

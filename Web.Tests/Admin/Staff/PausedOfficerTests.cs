@@ -50,15 +50,15 @@ public sealed class PausedOfficerTests(HubServer hub) : IClassFixture<HubServer>
 
         async Task<bool[]> ReadsAsync()
         {
-            var by = await hub.ActorAsync(it.Secretary);
-            var node = new NodeRow(it.Id, Tenant.Root, NodeKind.Branch, it.Name, by.Branch.Path);
-            var meeting = hub.Services.GetRequiredService<Summoning>().Charter(by, node, GatheringType.BranchMeeting);
-            Assert.True(RosterScope.MayChair(meeting, by));
+            var actor = await hub.ActorAsync(it.Secretary);
+            var node = new NodeRow(it.Id, Tenant.Root, NodeKind.Branch, it.Name, actor.Branch.Path);
+            var meeting = hub.Services.GetRequiredService<Summoning>().Charter(actor, node, GatheringType.BranchMeeting);
+            Assert.True(RosterScope.MayChair(meeting, actor));
             return
             [
-                RosterScope.ReadsReasons(meeting, by),
+                RosterScope.ReadsReasons(meeting, actor),
                 (await hub.GetAsync(it.Secretary, $"/api/nodes/{it.Id}/people.csv")).Status == HttpStatusCode.OK,
-                (await hub.Services.GetRequiredService<BooksDirectory>().RightsOf(by)).Oversees(it.Id),
+                (await hub.Services.GetRequiredService<BooksDirectory>().RightsOf(actor)).Oversees(it.Id),
                 Modules.Cases.ReaderKeys.IsInspector(await hub.ActorAsync(it.Colleague)),
             ];
         }

@@ -15,12 +15,12 @@ public sealed record TalkScene(Dictionary<string, string> Ids)
     public static async Task<TalkScene> SetAsync(HubServer hub, Func<string, bool> speaks)
     {
         var ids = new Dictionary<string, string>();
-        await MakeAsync<SuggestionService>("suggestions", Tenant.Member, static (it, by) =>
-            it.Make(by, new MakeSuggestion("r-matrix-suggestion", Tenant.Officer.Id, "门口装个充电柜", null, null))
+        await MakeAsync<SuggestionService>("suggestions", Tenant.Member, static (it, actor) =>
+            it.Make(actor, new MakeSuggestion("r-matrix-suggestion", Tenant.Officer.Id, "门口装个充电柜", null, null))
         );
-        await MakeAsync<MediationService>("mediations", Tenant.Member, static (it, by) =>
+        await MakeAsync<MediationService>("mediations", Tenant.Member, static (it, actor) =>
             it.Raise(
-                by,
+                actor,
                 new RaiseMediation(
                     "r-matrix-mediation",
                     Tenant.Branch,
@@ -33,19 +33,19 @@ public sealed record TalkScene(Dictionary<string, string> Ids)
                 )
             )
         );
-        await MakeAsync<Topics>("topics", Tenant.Member, static (it, by) =>
-            it.Open(by, new OpenTopic("r-matrix-topic", Tenant.Branch, "值班表", "谁来排"))
+        await MakeAsync<Topics>("topics", Tenant.Member, static (it, actor) =>
+            it.Open(actor, new OpenTopic("r-matrix-topic", Tenant.Branch, "值班表", "谁来排"))
         );
-        await MakeAsync<JointCases>("joint-cases", Tenant.Officer, async (it, by) =>
+        await MakeAsync<JointCases>("joint-cases", Tenant.Officer, async (it, actor) =>
         {
-            foreach (var secretary in new[] { by, await hub.ActorAsync(Tenant.OfficerAbove) })
+            foreach (var secretary in new[] { actor, await hub.ActorAsync(Tenant.OfficerAbove) })
             {
                 await hub
                     .Services.GetRequiredService<PeerCards>()
                     .Set(secretary, new SetPeerCard("r-matrix-card", new PeerCard(PeerLevel.Branch, "物流", [], [])));
             }
 
-            return await it.Request(by, new RequestPeerHelp("r-matrix-joint", Tenant.OfficerAbove.Id, "借用仓库", ""));
+            return await it.Request(actor, new RequestPeerHelp("r-matrix-joint", Tenant.OfficerAbove.Id, "借用仓库", ""));
         });
         return new TalkScene(ids);
 

@@ -165,7 +165,7 @@ public sealed class WorkbookTests
             },
             Options() with
             {
-                By = Officer("b-1", "/b-r/b-1/"),
+                Actor = Officer("b-1", "/b-r/b-1/"),
             }
         );
 

@@ -66,9 +66,9 @@ public sealed class ErasureTests(HubServer hub) : IClassFixture<HubServer>
                 new MemoryStream(Encoding.ASCII.GetBytes(_marker))
             );
         var seq = await chat.SayAsync(author, _marker, picture: new PictureRef(picture.Id, 8, 8));
-        await chat.DoAsync(author, by => new Edit(by, seq, Moves.Request(), $"{_marker} 改过"));
+        await chat.DoAsync(author, actor => new Edit(actor, seq, Moves.Request(), $"{_marker} 改过"));
 
-        await ErasesAsync(() => chat.DoAsync(author, by => new TakeBack(by, seq)));
+        await ErasesAsync(() => chat.DoAsync(author, actor => new TakeBack(actor, seq)));
     }
 
     [Fact]
@@ -94,7 +94,7 @@ public sealed class ErasureTests(HubServer hub) : IClassFixture<HubServer>
         {
             foreach (var (chat, seq) in said.OrderBy(_ => random.Next()))
             {
-                await chat.DoAsync(chat.Branch.First, by => new TakeBack(by, seq));
+                await chat.DoAsync(chat.Branch.First, actor => new TakeBack(actor, seq));
             }
         });
     }
@@ -111,7 +111,7 @@ public sealed class ErasureTests(HubServer hub) : IClassFixture<HubServer>
         var keys = (await Database.Query<byte[]>(pages)).Single(it => !before.Any(it.SequenceEqual))[6..30];
         Assert.NotEmpty(FilesWith(keys));
 
-        await chat.DoAsync(chat.Branch.First, by => new TakeBack(by, seq));
+        await chat.DoAsync(chat.Branch.First, actor => new TakeBack(actor, seq));
         await PurgeAsync();
 
         Assert.Empty(FilesWith(keys));

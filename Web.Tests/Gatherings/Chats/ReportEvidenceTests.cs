@@ -26,11 +26,11 @@ public sealed class ReportEvidenceTests(HubServer hub) : IClassFixture<HubServer
             await chat.SayAsync(author, Words, picture: picture),
             await chat.SayAsync(author, Words + "。", picture: other)
         );
-        await chat.DoAsync(chat.Branch.First, by => new Flag(by, reported, "威胁人"));
+        await chat.DoAsync(chat.Branch.First, actor => new Flag(actor, reported, "威胁人"));
         hub.Clock.Advance(TimeSpan.FromHours(12));
 
-        await chat.DoAsync(author, by => new TakeBack(by, reported));
-        await chat.DoAsync(author, by => new TakeBack(by, plain));
+        await chat.DoAsync(author, actor => new TakeBack(actor, reported));
+        await chat.DoAsync(author, actor => new TakeBack(actor, plain));
         await chat.ReloadAsync();
 
         Assert.Equal(await AsAuthorSeesAsync(plain, other), await AsAuthorSeesAsync(reported, picture));

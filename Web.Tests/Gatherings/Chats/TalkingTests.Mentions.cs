@@ -17,7 +17,7 @@ public sealed partial class TalkingTests
             Assert.Equal("notified", await CallAsync(Branch.Secretary));
         }
 
-        await _chat.DoAsync(Branch.Secretary, by => new TakeBack(by, 3));
+        await _chat.DoAsync(Branch.Secretary, actor => new TakeBack(actor, 3));
         await _chat.ReloadAsync();
 
         Assert.Equal("overLimit", await CallAsync(Branch.Secretary));
@@ -62,7 +62,7 @@ public sealed partial class TalkingTests
         var first = (await hub.ReadAsync(Branch.Secretary, $"/api/chats/{_chat.Id}/mentionable")).GetProperty("people")[
             0
         ];
-        await _chat.DoAsync(Branch.Secretary, by => new Post(by, "c", "@张伟（第二党小组） 好", null, null)
+        await _chat.DoAsync(Branch.Secretary, actor => new Post(actor, "c", "@张伟（第二党小组） 好", null, null)
         {
             Meant = [Branch.Second.Id],
         });
@@ -85,7 +85,7 @@ public sealed partial class TalkingTests
         var kept = await _chat.SayAsync(writer, $"OK@{reader.Name} 再看");
         Assert.Equal((4, $"{edited},{kept}"), await _chat.UnreadAsync(reader));
 
-        await _chat.DoAsync(writer, by => new Edit(by, edited, Moves.Request(), "请大家看"));
+        await _chat.DoAsync(writer, actor => new Edit(actor, edited, Moves.Request(), "请大家看"));
 
         Assert.Equal((4, $"{kept}"), await _chat.UnreadAsync(reader));
     }

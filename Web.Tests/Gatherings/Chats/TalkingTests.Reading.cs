@@ -57,7 +57,7 @@ public sealed partial class TalkingTests
         await _chat.SayAsync(Branch.First, "今天的茶");
         await _chat.SayAsync(Branch.Second, "合影", picture: await _chat.UploadAsync(Branch.Second));
         var hidden = await _chat.SayAsync(Branch.Second, "茶叶广告", picture: await _chat.UploadAsync(Branch.Second));
-        await _chat.DoAsync(Branch.Secretary, by => new Hide(by, hidden, "广告"));
+        await _chat.DoAsync(Branch.Secretary, actor => new Hide(actor, hidden, "广告"));
         var chat = _chat.Id;
 
         Assert.Equal(["今天的茶", "昨天的茶"], await FindAsync(new { chat, words = "茶" }));

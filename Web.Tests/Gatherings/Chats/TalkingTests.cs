@@ -40,14 +40,14 @@ public sealed partial class TalkingTests(HubServer hub) : IClassFixture<HubServe
             picture: picture
         );
         var reply = await _chat.SayAsync(Branch.Leader, "收到", seq);
-        await _chat.DoAsync(Branch.First, by => new Edit(by, seq, "edit", $"SECRET{new string('长', 200)}"));
+        await _chat.DoAsync(Branch.First, actor => new Edit(actor, seq, "edit", $"SECRET{new string('长', 200)}"));
         await _chat.SayAsync(Branch.Leader, "又收到", seq);
         Assert.Contains("mention", (await hub.ReadAsync(Branch.Colleague, "/api/me/notices")).Each("notices", "kind"));
         hub.Clock.Advance(TimeSpan.FromSeconds(seconds));
         await _chat.ReloadAsync();
 
-        var head = await _chat.DoAsync(Branch.First, by => new TakeBack(by, seq));
-        await _chat.DoAsync(Branch.First, by => new TakeBack(by, seq));
+        var head = await _chat.DoAsync(Branch.First, actor => new TakeBack(actor, seq));
+        await _chat.DoAsync(Branch.First, actor => new TakeBack(actor, seq));
 
         await staying.FollowToAsync(head);
         await using var fresh = await RoomClient.ConnectAsync(hub, Branch.Secretary, _chat.Id);
@@ -78,29 +78,29 @@ public sealed partial class TalkingTests(HubServer hub) : IClassFixture<HubServe
         var seq = await _chat.SayAsync(Branch.First, "离题的话");
         Assert.Equal(
             TakeBackRefusals.Other,
-            (await _chat.TryAsync(Branch.Second, by => new TakeBack(by, seq))).Refusal
+            (await _chat.TryAsync(Branch.Second, actor => new TakeBack(actor, seq))).Refusal
         );
         Assert.Equal(
             TakeBackRefusals.Other,
-            (await _chat.TryAsync(Branch.Secretary, by => new TakeBack(by, seq))).Refusal
+            (await _chat.TryAsync(Branch.Secretary, actor => new TakeBack(actor, seq))).Refusal
         );
 
-        await _chat.DoAsync(Branch.Secretary, by => new Hide(by, seq, "离题"));
+        await _chat.DoAsync(Branch.Secretary, actor => new Hide(actor, seq, "离题"));
 
         Assert.Equal(
             TakeBackRefusals.Judged,
-            (await _chat.TryAsync(Branch.First, by => new TakeBack(by, seq))).Refusal
+            (await _chat.TryAsync(Branch.First, actor => new TakeBack(actor, seq))).Refusal
         );
     }
 
     [Fact]
     public async Task A_late_retry_does_not_bring_a_recalled_message_back()
     {
-        var seq = await _chat.DoAsync(Branch.First, by => new Post(by, "once", "发错了", null, null));
-        await _chat.DoAsync(Branch.First, by => new TakeBack(by, seq));
+        var seq = await _chat.DoAsync(Branch.First, actor => new Post(actor, "once", "发错了", null, null));
+        await _chat.DoAsync(Branch.First, actor => new TakeBack(actor, seq));
         await _chat.ReloadAsync();
 
-        Assert.Equal(seq, await _chat.DoAsync(Branch.First, by => new Post(by, "once", "发错了", null, null)));
+        Assert.Equal(seq, await _chat.DoAsync(Branch.First, actor => new Post(actor, "once", "发错了", null, null)));
         Assert.Equal((0, ""), await _chat.UnreadAsync(Branch.Second));
     }
 

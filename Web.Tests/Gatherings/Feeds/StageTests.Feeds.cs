@@ -108,7 +108,7 @@ public sealed partial class StageTests
         await Do(Chair, $"{id}/lecturer", new { member = Member.Id });
         var (screen, camera) = (await Share(Member, id), await Share(Other, id, "camera"));
         Assert.Equal("feed.closed", (await SendFrame(Other, id, screen, Frame(1, isKey: true))).Rule);
-        Assert.True(await ProceedingsOf(id) is { Screen.By: var by, Cameras: true } && by == Member.Id);
+        Assert.True(await ProceedingsOf(id) is { Screen.By: var actorId, Cameras: true } && actorId == Member.Id);
 
         await Do(Chair, $"{id}/lecturer", new { });
         await Do(Chair, $"{id}/voice", new { mode = "turns" });

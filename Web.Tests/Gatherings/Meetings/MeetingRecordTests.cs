@@ -33,18 +33,18 @@ public sealed partial class MeetingRecordTests(HubServer hub) : IClassFixture<Hu
 
     private async Task<string> Call(GatheringType type = GatheringType.Flash, TimeSpan ahead = default)
     {
-        var (id, by) = (TestGatherings.NewId(), await As(Secretary));
+        var (id, actor) = (TestGatherings.NewId(), await As(Secretary));
         var charter = new GatheringCharter(
             id,
-            by.Node,
-            by.Path,
+            actor.Node,
+            actor.Path,
             "青石支部",
             false,
             type,
             "夜班安全",
             false,
-            by.Member,
-            by.Name,
+            actor.Member,
+            actor.Name,
             Now + ahead,
             Now
         )
@@ -55,7 +55,7 @@ public sealed partial class MeetingRecordTests(HubServer hub) : IClassFixture<Hu
         var plan = Proceedings.None with { Agenda = [new AgendaItem("通报")] };
         Assert.Null(
             (
-                await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Summon(by, charter, TimeSpan.FromHours(1), plan)
+                await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Summon(actor, charter, TimeSpan.FromHours(1), plan)
             ).Refusal
         );
         return id;

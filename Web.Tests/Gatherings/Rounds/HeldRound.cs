@@ -36,15 +36,15 @@ internal sealed record HeldRound(HubServer Hub, string Gathering, int Number, Ac
 
     public async Task<RoundHand> MoveAsync(RoundMove move) => (await Hub.SubmitAsync(Gathering, move))[0].Hand!;
 
-    public async Task<string> GiveAsync(Actor by, string text, string? key = null, bool named = false) =>
-        (await MoveAsync(new GiveOpinion(by, Number, key ?? NewKey(), text, named))).Own!.Id;
+    public async Task<string> GiveAsync(Actor actor, string text, string? key = null, bool named = false) =>
+        (await MoveAsync(new GiveOpinion(actor, Number, key ?? NewKey(), text, named))).Own!.Id;
 
     /// <summary>Judges every opinion that the person can be dealt.</summary>
-    public async Task JudgeAsync(Actor by, Func<string, Stance> stance)
+    public async Task JudgeAsync(Actor actor, Func<string, Stance> stance)
     {
-        for (var hand = await MoveAsync(new DealOpinion(by, Number, More: true)); hand.Next is { } next; )
+        for (var hand = await MoveAsync(new DealOpinion(actor, Number, More: true)); hand.Next is { } next; )
         {
-            hand = await MoveAsync(new JudgeOpinion(by, Number, next.Id, stance(next.Text), More: true));
+            hand = await MoveAsync(new JudgeOpinion(actor, Number, next.Id, stance(next.Text), More: true));
         }
     }
 

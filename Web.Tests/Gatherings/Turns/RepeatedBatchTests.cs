@@ -50,7 +50,7 @@ public sealed class RepeatedBatchTests(FaultyHub hub) : IClassFixture<FaultyHub>
             var answer = await gate.Submit(
                 (RoomCommand)RuntimeHelpers.GetUninitializedObject(kind) with
                 {
-                    By = chair,
+                    Actor = chair,
                 }
             );
             Assert.Equal((kind, sent[^2]), (kind, answer));

@@ -180,7 +180,7 @@ public sealed class RoomTurnTests(FaultyHub hub) : IClassFixture<FaultyHub>
     }
 
     /// <summary>A call that throws has not been answered, so what became of it is uncertain.</summary>
-    private async Task<RoomAnswer[]> SayAsync(string room, Actor by, params string[] ids)
+    private async Task<RoomAnswer[]> SayAsync(string room, Actor actor, params string[] ids)
     {
         try
         {
@@ -188,12 +188,12 @@ public sealed class RoomTurnTests(FaultyHub hub) : IClassFixture<FaultyHub>
             {
                 var said = await hub
                     .GrainFactory.GetGrain<IConsultationGrain>(room)
-                    .Submit(new Say(by, ids[0], "请问", null));
+                    .Submit(new Say(actor, ids[0], "请问", null));
                 return [new RoomAnswer(said.Refusal, said.Seq)];
             }
 
-            var posts = ids.Select(id => new Post(by, id, $"发言 {id}", null, null));
-            return (await SubmitAsync(room, [new Enter(by, Device), .. posts]))[1..];
+            var posts = ids.Select(id => new Post(actor, id, $"发言 {id}", null, null));
+            return (await SubmitAsync(room, [new Enter(actor, Device), .. posts]))[1..];
         }
         catch (Exception fault) when (fault is InvalidOperationException or Orleans.Runtime.OrleansException)
         {

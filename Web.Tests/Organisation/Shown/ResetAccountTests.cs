@@ -33,10 +33,10 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
         await hub.SubmitAsync(id, new Enter(await hub.ActorAsync(_owner), "d-1"));
         using var holder = await ResetAsync(_owner);
 
-        Assert.Equal(RightRefusals.ResetAccount, await TryAsync(id, _owner, static by => new Enter(by, "d-2")));
+        Assert.Equal(RightRefusals.ResetAccount, await TryAsync(id, _owner, static actor => new Enter(actor, "d-2")));
         Assert.Equal(
             RightRefusals.ResetAccount,
-            await TryAsync(id, _owner, static by => new Post(by, "c-1", "我说两句", null, null))
+            await TryAsync(id, _owner, static actor => new Post(actor, "c-1", "我说两句", null, null))
         );
         (await holder.GetAsync($"/api/gatherings/{id}/log")).Expect(HttpStatusCode.Forbidden);
         Assert.True((await holder.GetAsync("/api/me")).Json.GetProperty("awaitsConfirmation").GetBoolean());
@@ -46,7 +46,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
         await ConfirmAsync(_secretary, check, refused: "account.other-witness");
         await ConfirmAsync(_peer, check);
 
-        Assert.Null(await TryAsync(id, _owner, static by => new Enter(by, "d-2")));
+        Assert.Null(await TryAsync(id, _owner, static actor => new Enter(actor, "d-2")));
         (await holder.GetAsync($"/api/gatherings/{id}/log")).Expect(HttpStatusCode.OK);
         Assert.Contains((_peer.Id, "account.confirm-owner"), await Audit.OfAsync(hub, _owner.Id));
         // Dues and private texts still wait for an officer.
@@ -56,7 +56,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
 
         Assert.Equal(
             RightRefusals.ResetAccount,
-            await TryAsync(id, _owner, static by => new Post(by, "c-2", "我说两句", null, null))
+            await TryAsync(id, _owner, static actor => new Post(actor, "c-2", "我说两句", null, null))
         );
     }
 
@@ -95,7 +95,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
         await ConfirmAsync(_peer, check);
         await ConductAsync(_owner, confirm);
 
-        static RoomCommand Ballot(Actor by) => new CastBallot(by, "v-open", Moves.Request(), [Choice.Aye], []);
+        static RoomCommand Ballot(Actor actor) => new CastBallot(actor, "v-open", Moves.Request(), [Choice.Aye], []);
 
         async Task ConductAsync(Person by, VoteOrder order, Refusal? refused = null) =>
             Assert.Equal(refused, (await room.Conduct(await hub.ActorAsync(by), order)).Refusal);
@@ -182,7 +182,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
         var newcomer = await hub.AddMemberAsync(_secretary.Node, mustChange: true);
         using var holder = await RedeemAsync(newcomer, await IssueAsync(newcomer, _secretary));
 
-        Assert.Null(await TryAsync(await OpenAsync("organisationalLife"), newcomer, static by => new Enter(by, "d-1")));
+        Assert.Null(await TryAsync(await OpenAsync("organisationalLife"), newcomer, static actor => new Enter(actor, "d-1")));
     }
 
     [Fact]

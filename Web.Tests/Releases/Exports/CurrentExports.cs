@@ -111,10 +111,10 @@ public sealed class CurrentExports : IAsyncLifetime
                 )
             )
         );
-        var (closing, by) = (_hub.Services.GetRequiredService<Closing>(), await _hub.ActorAsync(Finance));
+        var (closing, actor) = (_hub.Services.GetRequiredService<Closing>(), await _hub.ActorAsync(Finance));
         Assert.Null(
-            await closing.Open(by, Tenant.Root, new(Moves.Request(), June, [new(Tenant.Root, FundSource.Dues, 100)]))
+            await closing.Open(actor, Tenant.Root, new(Moves.Request(), June, [new(Tenant.Root, FundSource.Dues, 100)]))
         );
-        Assert.Null(await closing.Close(by, Tenant.Root, new(Moves.Request(), June, 0)));
+        Assert.Null(await closing.Close(actor, Tenant.Root, new(Moves.Request(), June, 0)));
     }
 }

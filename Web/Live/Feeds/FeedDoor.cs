@@ -63,7 +63,7 @@ public sealed class FeedDoor(
         guest is null
             ? null
             : new FeedPass(guest.Gathering, guest.Actor.Member, NoSeat, async () =>
-                (await guest.Submit(static by => new GuestHere(by))).Refusal
+                (await guest.Submit(static actor => new GuestHere(actor))).Refusal
             );
 
     public async Task<FeedPass?> ForScreen(HttpContext context) =>

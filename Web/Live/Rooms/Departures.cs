@@ -27,6 +27,6 @@ public sealed class Departures(RelayDirectory relays, ActorReader actors, Visite
         return (await Submit(gathering, by.Actor, new Departure([by.Session], SignedOut: false))).Refusal;
     }
 
-    private Task<RoomAnswer> Submit(string gathering, Actor by, Departure departure) =>
-        relays.Gate(gathering).Submit(new Exit(by, Device: "", Lost: false) { Departure = departure });
+    private Task<RoomAnswer> Submit(string gathering, Actor actor, Departure departure) =>
+        relays.Gate(gathering).Submit(new Exit(actor, Device: "", Lost: false) { Departure = departure });
 }

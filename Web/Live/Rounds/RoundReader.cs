@@ -59,8 +59,8 @@ public sealed class RoundReader(GatheringDoor door, RoundResults results, ShownP
         return pages;
     });
 
-    public async Task<RoundRead> Read(Actor by, string gathering, int round) =>
-        await door.Among(by, [gathering], default) is [var entrance]
+    public async Task<RoundRead> Read(Actor actor, string gathering, int round) =>
+        await door.Among(actor, [gathering], default) is [var entrance]
             ? await Shown(
                 entrance.Reader,
                 results.Page(gathering, round, OpinionList.Leading, 0, entrance.Officer, Leading)
@@ -68,17 +68,17 @@ public sealed class RoundReader(GatheringDoor door, RoundResults results, ShownP
             : new RoundRead(Rulebook.NotFound);
 
     /// <summary>A published result for somebody in the room who is no officer. The seat shows that they may read.</summary>
-    public Task<RoundRead> ReadSeated(Actor by, GatheringCharter charter, int round) =>
-        Shown(Seated(by, charter), _published.OfAsync($"{charter.Id}/{round}"));
+    public Task<RoundRead> ReadSeated(Actor actor, GatheringCharter charter, int round) =>
+        Shown(Seated(actor, charter), _published.OfAsync($"{charter.Id}/{round}"));
 
     /// <summary>One opinion as members are shown it, for somebody in the room.</summary>
-    public async Task<OpinionRead> FindSeated(Actor by, GatheringCharter charter, string? opinion) =>
+    public async Task<OpinionRead> FindSeated(Actor actor, GatheringCharter charter, string? opinion) =>
         Shape.Id(opinion) && await results.Find(charter.Id, opinion, isOfficer: false) is { } found
-            ? new OpinionRead(null, await shown.To(Seated(by, charter), found))
+            ? new OpinionRead(null, await shown.To(Seated(actor, charter), found))
             : new OpinionRead(null);
 
-    private static ListReader Seated(Actor by, GatheringCharter charter) =>
-        RosterScope.ReaderOf(charter, by) with
+    private static ListReader Seated(Actor actor, GatheringCharter charter) =>
+        RosterScope.ReaderOf(charter, actor) with
         {
             WasInRoom = true,
         };

@@ -16,9 +16,9 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
     private readonly ConcurrentDictionary<string, Watched> _items = new(StringComparer.Ordinal);
 
     /// <summary>From here on the page is told what comes; whoever reads the thread afterwards misses nothing.</summary>
-    public async Task<Refusal?> Watch(LiveConnection page, Actor by, string item)
+    public async Task<Refusal?> Watch(LiveConnection page, Actor actor, string item)
     {
-        if (await reflections.Officer(by, item) is null)
+        if (await reflections.Officer(actor, item) is null)
         {
             return Rulebook.NotFound;
         }

@@ -25,7 +25,7 @@ public sealed partial class ActivityHub
         var answer = await Once(
             gathering,
             clientId,
-            (by, id) => new OpenMicrophone(by, me.Id, id, resume),
+            (actor, id) => new OpenMicrophone(actor, me.Id, id, resume),
             inside: true
         );
         if (answer is Ack { Refusal: null } opened)

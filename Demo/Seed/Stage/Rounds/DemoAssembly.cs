@@ -38,14 +38,14 @@ internal sealed class DemoAssembly(
         );
 
     /// <summary>Answers its id; null if a visitor has ended the host's post.</summary>
-    public async Task<string?> CallAsync(Actor by) =>
+    public async Task<string?> CallAsync(Actor actor) =>
         await _database.First<string>(
             $"select node from office where member = {host} and role = {Role.Secretary} and ended_at is null"
         )
             is { } committee
             ? await DemoSummons.CallAsync(
                 services,
-                by,
+                actor,
                 GatheringType.Flash,
                 Topic,
                 RoomLimits.DefaultLength,
