@@ -143,7 +143,7 @@ internal sealed class DemoHistory(HubDatabase database, RosterPlan plan, TimePro
             at,
             at
         ).ByKind();
-        var meeting = await ToldGathering.PlanAsync(store, journal, charter, TimeSpan.FromHours(1), null);
+        var meeting = await ScriptedGathering.PlanAsync(store, journal, charter, TimeSpan.FromHours(1), null);
         await meeting.OpenAsync(store);
         await meeting.TellAsync(at, people.Values.Select(static who => new Enter(who, DemoMeetings.Device)));
         await meeting.TellAsync(

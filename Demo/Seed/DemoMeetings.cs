@@ -90,7 +90,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         );
         return today.Id;
 
-        async Task<(string Id, ToldGathering Gathering)> PlanAsync(
+        async Task<(string Id, ScriptedGathering Gathering)> PlanAsync(
             GatheringType type,
             string topic,
             DateTimeOffset opens
@@ -99,7 +99,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             var id = "g-" + Convert.ToHexStringLower(Guid.NewGuid().ToByteArray())[..22];
             return (
                 id,
-                await ToldGathering.PlanAsync(
+                await ScriptedGathering.PlanAsync(
                     _store,
                     journal,
                     new GatheringCharter(
@@ -134,7 +134,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             await gathering.SignAsync(opened + lasted + Underway, secretary);
         }
 
-        async Task HoldAsync(ToldGathering gathering, DateTimeOffset opened, DemoTalk talk)
+        async Task HoldAsync(ScriptedGathering gathering, DateTimeOffset opened, DemoTalk talk)
         {
             var called = await ComersAsync([.. (await gathering.OpenAsync(_store)).Select(static line => line.Member)]);
             foreach (var (nth, some) in called.Chunk(OneOf).Index())
@@ -292,7 +292,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
                 .Select(static (item, nth) => new ItemGist(nth + 1, item.Gist)),
         ];
 
-    private static async Task PollAsync(ToldGathering gathering, DateTimeOffset at, DemoTalk talk, Actor[] people)
+    private static async Task PollAsync(ScriptedGathering gathering, DateTimeOffset at, DemoTalk talk, Actor[] people)
     {
         await gathering.TellAsync(at, new PreparePoll(people[0], talk.PollForm));
         await gathering.TellAsync(at, new OpenPoll(people[0], DemoTalk.PollId));

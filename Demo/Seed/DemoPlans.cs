@@ -101,7 +101,7 @@ internal sealed class DemoPlans(
         await meeting.SignAsync(opened.AddHours(1), secretary);
     }
 
-    private Task<ToldGathering> PlanAsync(
+    private Task<ScriptedGathering> PlanAsync(
         IJournal journal,
         string id,
         GatheringType type,
@@ -124,7 +124,7 @@ internal sealed class DemoPlans(
             Afternoon(inDays),
             Afternoon(-3)
         );
-        return ToldGathering.PlanAsync(
+        return ScriptedGathering.PlanAsync(
             _store,
             journal,
             charter.ByKind() with

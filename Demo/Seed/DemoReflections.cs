@@ -46,7 +46,7 @@ internal static class DemoReflections
                 .Select((_, i) => Awake(at + ((now - at) * (i + 1) / (lines.Length + 1))))
                 .Order()
                 .ToList();
-            await ToldThread.WriteAsync(
+            await ScriptedThread.WriteAsync(
                 journal,
                 id,
                 [
@@ -60,7 +60,7 @@ internal static class DemoReflections
                                 var isOwn = said[0] == '*';
                                 above[depth] = i + 1;
                                 var by = isOwn ? member : Next(path);
-                                return new Told(
+                                return new ScriptedReflection(
                                     by.Id,
                                     by.Name,
                                     isOwn ? ++own : 1,

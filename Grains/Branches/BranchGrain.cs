@@ -9,7 +9,7 @@ namespace Grains.Branches;
 internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
 {
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan TellEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PushInterval = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<string, (HashSet<string> Online, long RenewedAt)> _reports = [];
     private readonly Dictionary<string, (IBranchObserver Observer, long RenewedAt)> _watchers = [];
@@ -44,9 +44,9 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
         var first = _watchers.Count == 0;
         _watchers[node] = (observer, clock.GetTimestamp());
         _timer ??= this.RegisterGrainTimer(
-            static (grain, _) => grain.Tell(),
+            static (grain, _) => grain.PushToWatchers(),
             this,
-            new GrainTimerCreationOptions(TellEvery, TellEvery) { KeepAlive = true }
+            new GrainTimerCreationOptions(PushInterval, PushInterval) { KeepAlive = true }
         );
         // Whoever looks at the page is told of its figures too.
         GrainFactory.GetGrain<ICountsGrain>(ICountsGrain.Key).Watch(this.GetPrimaryKeyString()).Ignore();
@@ -77,7 +77,7 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
 
     public Task<int> Count() => Task.FromResult(Counted());
 
-    private Task Tell()
+    private Task PushToWatchers()
     {
         Expire(_reports, r => r.RenewedAt);
         Expire(_watchers, w => w.RenewedAt);

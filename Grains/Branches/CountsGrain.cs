@@ -14,7 +14,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         ICountsGrain
 {
     private static readonly TimeSpan Every = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan TellEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PushInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
 
     /// <summary>Nodes that a recount names; more are counted.</summary>
@@ -124,7 +124,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         try
         {
             await Follow([], cancellation);
-            Tell();
+            PushToWatchers();
         }
         catch (Exception fault) when (IsAway(fault))
         {
@@ -251,10 +251,10 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     }
 
     // Not awaited: a page that misses it reads the next change or the next reading.
-    private void Tell()
+    private void PushToWatchers()
     {
         var now = clock.Now();
-        if (now - _toldAt < TellEvery)
+        if (now - _toldAt < PushInterval)
         {
             return;
         }

@@ -24,7 +24,7 @@ public sealed class DeskGrain(HubDatabase database) : Grain, IDeskGrain
                 .Distinct()
         )
         {
-            GrainFactory.Tell(member, new Notice(NoticeKinds.Desk, node));
+            GrainFactory.Notify(member, new Notice(NoticeKinds.Desk, node));
         }
     }
 }

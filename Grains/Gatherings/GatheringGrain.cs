@@ -282,7 +282,7 @@ internal sealed class GatheringGrain(
         state.Stage.Microphones.Check(draft.At);
         state.Feeds.Check(draft);
         // Before the commit: nobody is seen for longer because the database is slow.
-        Traffic.Tell(state);
+        Traffic.Report(state);
         if (draft.IsEmpty && (!draft.IsBeat || draft.At - _aliveAt < RoomLimits.AliveEvery))
         {
             return null;
@@ -294,7 +294,7 @@ internal sealed class GatheringGrain(
 
     public async ValueTask Publish(Room state, Draft draft)
     {
-        TellRelays(state, draft);
+        PushToRelays(state, draft);
         foreach (var (kind, only) in draft.News)
         {
             GrainFactory
@@ -303,7 +303,7 @@ internal sealed class GatheringGrain(
                 .Ignore();
         }
 
-        draft.TellMembers(GrainFactory);
+        draft.NotifyMembers(GrainFactory);
         foreach (var group in draft.ChangedGroups ?? Enumerable.Empty<string>())
         {
             // Not awaited: a group that misses it reads its row again within seconds.
@@ -417,7 +417,7 @@ internal sealed class GatheringGrain(
         return Recorder.SaveRest(room);
     }
 
-    private void TellRelays(Room room, Draft draft)
+    private void PushToRelays(Room room, Draft draft)
     {
         var microphones = room.Stage.Microphones.Book.State;
         // Ballots and arrivals make no entry, but they move the figures of a vote.

@@ -89,7 +89,7 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
     {
         if (pushes.Length > 0)
         {
-            GrainFactory.Tell(Id, new MemberPush(Contents: [.. pushes]));
+            GrainFactory.Notify(Id, new MemberPush(Contents: [.. pushes]));
         }
     }
 }

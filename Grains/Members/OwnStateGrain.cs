@@ -77,7 +77,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
                 Read = [.. others.Append(new OwnMark(chat, seq)).TakeLast(OwnLimits.MaxMarks)],
             };
             _hasUnstoredMarks = true;
-            GrainFactory.Tell(this.GetPrimaryKeyString(), new Notice(NoticeKinds.ChatRead, $"{chat}/{seq}"));
+            GrainFactory.Notify(this.GetPrimaryKeyString(), new Notice(NoticeKinds.ChatRead, $"{chat}/{seq}"));
         }
 
         return Task.FromResult<Refusal?>(null);
@@ -106,7 +106,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             return Platform.Storage.DiskSpace.IsExhausted(fault) ? Rulebook.DiskFull : Rulebook.Unavailable;
         }
 
-        GrainFactory.Tell(this.GetPrimaryKeyString(), new Notice(NoticeKinds.Own, key));
+        GrainFactory.Notify(this.GetPrimaryKeyString(), new Notice(NoticeKinds.Own, key));
         return null;
     }
 

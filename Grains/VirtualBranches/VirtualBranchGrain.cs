@@ -142,7 +142,7 @@ internal sealed class VirtualBranchGrain(
             // First, because the applications end with the branch.
             foreach (var saved in changes.Writes.OfType<BranchSaved>())
             {
-                VirtualNews.Tell(grains, saved.Before, saved.After, _state.Applicants);
+                VirtualNews.Notify(grains, saved.Before, saved.After, _state.Applicants);
             }
 
             _state.Apply(changes.Writes);

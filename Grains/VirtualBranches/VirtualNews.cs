@@ -8,7 +8,7 @@ namespace Grains.VirtualBranches;
 /// </summary>
 internal static class VirtualNews
 {
-    public static void Tell(
+    public static void Notify(
         IGrainFactory grains,
         VirtualBranchRow before,
         VirtualBranchRow after,
@@ -19,19 +19,19 @@ internal static class VirtualNews
         var isPublic = Settings(before) != Settings(after);
         if (isPublic)
         {
-            grains.TellEach(applicants.Select(member => new MemberNotice(member, notice)));
+            grains.NotifyEach(applicants.Select(member => new MemberNotice(member, notice)));
         }
 
         if (isPublic || before.Secretary != after.Secretary || before.Election?.Id != after.Election?.Id)
         {
-            TellMembers(grains, after.Node, notice).Ignore();
+            NotifyMembers(grains, after.Node, notice).Ignore();
         }
     }
 
-    private static async Task TellMembers(IGrainFactory grains, string node, Notice notice)
+    private static async Task NotifyMembers(IGrainFactory grains, string node, Notice notice)
     {
         var online = await grains.GetGrain<IBranchGrain>(node).Online();
-        grains.TellEach(online.Select(member => new MemberNotice(member, notice)));
+        grains.NotifyEach(online.Select(member => new MemberNotice(member, notice)));
     }
 
     private static (string, string, string, string?, VirtualState, bool, bool) Settings(VirtualBranchRow row) =>

@@ -230,10 +230,10 @@ internal sealed partial class VirtualRules(
 
     private Changes Told(Changes changes, IEnumerable<string?> members)
     {
-        changes.TellPage(row.Node, VirtualService.NoticeKind, row.Node);
+        changes.NotifyPage(row.Node, VirtualService.NoticeKind, row.Node);
         foreach (var member in members.Append(row.Secretary).OfType<string>().Distinct())
         {
-            changes.Tell(member, VirtualService.NoticeKind, row.Node);
+            changes.Push(member, VirtualService.NoticeKind, row.Node);
         }
 
         return changes;

@@ -165,7 +165,7 @@ public sealed class VirtualService(
         return new Changes()
             .Write(Founded(row, [(me, now)], found.Rules, found.Pledge, max))
             .Audit(VirtualActions.Found, id, $"rules {found.Rules}, pledge {found.Pledge}")
-            .Tell(me, NoticeKind, id)
+            .Push(me, NoticeKind, id)
             .Answer("founded");
     }
 

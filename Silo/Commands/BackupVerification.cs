@@ -19,7 +19,7 @@ internal sealed class BackupVerification(BackupPlaces places, StorageOptions sto
         }
         finally
         {
-            await TellHubAsync(cancellation);
+            await NotifyHubAsync(cancellation);
         }
 
         return _isWhole ? ExitCode.Done : ExitCode.CheckFailed;
@@ -89,7 +89,7 @@ internal sealed class BackupVerification(BackupPlaces places, StorageOptions sto
         }
     }
 
-    private async Task TellHubAsync(CancellationToken cancellation)
+    private async Task NotifyHubAsync(CancellationToken cancellation)
     {
         if (!HubDatabase.MayExist(storage))
         {

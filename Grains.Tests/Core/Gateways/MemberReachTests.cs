@@ -11,8 +11,8 @@ public sealed class MemberReachTests(HubFixture hub) : IClassFixture<HubFixture>
         var member = $"m-{Guid.NewGuid():N}";
         var (here, elsewhere, gone) = (await UpAsync(), await UpAsync(), await UpAsync());
         await gone.DownAsync();
-        hub.Grains.Tell(member, new Notice("standing", "first"));
-        hub.Grains.Tell(member, new Notice("standing", "second"));
+        hub.Grains.Notify(member, new Notice("standing", "first"));
+        hub.Grains.Notify(member, new Notice("standing", "second"));
         foreach (var node in new[] { here, elsewhere })
         {
             Assert.Equal("first", (await node.NextAsync()).Notice!.Id);
@@ -20,7 +20,7 @@ public sealed class MemberReachTests(HubFixture hub) : IClassFixture<HubFixture>
         }
 
         await here.DownAsync();
-        await gone.Told(member, new MemberPush(new Notice("standing", "end")));
+        await gone.OnPush(member, new MemberPush(new Notice("standing", "end")));
         Assert.Equal("end", (await gone.NextAsync()).Notice!.Id);
 
         Task<Node> UpAsync() => Node.UpAsync(hub.Grains, member);

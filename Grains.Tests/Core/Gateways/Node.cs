@@ -49,14 +49,14 @@ internal sealed class Node : IGatewayObserver
     public async Task HeardNothingAsync()
     {
         var end = new Notice("end", _member);
-        _grains.Tell(_member, end);
+        _grains.Notify(_member, end);
         Assert.Equal(end, (await NextAsync()).Notice);
     }
 
-    public Task ToldEach(MemberNotice[] notices) =>
-        Task.WhenAll(notices.Select(it => Told(it.Member, new MemberPush(it.Notice))));
+    public Task OnPushEach(MemberNotice[] notices) =>
+        Task.WhenAll(notices.Select(it => OnPush(it.Member, new MemberPush(it.Notice))));
 
-    public Task Told(string member, MemberPush push)
+    public Task OnPush(string member, MemberPush push)
     {
         if (member == _member && (HearsDesk || push.Notice?.Kind != NoticeKinds.Desk))
         {

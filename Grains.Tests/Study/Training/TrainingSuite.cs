@@ -134,7 +134,7 @@ public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifet
     {
         var charter = Scene.Charter(_scene.Branch, opens: Now) with { Type = type };
         var end = charter.OpensAt.AddMinutes(minutes);
-        var room = await ToldGathering.PlanAsync(
+        var room = await ScriptedGathering.PlanAsync(
             _scene.Scene.Gatherings,
             Get<IJournal>(),
             charter,

@@ -79,8 +79,8 @@ internal sealed class YearScene(GrainsOverStorage hub)
 
     public async Task<Actor> Fresh(Actor actor) => (await Get<IOrganisationStore>().Actor(actor.Member, default))!;
 
-    public Task<ToldGathering> Plan(GatheringCharter charter, int minutes = 60, params string[] agenda) =>
-        ToldGathering.PlanAsync(
+    public Task<ScriptedGathering> Plan(GatheringCharter charter, int minutes = 60, params string[] agenda) =>
+        ScriptedGathering.PlanAsync(
             Get<IGatheringStore>(),
             Get<IJournal>(),
             charter,

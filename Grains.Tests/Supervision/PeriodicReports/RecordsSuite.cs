@@ -146,7 +146,7 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
                 Summoner = _secretary.Member,
             }
         ).ByKind();
-        var gathering = await ToldGathering.PlanAsync(
+        var gathering = await ScriptedGathering.PlanAsync(
             _people.Scene.Gatherings,
             Get<IJournal>(),
             charter,

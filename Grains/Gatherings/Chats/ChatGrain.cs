@@ -129,7 +129,7 @@ internal sealed class ChatGrain(
         if (draft.IsBeat || !draft.IsEmpty)
         {
             _relays.Publish(state.Log.ToFrame(draft) with { Gone = [.. _gone.Keys] });
-            draft.TellMembers(GrainFactory);
+            draft.NotifyMembers(GrainFactory);
         }
 
         if (ChatNews.Of(state.Charter.Node, draft.Entries) is { } news)
@@ -184,7 +184,7 @@ internal sealed class ChatGrain(
             static (room, draft) =>
             {
                 draft.IsBeat = true;
-                room.Conversation.TellReactions(draft);
+                room.Conversation.PublishReactions(draft);
             }
         );
         if (_relays.IsEmpty || _gone.Count + _devices.Members.Count == 0)

@@ -241,7 +241,7 @@ public sealed class Conversation : ITalk
     }
 
     /// <summary>Reactions reach the log as counters, once a beat.</summary>
-    public void TellReactions(Draft draft)
+    public void PublishReactions(Draft draft)
     {
         if (Reactions.TakePending() is { Length: > 0 } counters)
         {

@@ -21,7 +21,7 @@ public sealed class PostingConsents(EntryLog log)
     }
 
     /// <summary>The rules that hold when the room opens are its second entry.</summary>
-    public void Tell(Draft draft)
+    public void Notify(Draft draft)
     {
         if (_standing is { } rules)
         {

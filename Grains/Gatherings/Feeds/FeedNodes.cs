@@ -24,7 +24,7 @@ internal sealed class FeedNodes
         : Audiences.Select(static it => it.CameraRate).Where(static it => it > 0).DefaultIfEmpty().Min();
 
     /// <summary>Tells a change, and drops the nodes whose lease has run out.</summary>
-    public void Tell(OpenFeeds feeds, DateTimeOffset now)
+    public void Notify(OpenFeeds feeds, DateTimeOffset now)
     {
         foreach (var (node, (observer, _, until)) in _nodes)
         {

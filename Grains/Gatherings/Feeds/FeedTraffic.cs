@@ -14,7 +14,7 @@ internal sealed class FeedTraffic(
 
     private readonly FeedNodes _nodes = new();
 
-    public void Tell(Room room) => _nodes.Tell(room.Feeds.Book.State, now());
+    public void Report(Room room) => _nodes.Notify(room.Feeds.Book.State, now());
 
     public OpenFeeds? Watch(string node, IFeedObserver observer, FeedAudience audience)
     {
@@ -60,7 +60,7 @@ internal sealed class FeedTraffic(
         {
             // The log follows at the next beat.
             room.Feeds.Book.Close(held);
-            Tell(room);
+            Report(room);
             return new FeedAnswer(refusal);
         }
 

@@ -104,7 +104,7 @@ public sealed class Feeds(Room room)
         Array.ForEach(Book.All, Book.Close);
         Book.ForgetLapses(static _ => true);
         EndScreen(draft);
-        TellCameras(draft);
+        PublishCameras(draft);
     }
 
     /// <summary>
@@ -137,7 +137,7 @@ public sealed class Feeds(Room room)
         if (room.IsOpen)
         {
             AwaitScreen(draft);
-            TellCameras(draft);
+            PublishCameras(draft);
         }
 
         if (room.Recording.IsRecording && !_wasRecording)
@@ -175,7 +175,7 @@ public sealed class Feeds(Room room)
         }
     }
 
-    private void TellCameras(Draft draft)
+    private void PublishCameras(Draft draft)
     {
         bool? any = Book.Cameras.Count > 0 ? true : null;
         if (any != room.Proceedings.Cameras)

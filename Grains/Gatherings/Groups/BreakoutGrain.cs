@@ -220,7 +220,7 @@ internal sealed class BreakoutGrain(
             static (room, draft) =>
             {
                 draft.IsBeat = true;
-                room.Conversation.TellReactions(draft);
+                room.Conversation.PublishReactions(draft);
                 room.Summary.ReleaseIdleWriter(draft);
             }
         );

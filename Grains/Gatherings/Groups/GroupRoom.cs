@@ -86,7 +86,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     {
         if (row is not { Ended: false })
         {
-            Conversation.TellReactions(draft);
+            Conversation.PublishReactions(draft);
             Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Closed, draft.At));
             return;
         }

@@ -70,7 +70,7 @@ public sealed record EndGroups(Actor Actor, [property: Id(0)] long? At) : RoomCo
 
 /// <summary>A message in the hall that every group is shown.</summary>
 [GenerateSerializer, Immutable, Alias("tell-groups")]
-public sealed record TellGroups(Actor Actor, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
+public sealed record AnnounceToGroups(Actor Actor, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
     : RoomCommand(Actor),
         IOrder
 {

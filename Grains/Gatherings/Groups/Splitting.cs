@@ -191,7 +191,7 @@ public sealed class Splitting(Room room)
         };
     }
 
-    public RoomAnswer DecideTellGroups(TellGroups tell, Draft draft)
+    public RoomAnswer DecideTellGroups(AnnounceToGroups tell, Draft draft)
     {
         if (room.Proceedings.Split is not { } split)
         {

@@ -25,7 +25,7 @@ public sealed class Lifecycle(Room room)
             }
         );
         room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Opened, draft.At));
-        room.Conversation.Rules.Tell(draft);
+        room.Conversation.Rules.Notify(draft);
         room.Agenda.ShowMaterial(draft);
         // Nobody is called to a gathering whose time is over.
         if (draft.At < end)
@@ -72,8 +72,8 @@ public sealed class Lifecycle(Room room)
             room.Floor.LowerHandOf(mark, draft);
         }
 
-        room.Conversation.TellReactions(draft);
-        room.Polling.TellPolls(draft);
+        room.Conversation.PublishReactions(draft);
+        room.Polling.PublishPolls(draft);
         room.Rounds.Beat(draft);
         room.Splitting.EndGroupsInTime(draft);
         new Voting(room, draft).Beat(room.Overtime.OvertimeBegins);
@@ -179,7 +179,7 @@ public sealed class Lifecycle(Room room)
         room.FilmShow.End(draft);
         room.Conference.ForgetConference(draft);
         room.Rounds.EndAll(draft);
-        room.Conversation.TellReactions(draft);
+        room.Conversation.PublishReactions(draft);
         foreach (var poll in room.Polling.Polls.Running.ToList())
         {
             room.Polling.EndPoll(draft, poll, actorId: null);

@@ -74,7 +74,7 @@ public sealed class Planning(Room room)
         TouchItsYear(draft);
         if (isMoved)
         {
-            TellInvited(draft, Urgency.Meeting, room.Id, to.Actor);
+            NotifyInvited(draft, Urgency.Meeting, room.Id, to.Actor);
         }
 
         draft.Audit(to.Actor.Member, RoomActions.Reschedule, room.Id, $"{opensAt.ToUnixTimeMilliseconds()}");
@@ -125,7 +125,7 @@ public sealed class Planning(Room room)
         }
         else
         {
-            TellInvited(draft, Urgency.Soon, Word.Place, cancel.Actor);
+            NotifyInvited(draft, Urgency.Soon, Word.Place, cancel.Actor);
         }
 
         draft.Audit(cancel.Actor.Member, PlanActions.Cancel, room.Id);
@@ -193,7 +193,7 @@ public sealed class Planning(Room room)
         draft.Add(PlanFact.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
     }
 
-    private void TellInvited(Draft draft, Urgency urgency, string place, Actor actor)
+    private void NotifyInvited(Draft draft, Urgency urgency, string place, Actor actor)
     {
         var line = $"{place}/{draft.At.ToUnixTimeMilliseconds()}";
         Sql members =

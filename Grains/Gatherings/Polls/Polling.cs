@@ -188,7 +188,7 @@ public sealed class Polling(Room room)
     /// Tells the room how running polls stand, where that has changed; one that has lost its counts ends, so that it
     /// can be held again.
     /// </summary>
-    public void TellPolls(Draft draft)
+    public void PublishPolls(Draft draft)
     {
         foreach (var poll in Polls.Running.Where(static p => p.Lost).ToList())
         {

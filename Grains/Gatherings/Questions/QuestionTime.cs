@@ -72,7 +72,7 @@ public sealed class QuestionTime(Room room)
             }
         }
 
-        TellAuthors(FlowEvent.Merged, merge.Actor, [Question(merge.Seq)!], draft);
+        NotifyAuthors(FlowEvent.Merged, merge.Actor, [Question(merge.Seq)!], draft);
         return room.Log.Order(
             draft,
             new Entry(
@@ -103,7 +103,7 @@ public sealed class QuestionTime(Room room)
         var answered = room.Log.Fold.Questions.All.Where(it =>
             it.Entry.Seq == answer.Seq || it.MergedInto == answer.Seq
         );
-        TellAuthors(FlowEvent.Answered, answer.Actor, answered, draft);
+        NotifyAuthors(FlowEvent.Answered, answer.Actor, answered, draft);
         return room.Log.Order(
             draft,
             new Entry(
@@ -120,7 +120,7 @@ public sealed class QuestionTime(Room room)
     }
 
     // The notice holds only the topic, because what is said in a room stays there.
-    private void TellAuthors(FlowEvent outcome, Actor actor, IEnumerable<QuestionState> questions, Draft draft)
+    private void NotifyAuthors(FlowEvent outcome, Actor actor, IEnumerable<QuestionState> questions, Draft draft)
     {
         if (!draft.IsTrial)
         {

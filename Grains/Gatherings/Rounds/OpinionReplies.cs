@@ -119,7 +119,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
                     rings: true
                 )
             )
-            .TellEach([.. attended.Select(member => new MemberNotice(member, notice))]);
+            .NotifyEach([.. attended.Select(member => new MemberNotice(member, notice))]);
     }
 
     private Task<IReadOnlyList<ReplyRow>> Read(Sql which) =>

@@ -47,7 +47,7 @@ public sealed class OpinionRounds(Room room)
         if (outage > TimeSpan.Zero && Running is { } round)
         {
             Prolong(draft, round, outage);
-            Tell(draft);
+            Publish(draft);
         }
     }
 
@@ -203,7 +203,7 @@ public sealed class OpinionRounds(Room room)
             EndWriting(draft, writing);
         }
 
-        Tell(draft);
+        Publish(draft);
     }
 
     /// <summary>With the meeting's end, everybody gets every result.</summary>
@@ -215,7 +215,7 @@ public sealed class OpinionRounds(Room room)
         }
 
         PublishAll(draft);
-        Tell(draft);
+        Publish(draft);
     }
 
     private static bool MayTakePart(Attendee who) => who.Line is not null && !Guests.IsGuest(who.Member);
@@ -312,12 +312,12 @@ public sealed class OpinionRounds(Room room)
 
     private RoomAnswer Ordered(RoomCommand order, string action, Draft draft)
     {
-        Tell(draft);
+        Publish(draft);
         draft.Audit(order.Actor.Member, action, room.Id, $"{_rounds.Count}");
         return Done with { At = draft.At };
     }
 
-    private void Tell(Draft draft)
+    private void Publish(Draft draft)
     {
         if (_rounds is not [.., var last])
         {

@@ -307,7 +307,7 @@ public sealed class Summoning(
                     )
                 )
                 .Audit(RoomActions.StandIn, member, $"{node} {(request.Named ? "named" : "withdrawn")}")
-                .Tell(member, NoticeKinds.Me, member);
+                .Push(member, NoticeKinds.Me, member);
         });
 
     public Task<Refusal?> Name(Actor actor, string grid, NameCentre request) =>
@@ -335,7 +335,7 @@ public sealed class Summoning(
                 )
             )
             {
-                changes.Tell(secretary, NoticeKinds.Me, secretary);
+                changes.Push(secretary, NoticeKinds.Me, secretary);
             }
 
             return request.Unit is null ? changes : changes.Must(GridCentreRows.Add(grid, request.Unit));

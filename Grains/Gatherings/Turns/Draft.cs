@@ -116,7 +116,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
     /// Call this after the commit. It pays the awards, and notifies the open pages of members who were moderated,
     /// answered, mentioned or marked 现场.
     /// </summary>
-    public void TellMembers(IGrainFactory grains)
+    public void NotifyMembers(IGrainFactory grains)
     {
         Earnings.Pay(grains, _awards);
         foreach (var (changes, _) in _changes)
@@ -132,28 +132,28 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
 
         foreach (var member in Told)
         {
-            grains.Tell(member, new Notice(NoticeKinds.Moderation, gathering));
+            grains.Notify(member, new Notice(NoticeKinds.Moderation, gathering));
         }
 
         foreach (var mark in _facts.OfType<OnSiteMark>())
         {
-            grains.Tell(mark.Member, new Notice(NoticeKinds.Seat, gathering));
+            grains.Notify(mark.Member, new Notice(NoticeKinds.Seat, gathering));
         }
 
         foreach (var member in MovedPeople?.Where(static it => !Guests.IsGuest(it)) ?? [])
         {
-            grains.Tell(member, new Notice(NoticeKinds.Seat, gathering));
+            grains.Notify(member, new Notice(NoticeKinds.Seat, gathering));
         }
 
         foreach (var call in _facts.OfType<RosterCall>())
         {
             var notice = new Notice(NoticeKinds.Answered, gathering);
-            grains.TellEach(call.Absent.Select(member => new MemberNotice(member, notice)));
+            grains.NotifyEach(call.Absent.Select(member => new MemberNotice(member, notice)));
         }
 
         foreach (var call in _facts.OfType<PersonalCall>().DistinctBy(static call => call.Member))
         {
-            grains.Tell(call.Member, new Notice(NoticeKinds.Answered, gathering));
+            grains.Notify(call.Member, new Notice(NoticeKinds.Answered, gathering));
         }
     }
 

@@ -247,6 +247,6 @@ public sealed class Exclusions(
 
     private static Changes Notify(NodeRow place) =>
         new Changes()
-            .TellPage(place.Id, NoticeKinds.Offices, place.Id)
-            .TellPage(place.Parent ?? place.Id, NoticeKinds.Offices, place.Id);
+            .NotifyPage(place.Id, NoticeKinds.Offices, place.Id)
+            .NotifyPage(place.Parent ?? place.Id, NoticeKinds.Offices, place.Id);
 }

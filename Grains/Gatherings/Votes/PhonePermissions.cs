@@ -51,7 +51,7 @@ public sealed class PhonePermissions(
                         $"insert into phone_permission (node, version, reason, until, decided_by, at) values ({node}, {version}, {reason}, {request.Until}, {actor.Member}, {now})"
                     )
                     .Audit(VoteActions.Phones, node, $"version {version}")
-                    .TellPage(node, NoticeKinds.Offices, node);
+                    .NotifyPage(node, NoticeKinds.Offices, node);
         });
 
     /// <summary>Whether the officer speaks for the level above the node. The root speaks for itself.</summary>

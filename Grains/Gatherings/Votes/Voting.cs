@@ -279,10 +279,10 @@ public sealed class Voting(Room room, Draft draft)
     // A meeting that was entered later has no room in which its chair and scrutineers would see the change.
     private void Notify(VoteRecord vote, bool ring)
     {
-        var notices = new Changes().Tell(room.Charter.Summoner, NoticeKinds.Me, room.Charter.Summoner);
+        var notices = new Changes().Push(room.Charter.Summoner, NoticeKinds.Me, room.Charter.Summoner);
         foreach (var (member, _) in vote.Scrutineers)
         {
-            notices.Tell(member, NoticeKinds.Me, member);
+            notices.Push(member, NoticeKinds.Me, member);
             if (ring)
             {
                 notices.May(new Word(member, Urgency.Soon, draft.At, VoteNoticeTarget.Kind).Line);

@@ -79,7 +79,7 @@ public sealed class Leavers(
                 ? AmendmentRefusals.Nothing
             : new Changes()
                 .Must(LeaverRows.Unkeep(member))
-                .TellDesk(leaver.Node)
+                .NotifyWorklist(leaver.Node)
                 .Audit(DirectoryActions.Unkeep, member)
                 .Then(
                     new DecisionRecord(AmendmentKind.KeptLeaver, member) { Members = [member] }.By(

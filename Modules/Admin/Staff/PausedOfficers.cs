@@ -85,8 +85,8 @@ public sealed class PausedOfficers(
             : new Changes()
                 .Must(LeaverRows.Decide(it.Row.Member, reads, reason, now))
                 .Audit(reads ? DirectoryActions.Clear : DirectoryActions.Pause, it.Row.Member)
-                .Tell(it.Row.Member, NoticeKinds.Offices, it.Row.Node)
-                .TellDesk(it.Row.Node);
+                .Push(it.Row.Member, NoticeKinds.Offices, it.Row.Node)
+                .NotifyWorklist(it.Row.Node);
 
     private async Task<Pause[]> Near(Actor reader) =>
         reader.Offices is []

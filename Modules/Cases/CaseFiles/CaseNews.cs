@@ -17,7 +17,7 @@ internal static class CaseNews
             CaseEntry[] steps = [.. file.Entries.Skip(file.Stored.Entries.Length)];
             changes.Then(CaseStore.Write(file));
             Audit(changes, file, steps);
-            notices.AddRange(TellParties(changes, file, steps));
+            notices.AddRange(NotifyParties(changes, file, steps));
         }
 
         // After an outage thousands of cases come to the same few officers, who are told once.
@@ -36,7 +36,7 @@ internal static class CaseNews
             changes.May(Word.Reply(member, file.Id, file.Now));
         }
 
-        return changes.TellEach([.. notices]);
+        return changes.NotifyEach([.. notices]);
     }
 
     /// <summary>
@@ -59,7 +59,7 @@ internal static class CaseNews
     }
 
     /// <summary>Adds the lines of the parties' inboxes, and answers the notices for their open pages.</summary>
-    private static List<MemberNotice> TellParties(Changes changes, CaseFile file, CaseEntry[] steps)
+    private static List<MemberNotice> NotifyParties(Changes changes, CaseFile file, CaseEntry[] steps)
     {
         var notices = new List<MemberNotice>();
         foreach (var party in file.Parties.Where(static it => it.Member is not null && it.Role != PartyRole.Barred))

@@ -88,7 +88,7 @@ public sealed class DisclosureRounds(
                 where {DeskFinder.Inspects} and {DeskFinder.Runs(clock.Now())}
                 """
             );
-            grains.TellEach(
+            grains.NotifyEach(
                 readers.Select(static it => new MemberNotice(it.Member, new Notice(NoticeKinds.Desk, it.Node)))
             );
             _told = next;

@@ -161,12 +161,12 @@ internal sealed class ConsultationGrain(
             var push = new ConsultationPush(state.Brief(draft.AskerHasMoved), [.. state.Written]);
             foreach (var member in state.Alerted.Distinct())
             {
-                GrainFactory.Tell(member, new Notice(NoticeKinds.Inbox, Id));
+                GrainFactory.Notify(member, new Notice(NoticeKinds.Inbox, Id));
             }
 
             foreach (var party in draft.Readers(state.Row.Member))
             {
-                GrainFactory.Tell(party, new MemberPush(Contents: [push]));
+                GrainFactory.Notify(party, new MemberPush(Contents: [push]));
             }
 
             state.Committed();

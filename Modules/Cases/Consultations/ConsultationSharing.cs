@@ -27,7 +27,7 @@ public sealed class ConsultationSharing(CommandRunner commands, ConsultationQuer
 
             return new Changes()
                 .Audit(ConsultationActions.Share, id, request.Officer!)
-                .TellDesk(it.Node)
+                .NotifyWorklist(it.Node)
                 .Must(
                     $"""
                     insert into thread_reader (thread, member, at) values ({id}, {request.Officer}, {now})

@@ -60,7 +60,7 @@ public sealed class BaseService(
                     ? DuesRefusals.Base
                 : Approval.Bars(actor, member) && IsNew(account, entered) ? DuesRefusals.OwnBase
                 : Enter([account], [entered])
-                    .Then(await directory.TellDesks(account.Map, account.Payer.Node))
+                    .Then(await directory.NotifyDesks(account.Map, account.Payer.Node))
                     .Audit(DuesActions.Base, "");
         });
 
@@ -131,7 +131,7 @@ public sealed class BaseService(
                 changed.Count == 0
                     ? null
                     : await commands.Run(
-                        (await Write(actor, changed, sheet)).Tell(actor.Member, BooksDirectory.Notice, actor.Node),
+                        (await Write(actor, changed, sheet)).Push(actor.Member, BooksDirectory.Notice, actor.Node),
                         actor.Member
                     );
         }

@@ -267,7 +267,7 @@ public sealed class Checkouts(
             : await commands.Run(
                 new Changes()
                     .May($"update dues_order set url = {cashier!.Link} where id = {order.Id}")
-                    .Tell(order.Member, DuesAccounts.Place, order.Member)
+                    .Push(order.Member, DuesAccounts.Place, order.Member)
             );
         // The callback can be faster than the answer, and so can the member's other phone.
         return (await orders.Find(order.Id))!.State switch

@@ -172,7 +172,7 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
 
             if (accounts.Count <= MaxTold)
             {
-                changes.Tell(member, Place, member);
+                changes.Push(member, Place, member);
             }
         }
 

@@ -81,7 +81,7 @@ public sealed class DuesGrants(
                         Members = [grant.Member],
                     }.Store(actor, reason, now)
                 )
-                .Then(await directory.TellDesks(account.Map, grant.Desk))
+                .Then(await directory.NotifyDesks(account.Map, grant.Desk))
                 .Audit(DuesActions.End, id);
         });
 

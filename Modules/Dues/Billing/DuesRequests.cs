@@ -197,7 +197,7 @@ public sealed class DuesRequests(
             return DuesAccounts
                 .Save(account.Reprice())
                 .Must(Insert(request))
-                .Then(await directory.TellDesks(account.Map, request.Desk));
+                .Then(await directory.NotifyDesks(account.Map, request.Desk));
         });
 
     public Task<Refusal?> Decide(Actor actor, string id, DecideDues request) =>
@@ -306,7 +306,7 @@ public sealed class DuesRequests(
                     Urgency.Soon
                 )
             )
-            .Then(await directory.TellDesks(account.Map, request.Desk))
+            .Then(await directory.NotifyDesks(account.Map, request.Desk))
             .Then(request.Kind == DuesRequestKind.Identity ? await owners.Notify(request.Member) : new Changes())
             .Then(notice.Send(request.Kind == DuesRequestKind.Case ? [] : [request.Member], actor.Member, now))
             .Audit(DuesActions.Decide, id);

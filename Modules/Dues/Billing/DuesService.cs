@@ -375,7 +375,7 @@ public sealed class DuesService(
             ? null
             : await commands.Run(
                 others.Aggregate(DuesAccounts.Notify(others, DuesNoticeKind.Look, now, actor.Name), static (changes, it) =>
-                    changes.Audit(DuesActions.Look, "").Tell(it, DuesAccounts.Place, it)
+                    changes.Audit(DuesActions.Look, "").Push(it, DuesAccounts.Place, it)
                 ),
                 actor.Member
             );

@@ -222,7 +222,7 @@ public sealed class Orders(
                             where id = {order.Id} and state = 'Open'
                             """
                         )
-                        .Tell(order.Member, DuesAccounts.Place, order.Member)
+                        .Push(order.Member, DuesAccounts.Place, order.Member)
                 ),
                 _ => null,
             };
@@ -248,7 +248,7 @@ public sealed class Orders(
             )
             .Then(
                 owed is null
-                    ? DuesAccounts.Save(account).Then(await directory.TellDesks(account.Map, order.Node))
+                    ? DuesAccounts.Save(account).Then(await directory.NotifyDesks(account.Map, order.Node))
                     : await receipts.Issue(account, order.Id, order.Books, order.Node, order.Channel, owed, at)
             )
             .Then(

@@ -133,7 +133,7 @@ public sealed class Receipts(
                 )
             )
             .Then(
-                await directory.TellPaid(
+                await directory.NotifyPaid(
                     account.Map,
                     bill.Lines.Select(it => account.Months[it.Month].Node).Append(node)
                 )
@@ -245,7 +245,7 @@ public sealed class Receipts(
         return DuesAccounts
             .Save(loaded)
             .Then(changes)
-            .Then(await directory.TellPaid(map, income.Select(static it => it.Node)))
+            .Then(await directory.NotifyPaid(map, income.Select(static it => it.Node)))
             .Then(DuesAccounts.Notify(members, DuesNoticeKind.Void, now, urgency: Urgency.Soon));
     }
 

@@ -78,7 +78,7 @@ public sealed class Refunds(
         return await Find(id) is not { } refund || !rights.Serves(rights.Map.Branch(refund.Books)?.Id) ? rights.Denied
             : refund.State != RefundState.Failed ? FundsRefusals.State
             : await commands.Run(
-                (await Tell(refund)).Must(
+                (await Notify(refund)).Must(
                     $"""
                     update dues_refund set state = null, code = null, tries = 0, renewals = 0, next_at = {clock.Now()}
                     where id = {id} and state = 'Failed'
@@ -131,7 +131,7 @@ public sealed class Refunds(
                     .Move(refund.Fen, FundAccount.HeldForPayer, isBanked ? FundAccount.Clearing : FundAccount.Bank)
                     .Post()
             )
-            .Tell(refund.Member, DuesAccounts.Place, refund.Member);
+            .Push(refund.Member, DuesAccounts.Place, refund.Member);
     }
 
     private static Sql Select(Sql which) =>
@@ -177,7 +177,7 @@ public sealed class Refunds(
             ),
             _ => Update(refund, $"code = {error.Code}, tries = tries + 1, next_at = {next}"),
         };
-        await commands.Run(changes.Then(isClosed ? Unmatch(refund) : new Changes()).Then(await Tell(refund)));
+        await commands.Run(changes.Then(isClosed ? Unmatch(refund) : new Changes()).Then(await Notify(refund)));
     }
 
     private Changes Done(StoredRefund refund, DateTimeOffset now) =>
@@ -202,8 +202,8 @@ public sealed class Refunds(
                 )
             );
 
-    private async Task<Changes> Tell(StoredRefund refund) =>
-        (await directory.TellDesks(await directory.Map(), refund.Books)).Tell(
+    private async Task<Changes> Notify(StoredRefund refund) =>
+        (await directory.NotifyDesks(await directory.Map(), refund.Books)).Push(
             refund.Member,
             DuesAccounts.Place,
             refund.Member

@@ -59,7 +59,7 @@ public sealed class RefusedRequests(HubDatabase database, DuesAccounts accounts,
         account.Requests[account.Requests.IndexOf(refused)] = open;
         return DuesAccounts
             .Save(account.Reprice())
-            .Then(await directory.TellDesks(account.Map, open.Desk))
+            .Then(await directory.NotifyDesks(account.Map, open.Desk))
             .Must(
                 $"""
                 update dues_request set state = {open.State}, desk = {open.Desk}, barred = {open.Barred}, answer = '',

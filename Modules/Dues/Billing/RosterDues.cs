@@ -146,7 +146,7 @@ public sealed class RosterDues(HubDatabase database, HubCalendar calendar) : IFe
             .May($"update dues_receipt set member = {kept} where member = {merge.Member}")
             .May(Raise(merge.Member))
             .May(Raise(kept))
-            .Tell(kept, DuesAccounts.Place, kept);
+            .Push(kept, DuesAccounts.Place, kept);
     }
 
     /// <summary>Gives back what a merge has handed over, unless money has moved on those months since.</summary>
@@ -181,7 +181,7 @@ public sealed class RosterDues(HubDatabase database, HubCalendar calendar) : IFe
                 $"update dues_receipt set member = {merge.Member} where member = {kept} and id in ({TouchedRows.Keys(merge.Id, Receipt)})"
             )
             .May(Raise(kept))
-            .Tell(kept, DuesAccounts.Place, kept);
+            .Push(kept, DuesAccounts.Place, kept);
     }
 
     private Task<IReadOnlyList<DuesMonth>> PaidMonths(string member) =>

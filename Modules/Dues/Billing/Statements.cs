@@ -231,7 +231,7 @@ public sealed class Statements(
             }
 
             await commands.Run(
-                (await directory.TellDesks(await directory.Map(), books)).May(
+                (await directory.NotifyDesks(await directory.Map(), books)).May(
                     $"update statement_due set next_at = {clock.Now().AddMinutes(10)} where books = {books} and channel = {channel}"
                 )
             );

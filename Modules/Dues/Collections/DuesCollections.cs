@@ -132,7 +132,7 @@ public sealed class DuesCollections(
                     $"insert into dues_collection (id, node, way, made_name, at) values ({id}, {scope.Node.Id}, {way}, {actor.Name}, {now})"
                 )
                 .Then(DuesAccounts.Notify([.. paid], DuesNoticeKind.Receipt, now, actor.Name, Urgency.Soon))
-                .Then(await directory.TellPaid(scope.Rights.Map, nodes));
+                .Then(await directory.NotifyPaid(scope.Rights.Map, nodes));
         }
 
         return DuesAccounts.Save(loaded).Then(booked).Audit(DuesActions.Collect, "");
@@ -159,7 +159,7 @@ public sealed class DuesCollections(
         var request = DuesRequests.Route(own, await directory.Officers(account.Map, own.Desk));
         return new Changes()
             .Must(DuesRequests.Insert(request))
-            .Then(await directory.TellDesks(account.Map, request.Desk));
+            .Then(await directory.NotifyDesks(account.Map, request.Desk));
     }
 
     private async Task<Refusal?> ValidateBooked(SheetScope scope, CollectedLine[] lines, DateOnly day)

@@ -136,7 +136,7 @@ public sealed class PaidUntilService(
                         topic: Topic
                     )
                 )
-                .Then(await directory.TellPaid(any.Map, changed.Select(static it => it.Payer.Node)));
+                .Then(await directory.NotifyPaid(any.Map, changed.Select(static it => it.Payer.Node)));
     }
 
     private static bool Ends(DuesRequest it, DuesAccount account) =>

@@ -253,17 +253,17 @@ public sealed class BooksDirectory(HubDatabase database, TimeProvider clock) : I
     }
 
     /// <summary>Updates the desks of these organisations and of the levels above.</summary>
-    internal Task<Changes> TellDesks(BooksMap map, params IEnumerable<string?> nodes) => Tell(Notice, map, nodes);
+    internal Task<Changes> NotifyDesks(BooksMap map, params IEnumerable<string?> nodes) => Notify(Notice, map, nodes);
 
     /// <summary>Payments come by the thousand, so they have a notice that only open pages of figures follow.</summary>
-    internal Task<Changes> TellPaid(BooksMap map, IEnumerable<string> nodes) => Tell("paid", map, nodes);
+    internal Task<Changes> NotifyPaid(BooksMap map, IEnumerable<string> nodes) => Notify("paid", map, nodes);
 
-    private async Task<Changes> Tell(string kind, BooksMap map, IEnumerable<string?> nodes)
+    private async Task<Changes> Notify(string kind, BooksMap map, IEnumerable<string?> nodes)
     {
         var changes = new Changes();
         foreach (var node in nodes.OfType<string>().Distinct())
         {
-            (await Officers(map, node)).ForEach(it => changes.Tell(it.Member, kind, it.Node));
+            (await Officers(map, node)).ForEach(it => changes.Push(it.Member, kind, it.Node));
         }
 
         return changes;

@@ -97,7 +97,7 @@ public sealed class BranchMoves(
                 var moves = MoveBalances(books, today).Then(MoveCash(books, today)).Then(MoveDebts(books, today));
                 complete &=
                     moves.Writes.Count == 0
-                    || await commands.Run(books.Claim().Then(moves).Then(await directory.TellDesks(map, id))) is null;
+                    || await commands.Run(books.Claim().Then(moves).Then(await directory.NotifyDesks(map, id))) is null;
             }
         );
 

@@ -76,7 +76,7 @@ public sealed class Closing(
                     ? DuesRefusals.Amount
                 : Opening(node, first, balances.Select(it => it! with { Node = map.Branch(it.Node)!.Id }), now)
                     .Must(Billing.Again(first < month ? first : month))
-                    .Then(await directory.TellDesks(map, node))
+                    .Then(await directory.NotifyDesks(map, node))
                     .Audit(FundActions.Open, "");
         });
 
@@ -98,7 +98,7 @@ public sealed class Closing(
                 : books
                     .Claim()
                     .Then(await Freeze(database, node, books.OpenMonth, actor.Name, now))
-                    .Then(await directory.TellDesks(rights.Map, node))
+                    .Then(await directory.NotifyDesks(rights.Map, node))
                     .Audit(FundActions.Close, "", $"{day:yyyy-MM}");
         });
 

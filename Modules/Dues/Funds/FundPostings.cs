@@ -140,7 +140,7 @@ public sealed class FundPostings(
                     ? FundsRefusals.State
                     : new Changes()
                         .Must($"update dues_order set state = 'Resolved' where id = {order.Id} and state = 'Unmatched'")
-                        .Tell(order.Member, DuesAccounts.Place, order.Member)
+                        .Push(order.Member, DuesAccounts.Place, order.Member)
                         .Then(
                             it.Kind == FundKind.Refund
                                 ? Refunds.Queue($"R{order.Id}", order.Id, fen, now)

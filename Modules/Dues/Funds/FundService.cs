@@ -103,7 +103,7 @@ public sealed class FundService(
                         """
                     )
                     .Then(needs == FundSigner.Nobody ? posted : new Changes())
-                    .Then(await directory.TellDesks(rights.Map, it.Node, it.Target))
+                    .Then(await directory.NotifyDesks(rights.Map, it.Node, it.Target))
                     .Audit(FundActions.Enter, it.Id)
                     .Answer(it.Id);
         });
@@ -156,7 +156,7 @@ public sealed class FundService(
                     .Claim()
                     .Then(signed)
                     .Then(notice.Send([it.MadeBy], actor.Member, now))
-                    .Then(await directory.TellDesks(rights.Map, it.Node, it.Target))
+                    .Then(await directory.NotifyDesks(rights.Map, it.Node, it.Target))
                     .Audit(FundActions.Sign, id);
         });
 

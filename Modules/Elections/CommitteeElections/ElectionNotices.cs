@@ -55,7 +55,7 @@ public sealed class ElectionNotices(HubDatabase database) : IFeature
                 member => $"{member}, {subject}, {node}, {news}, {now}",
                 $"on conflict (member, subject) do update set news = excluded.news, at = excluded.at"
             );
-        return people.Take(MaxPushed).Aggregate(changes, (all, member) => all.Tell(member, Personal, subject));
+        return people.Take(MaxPushed).Aggregate(changes, (all, member) => all.Push(member, Personal, subject));
     }
 
     /// <summary>Takes back invitations that no longer apply.</summary>

@@ -51,8 +51,8 @@ public sealed class ElectionService(
                 ? ElectionRefusals.Running
                 : ElectionStore
                     .Insert(election)
-                    .Then(await TellMembers(ElectionNews.Suggest, election, unit, now))
-                    .TellPage(election.Node, ElectionNotices.Changed, election.Id)
+                    .Then(await NotifyMembers(ElectionNews.Suggest, election, unit, now))
+                    .NotifyPage(election.Node, ElectionNotices.Changed, election.Id)
                     .Audit(ElectionActions.Call, election.Node, election.Id)
                     .Answer(election.Id);
         });
@@ -74,7 +74,7 @@ public sealed class ElectionService(
                         .Insert($"election_suggestion (election, member, nominee)", names, it =>
                             $"{id}, {actor.Member}, {it.Member}"
                         )
-                        .TellPage(election.Node, ElectionNotices.Changed, id)
+                        .NotifyPage(election.Node, ElectionNotices.Changed, id)
         );
 
     public Task<Refusal?> Propose(Actor actor, string id, ProposeCandidates request) =>
@@ -111,7 +111,7 @@ public sealed class ElectionService(
             return ElectionRules.ValidateCandidates(next.Races)
                 ?? Save(next, ElectionActions.Propose)
                     .May(ElectionNotices.Withdraw(id))
-                    .Then(await store.TellAbove(next, unit.Node.Path, now));
+                    .Then(await store.NotifyAbove(next, unit.Node.Path, now));
         });
 
     public Task<Refusal?> Consent(Actor actor, string id, ConsentToCandidates request) =>
@@ -146,7 +146,7 @@ public sealed class ElectionService(
                 var committee = (await offices.Committee(election.Node, now)).Select(static it => it.Member);
                 return Save(election.Enter(stage, now) with { Races = races, Note = note }, action)
                     .Then(ElectionNotices.Send(news, id, election.Node, committee, now))
-                    .Then(await store.TellAbove(election, unit.Node.Path, now));
+                    .Then(await store.NotifyAbove(election, unit.Node.Path, now));
             }
         );
 
@@ -275,11 +275,11 @@ public sealed class ElectionService(
     }
 
     private async Task<Changes> End(ElectionNews news, Election election, Constituency unit, DateTimeOffset now) =>
-        (await TellMembers(news, election, unit, now))
+        (await NotifyMembers(news, election, unit, now))
             .May($"delete from election_suggestion where election = {election.Id}")
-            .Then(await store.TellAbove(election, unit.Node.Path, now));
+            .Then(await store.NotifyAbove(election, unit.Node.Path, now));
 
-    private async Task<Changes> TellMembers(
+    private async Task<Changes> NotifyMembers(
         ElectionNews news,
         Election election,
         Constituency unit,

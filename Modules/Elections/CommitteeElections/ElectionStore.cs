@@ -34,7 +34,7 @@ public sealed class ElectionStore(HubDatabase database, Constituencies constitue
                 """
             )
             .TouchDuties(next.Node)
-            .TellPage(next.Node, ElectionNotices.Changed, next.Id);
+            .NotifyPage(next.Node, ElectionNotices.Changed, next.Id);
 
     internal async Task<Election?> Running(string node) =>
         (await Where($"node = {node} and stage not in ('Confirmed', 'Cancelled')")).SingleOrDefault();
@@ -56,13 +56,13 @@ public sealed class ElectionStore(HubDatabase database, Constituencies constitue
         ];
 
     /// <summary>Refreshes the waiting lists of the nearest officers above.</summary>
-    internal async Task<Changes> TellAbove(Election election, string path, DateTimeOffset now)
+    internal async Task<Changes> NotifyAbove(Election election, string path, DateTimeOffset now)
     {
         var line = NodePaths.Upwards(path);
         return KeeperLine
             .Nearest(line, above: true, await offices.Keepers(line, now, default), except: "")
             .Aggregate(new Changes(), (changes, officer) =>
-                changes.Tell(officer, ElectionNotices.Changed, election.Id)
+                changes.Push(officer, ElectionNotices.Changed, election.Id)
             );
     }
 

@@ -48,7 +48,7 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
             _ => election.With(counted ?? race, meeting.Now),
         };
         return new Conclusion(
-            ElectionStore.Save(next).Then(await store.TellAbove(next, meeting.Charter.NodePath, meeting.Now))
+            ElectionStore.Save(next).Then(await store.NotifyAbove(next, meeting.Charter.NodePath, meeting.Now))
         )
         {
             Elected = Ids(counted?.Elected.Except(race.Elected) ?? []),

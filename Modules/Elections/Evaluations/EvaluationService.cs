@@ -225,7 +225,7 @@ public sealed class EvaluationService(
             }
 
             var desks = (await offices.Committee(file.Evaluation.Node, now)).Aggregate(new Changes(), (all, post) =>
-                all.Tell(post.Member, ElectionNotices.Changed, id)
+                all.Push(post.Member, ElectionNotices.Changed, id)
             );
             return Texts.Required(() => request.Reason) is not { } reason
                 ? ElectionRefusals.Reason
@@ -234,7 +234,7 @@ public sealed class EvaluationService(
                         $"update evaluation_grade set dispute = {reason}, disputed_at = {now} where evaluation = {id} and member = {actor.Member} and dispute is null"
                     )
                     .Audit(EvaluationActions.Dispute, actor.Member, id)
-                    .TellPage(file.Evaluation.Node, ElectionNotices.Changed, id);
+                    .NotifyPage(file.Evaluation.Node, ElectionNotices.Changed, id);
         });
 
     public Task RecountDeadlines()
@@ -317,7 +317,7 @@ public sealed class EvaluationService(
                 .Then(SecretBoxes.Open(id, graded.Length, EvaluationRules.Grades, raters))
                 .Then(ElectionNotices.Send(ElectionNews.Rate, id, branch.Node.Id, request.OnPaper ? [] : raters, now))
                 .Audit(EvaluationActions.Start, branch.Node.Id, id)
-                .TellPage(branch.Node.Id, ElectionNotices.Changed, id)
+                .NotifyPage(branch.Node.Id, ElectionNotices.Changed, id)
                 .Answer(id);
     }
 
@@ -391,7 +391,7 @@ public sealed class EvaluationService(
                 $"update evaluation set stage = {next.Stage}, review_ends_at = {next.ReviewEndsAt}, uncounted = {next.Uncounted}, version = version + 1 where id = {next.Id} and version = {next.Version}"
             )
             .TouchDuties(next.Node, next.Year)
-            .TellPage(next.Node, ElectionNotices.Changed, next.Id);
+            .NotifyPage(next.Node, ElectionNotices.Changed, next.Id);
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>

@@ -34,20 +34,20 @@ public sealed class GradeDecisions(HubDatabase database) : IFeature, IAppealable
 
     public Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) =>
         Task.FromResult(
-            Tell(decision, member.Member)
+            Notify(decision, member.Member)
                 .Must(
                     $"update evaluation_grade set grade = null, reason = null where evaluation = {decision.Id} and member = {member.Member} and grade = {decision.What}"
                 )
         );
 
     public Changes Redo(Decision decision, string member, DateTimeOffset now) =>
-        Tell(decision, member)
+        Notify(decision, member)
             .May(
                 $"update evaluation_grade set grade = {decision.What}, reason = {decision.Reason} where evaluation = {decision.Id} and member = {member} and grade is null"
             );
 
-    private static Changes Tell(Decision decision, string member) =>
+    private static Changes Notify(Decision decision, string member) =>
         new Changes()
             .Must($"update evaluation set version = version + 1 where id = {decision.Id}")
-            .Tell(member, ElectionNotices.Changed, decision.Id);
+            .Push(member, ElectionNotices.Changed, decision.Id);
 }

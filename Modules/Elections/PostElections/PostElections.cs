@@ -104,7 +104,7 @@ public sealed class PostElections(
                     $"update post_election set version = version + 1 where id = {id} and stage = {PostStage.Nominating}"
                 )
                 .May($"delete from post_candidate where election = {id} and member = {actor.Member}")
-                .TellPage(election.Node, ElectionNotices.Changed, id);
+                .NotifyPage(election.Node, ElectionNotices.Changed, id);
             return request.Stands
                 ? changes.Must(
                     $"insert into post_candidate (election, member, statement) values ({id}, {actor.Member}, {statement})"
@@ -216,7 +216,7 @@ public sealed class PostElections(
                 where id = {next.Id} and version = {next.Version}
                 """
             )
-            .TellPage(next.Node, ElectionNotices.Changed, next.Id);
+            .NotifyPage(next.Node, ElectionNotices.Changed, next.Id);
 
     private static Refusal? ValidateStage(PostElection election, PostStage stage, DateTimeOffset now) =>
         election.Stage == stage && now < election.EndsAt ? null : ElectionRefusals.Stage;

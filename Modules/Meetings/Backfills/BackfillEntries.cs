@@ -187,7 +187,7 @@ public sealed class BackfillEntries(
                 .Then(waits ? new Changes() : stored);
         }
 
-        return changes.Audit(BackfillActions.Enter, branch, id).TellDesk(branch).Answer(id);
+        return changes.Audit(BackfillActions.Enter, branch, id).NotifyWorklist(branch).Answer(id);
     }
 
     internal static string BranchOf(NodeRow place) => place.Kind == NodeKind.Group ? place.Parent! : place.Id;
@@ -201,7 +201,7 @@ public sealed class BackfillEntries(
                 """
             )
             .May($"update backfill set entry = null where batch = {batch.Id}")
-            .TellDesk(batch.Node);
+            .NotifyWorklist(batch.Node);
 
     /// <summary>Uses the name of the officer who typed them, and the rules that applied then.</summary>
     private async Task<Changes> EnterWaiting(BatchRow batch, DateTimeOffset now)

@@ -189,7 +189,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             .Must($"update node set name = name where id = {place.Id} and not exists ({twin})")
             .Then(Store(room, roster, present, facts, request.Ledger?.Counted))
             .Then(StoreLedger(id, request, roster))
-            .Then(Tell(isBackfill ? [] : present.Where(it => it != actor.Member), charter))
+            .Then(Notify(isBackfill ? [] : present.Where(it => it != actor.Member), charter))
             .Audit(VoteActions.EnterLate, id);
         // Whoever types a record need not have chaired the meeting.
         return FieldsOf(request)
@@ -306,9 +306,9 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             cancellation
         );
 
-    private static Changes Tell(IEnumerable<string> members, GatheringCharter charter) =>
-        members.Aggregate(new Changes().TellDesk(charter.Node), (changes, member) =>
-            changes.May(new Word(member, Urgency.Soon, charter.SummonedAt).Line).Tell(member, NoticeKinds.Life, member)
+    private static Changes Notify(IEnumerable<string> members, GatheringCharter charter) =>
+        members.Aggregate(new Changes().NotifyWorklist(charter.Node), (changes, member) =>
+            changes.May(new Word(member, Urgency.Soon, charter.SummonedAt).Line).Push(member, NoticeKinds.Life, member)
         );
 
     private static Refusal? Check(EnterLate request) =>

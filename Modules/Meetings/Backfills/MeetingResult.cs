@@ -7,7 +7,7 @@ namespace Modules.Meetings;
 /// <summary>Says in the preview what a meeting of a table is stored as.</summary>
 internal static class MeetingResult
 {
-    public static void Tell(
+    public static void Report(
         TableRecord line,
         EnterLate entry,
         IReadOnlyList<RosterLine> roster,

@@ -199,7 +199,7 @@ public sealed class MeetingSheet(
             refusal = LateEntries.ValidatePeople(entry, roster);
             if (refusal is null)
             {
-                MeetingResult.Tell(line, entry, roster, day, calendar);
+                MeetingResult.Report(line, entry, roster, day, calendar);
             }
         }
 

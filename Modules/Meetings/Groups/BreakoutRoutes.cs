@@ -57,7 +57,7 @@ public sealed class BreakoutRoutes : IRoutes
                 Split(request, entrance, grains, preview: true)
         );
         api.MapLazyPost("/gatherings/{id}/breakouts/end", End);
-        api.MapLazyPost("/gatherings/{id}/breakouts/notice", Tell);
+        api.MapLazyPost("/gatherings/{id}/breakouts/notice", Notify);
         api.MapLazyGet("/gatherings/{id}/breakouts/people", People).Shows(Shown.Attendance);
         api.MapLazyPost("/gatherings/{id}/breakouts/move", Move);
         api.MapLazyGet("/gatherings/{id}/breakouts/calls", Calls);
@@ -93,12 +93,12 @@ public sealed class BreakoutRoutes : IRoutes
             (await rooms.Submit(officer.Id, new EndGroups(officer.Actor, request.At))).Refusal
         );
 
-    private static Task<Answer> Tell(GroupsNotice request, Entrance? entrance, ILiveRooms rooms) =>
+    private static Task<Answer> Notify(GroupsNotice request, Entrance? entrance, ILiveRooms rooms) =>
         entrance.RunAsOfficer(async officer =>
             (
                 await rooms.Submit(
                     officer.Id,
-                    new TellGroups(officer.Actor, request.ClientId ?? "", Shape.Short(request.Text))
+                    new AnnounceToGroups(officer.Actor, request.ClientId ?? "", Shape.Short(request.Text))
                 )
             )
                 .Noted()

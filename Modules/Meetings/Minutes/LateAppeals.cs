@@ -50,7 +50,7 @@ public sealed class LateAppeals(
                 )
             )
             {
-                grains.Tell(officer, new Notice(NoticeKinds.Moderation, appeal.Gathering));
+                grains.Notify(officer, new Notice(NoticeKinds.Moderation, appeal.Gathering));
             }
         });
     }

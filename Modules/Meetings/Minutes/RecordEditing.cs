@@ -133,7 +133,7 @@ public sealed class RecordEditing(
         string?[] keepers = [plan.Recorder?.Member, plan.Chair?.Member ?? meeting.Charter.Summoner];
         foreach (var member in keepers.OfType<string>().Except([actor.Member]))
         {
-            changes.Tell(member, NoticeKinds.Gist, id);
+            changes.Push(member, NoticeKinds.Gist, id);
         }
 
         return removesPhoto && !isSigned

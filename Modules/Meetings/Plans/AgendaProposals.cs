@@ -69,7 +69,7 @@ public sealed class AgendaProposals(
                 """
             );
             return (await plans.Organisers(meeting.Charter)).Aggregate(changes, (all, officer) =>
-                all.Tell(officer, PlanRules.Changed, id)
+                all.Push(officer, PlanRules.Changed, id)
             );
         });
 
@@ -101,7 +101,7 @@ public sealed class AgendaProposals(
         );
         if (refusal is null)
         {
-            grains.Tell(proposal.Member, new Notice(PlanRules.Changed, charter.Id));
+            grains.Notify(proposal.Member, new Notice(PlanRules.Changed, charter.Id));
         }
 
         return refusal;

@@ -38,7 +38,7 @@ public sealed class PlanService(
 
         foreach (var member in (await plans.Organisers(charter)).Union([reply.Actor.Member]))
         {
-            grains.Tell(member, new Notice(PlanRules.Changed, charter.Id));
+            grains.Notify(member, new Notice(PlanRules.Changed, charter.Id));
         }
 
         return null;

@@ -32,12 +32,12 @@ public sealed class ConsentedExclusions(HubDatabase database) : IFeature, IAppea
 
     public Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) =>
         Task.FromResult(
-            Tell(decision)
+            Notify(decision)
                 .May($"update exclusion set state = 'Declined' where id = {decision.Id} and state = 'Consented'")
         );
 
     public Changes Redo(Decision decision, string member, DateTimeOffset now) =>
-        Tell(decision)
+        Notify(decision)
             .May(
                 $"""
                 update exclusion set state = 'Consented' where id = {decision.Id} and state = 'Declined'
@@ -46,6 +46,6 @@ public sealed class ConsentedExclusions(HubDatabase database) : IFeature, IAppea
                 """
             );
 
-    private static Changes Tell(Decision decision) =>
-        new Changes().TellPage(decision.Node, NoticeKinds.Offices, decision.Node);
+    private static Changes Notify(Decision decision) =>
+        new Changes().NotifyPage(decision.Node, NoticeKinds.Offices, decision.Node);
 }

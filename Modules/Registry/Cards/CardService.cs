@@ -412,11 +412,11 @@ public sealed class CardService(
 
     internal async Task<Changes> Change(Card card, string action, DateTimeOffset now)
     {
-        var changes = new Changes().Audit(action, card.Id, $"{card.State}").TellPage(card.Host, Notice, card.Id);
+        var changes = new Changes().Audit(action, card.Id, $"{card.State}").NotifyPage(card.Host, Notice, card.Id);
         var officers = await offices.Keepers([card.Home, card.Host], now, default);
         foreach (var member in officers.Select(static officer => officer.Member).Append(card.Member).Distinct())
         {
-            changes.Tell(member, Notice, card.Id);
+            changes.Push(member, Notice, card.Id);
         }
 
         return changes;

@@ -32,8 +32,8 @@ public sealed class RefusedCards(HubDatabase database, CardService cards) : IFea
             || all.Any(it => it.Host == card.Host && it.State is CardState.Requested or CardState.Running)
                 ? Rulebook.AppealUndo
             : new Changes()
-                .Tell(member.Member, CardService.Notice, card.Id)
-                .TellDesk(card.Home)
+                .Push(member.Member, CardService.Notice, card.Id)
+                .NotifyWorklist(card.Home)
                 .Must(
                     $"update card set state = {CardState.Requested}, ended_at = null, why = null, version = version + 1 where id = {card.Id} and version = {card.Version}"
                 );

@@ -34,6 +34,6 @@ public sealed class CensusReopening(CommandRunner commands, HubDatabase database
                         """
                     )
                     .Audit(CensusActions.Reopened, id, census.Node)
-                    .TellPage(census.Node, CensusService.Kind, id);
+                    .NotifyPage(census.Node, CensusService.Kind, id);
         });
 }

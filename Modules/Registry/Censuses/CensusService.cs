@@ -193,7 +193,7 @@ public sealed class CensusService(
         }
 
         grains.GetGrain<IBranchGrain>(node.Id).Notice(new Notice(Kind, id)).Ignore();
-        TellOfficers(node.Path, id, now).Ignore();
+        NotifyOfficers(node.Path, id, now).Ignore();
         return null;
     }
 
@@ -244,7 +244,7 @@ public sealed class CensusService(
                 """
             )
             // The branch page tells its watchers at most once a second, however many answer.
-            .TellPage(census.Node, Kind, id);
+            .NotifyPage(census.Node, Kind, id);
         return await commands.Run(own ? changes : changes.Audit(CensusActions.Filled, member, id), actor.Member);
     }
 
@@ -259,7 +259,7 @@ public sealed class CensusService(
                     $"update census set closed_by = {actor.Member}, closed_at = {clock.Now()} where id = {id} and closed_at is null"
                 )
                 .Audit(CensusActions.Closed, id, census.Node)
-                .TellPage(census.Node, Kind, id),
+                .NotifyPage(census.Node, Kind, id),
             actor.Member
         );
 
@@ -294,7 +294,7 @@ public sealed class CensusService(
                     order by member
                 """
             );
-            var (changes, applied) = (new Changes().TellPage(census!.Node, Kind, id), 0);
+            var (changes, applied) = (new Changes().NotifyPage(census!.Node, Kind, id), 0);
             foreach (var (member, answer) in lines)
             {
                 if (
@@ -332,7 +332,7 @@ public sealed class CensusService(
                             )
                         )
                         .Audit(CensusActions.Applied, member, id)
-                        .Tell(member, "standing", member);
+                        .Push(member, "standing", member);
                 }
             }
 
@@ -571,7 +571,7 @@ public sealed class CensusService(
         );
 
     // Page by page and not awaited by who opens: in a province they are many. Who is offline reads it from the desk.
-    private async Task TellOfficers(string path, string census, DateTimeOffset now)
+    private async Task NotifyOfficers(string path, string census, DateTimeOffset now)
     {
         string[] roles = [.. Rights.ModeratorRoles.Select(static role => role.ToString())];
         for (var after = ""; ; )
@@ -587,7 +587,7 @@ public sealed class CensusService(
             );
             foreach (var member in page)
             {
-                grains.Tell(member, new Notice(Kind, census));
+                grains.Notify(member, new Notice(Kind, census));
             }
 
             if (page.Count < OfficersPage)

@@ -514,7 +514,7 @@ public sealed class CorrectionService(
                     $"update correction set reminded_at = {now} where id = {one.Id} and state = 'Open' and reminded_at is null"
                 )
                 .Audit(CorrectionActions.Remind, await DeskOf(one) ?? one.MemberId, $"{one.Id} {one.Field}")
-                .TellPage(one.Node, Notice, one.Id);
+                .NotifyPage(one.Node, Notice, one.Id);
             foreach (
                 var member in KeeperLine.Nearest(
                     NodePaths.Upwards(one.DecidedIn ?? one.Path),
@@ -524,7 +524,7 @@ public sealed class CorrectionService(
                 )
             )
             {
-                changes.Tell(member, Notice, one.Id);
+                changes.Push(member, Notice, one.Id);
             }
 
             await commands.Run(changes);
@@ -597,8 +597,8 @@ public sealed class CorrectionService(
         new Changes()
             .Audit(action, desk ?? member, detail)
             .Answer(id)
-            .Tell(member, Notice, id)
-            .TellPage(node, Notice, id);
+            .Push(member, Notice, id)
+            .NotifyPage(node, Notice, id);
 
     private static Changes Touch(CorrectionField field, string about) =>
         field == CorrectionField.Attendance ? new Changes().TouchGathering(about) : new Changes();

@@ -36,8 +36,8 @@ public sealed class RefusedCorrections(HubDatabase database) : IFeature, IAppeal
         ) > 0
             ? Rulebook.AppealUndo
             : new Changes()
-                .Tell(member.Member, CorrectionService.Notice, decision.Id)
-                .TellDesk(member.Node)
+                .Push(member.Member, CorrectionService.Notice, decision.Id)
+                .NotifyWorklist(member.Node)
                 .Must(
                     $"""
                     update correction set state = 'Open', barred = coalesce({decision.Decider}, barred),

@@ -190,7 +190,7 @@ public sealed class DeclarationService(
                     """
                 )
                 .Audit(DeclarationActions.Made, id, node)
-                .TellPage(node, NoticeKinds.Declarations, node),
+                .NotifyPage(node, NoticeKinds.Declarations, node),
             actor?.Member ?? ""
         );
     }
@@ -385,8 +385,8 @@ public sealed class DeclarationService(
                 declaration.Id,
                 branch ?? ""
             )
-            .TellPage(declaration.Node, NoticeKinds.Declarations, declaration.Node);
-        return (accepted ?? declaration.Member) is { } member ? changes.Tell(member, NoticeKinds.Me, member) : changes;
+            .NotifyPage(declaration.Node, NoticeKinds.Declarations, declaration.Node);
+        return (accepted ?? declaration.Member) is { } member ? changes.Push(member, NoticeKinds.Me, member) : changes;
     }
 
     // A person comes onto a roster for the first time, with a number that was never used.

@@ -34,7 +34,7 @@ public sealed class RefusedDeclarations(HubDatabase database) : IFeature, IAppea
                     .Must(
                         $"update declaration set state = 'Waiting', answer = '', decided_by = null, decided_at = null where id = {decision.Id} and state = 'Answered'"
                     )
-                    .Tell(member.Member, NoticeKinds.Me, member.Member)
-                    .TellPage(decision.Node, NoticeKinds.Declarations, decision.Node)
+                    .Push(member.Member, NoticeKinds.Me, member.Member)
+                    .NotifyPage(decision.Node, NoticeKinds.Declarations, decision.Node)
         );
 }

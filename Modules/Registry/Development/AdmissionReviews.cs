@@ -89,7 +89,7 @@ public sealed class AdmissionReviews(
 
             return Texts.Required(() => request.Evidence) is not { } evidence
                 ? DevelopmentRefusals.Evidence
-                : (await admissions.TellBranch(person, Flow.Review, isGranted: true, actor.Member, now)).Must(
+                : (await admissions.NotifyBranch(person, Flow.Review, isGranted: true, actor.Member, now)).Must(
                     $"""
                     insert into admission_review (member, reviewed_on, evidence)
                         values ({member}, {request.Day}, {evidence})

@@ -126,7 +126,7 @@ public sealed class Admissions(
             : WaitsFor.Nobody(Flow.Admission);
 
     /// <summary>Tells those who keep the files of the person's branch.</summary>
-    internal async Task<Changes> TellBranch(Actor person, Flow flow, bool isGranted, string actorId, DateTimeOffset now)
+    internal async Task<Changes> NotifyBranch(Actor person, Flow flow, bool isGranted, string actorId, DateTimeOffset now)
     {
         var branch = person.Branch.Id;
         var name = await database.First<string>($"select name from node where id = {branch}");

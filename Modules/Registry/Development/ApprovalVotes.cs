@@ -61,7 +61,7 @@ public sealed class ApprovalVotes(
                 """
             )
             .Then(
-                await admissions.TellBranch(person, Flow.Admission, vote.Passed, meeting.Charter.Summoner, meeting.Now)
+                await admissions.NotifyBranch(person, Flow.Admission, vote.Passed, meeting.Charter.Summoner, meeting.Now)
             )
             .May(new Word(person.Member, Urgency.Soon, meeting.Now).Line);
         return new Conclusion(

@@ -273,8 +273,8 @@ public sealed class DevelopmentService(
     internal static Changes Notify(Actor person) =>
         person
             .Path.Split('/', StringSplitOptions.RemoveEmptyEntries)
-            .Aggregate(new Changes().Tell(person.Member, NoticeKinds.Me, person.Member), static (changes, above) =>
-                changes.TellPage(above, NoticeKinds.Development, above)
+            .Aggregate(new Changes().Push(person.Member, NoticeKinds.Me, person.Member), static (changes, above) =>
+                changes.NotifyPage(above, NoticeKinds.Development, above)
             );
 
     private async Task<Changes> History(

@@ -53,8 +53,8 @@ public sealed class OutsideApprovals(
                     """
                 )
                 .Audit(DevelopmentActions.Authority, node, $"{approves}")
-                .TellPage(node, NoticeKinds.Development, node)
-                .TellDesk(node));
+                .NotifyPage(node, NoticeKinds.Development, node)
+                .NotifyWorklist(node));
 
     public Task<Refusal?> Record(Actor actor, string member, RecordApproval request) =>
         commands.Run(actor.Member, request.RequestId, $"approval {member}", async now =>
@@ -115,7 +115,7 @@ public sealed class OutsideApprovals(
                 .Then(OutsideDecision.Record(Flow.Admission, day, reference, actor.Member, now))
                 .Audit(DevelopmentActions.Approval, member, $"{found.Step} {isApproved}")
                 .May(new Word(member, Urgency.Soon, now).Line)
-                .Then(await admissions.TellBranch(person, Flow.Admission, isApproved, actor.Member, now))
+                .Then(await admissions.NotifyBranch(person, Flow.Admission, isApproved, actor.Member, now))
                 .Then(
                     isApproved
                         ? await development.Apply(person, step, actor.Member, now)

@@ -85,7 +85,7 @@ public sealed class Invitations(
                     )
                     .May(new Word(member, Urgency.Soon, now, InvitationNoticeTarget.Kind).Line)
                     .Audit(PocketActions.Invite, member, target.Id)
-                    .Tell(member, Notice, member);
+                    .Push(member, Notice, member);
         });
 
     public async Task<Refusal?> Answer(Actor actor, string transfer, AnswerInvitation request, DateTimeOffset now)
@@ -115,8 +115,8 @@ public sealed class Invitations(
                         $"update outreach set answer = {answer}, answered_at = {at}, note = {place} where id = {it.Id} and (answer is null or answer = 'Later')"
                     )
                     .Audit(PocketActions.Answer, actor.Member, $"{answer}")
-                    .Tell(actor.Member, Notice, transfer)
-                    .Tell(it.MadeBy, Notice, transfer);
+                    .Push(actor.Member, Notice, transfer)
+                    .Push(it.MadeBy, Notice, transfer);
         });
     }
 

@@ -47,7 +47,7 @@ public sealed class OutreachAmendments(
                 : !isOpen ? TransferRefusals.OutreachAnswered
                 : new Changes()
                     .Must($"delete from outreach where id = {id} and {unanswered}")
-                    .Tell(member, Invitations.Notice, member)
+                    .Push(member, Invitations.Notice, member)
                     .Audit(PocketActions.Withdraw, member, way)
                     .Then(
                         new DecisionRecord(AmendmentKind.Outreach, member) { Word = way, Members = [member] }.By(

@@ -115,7 +115,7 @@ public sealed class Letters(
             : !(await Of(it)).Partners.Any(partner => partner.Id == request.Partner) ? TransferRefusals.State
             : new Changes()
                 .Audit(TransferActions.Addressed, id, request.Partner!)
-                .Tell(it.Member!, "transfer", id)
+                .Push(it.Member!, "transfer", id)
                 .May($"delete from signed_letter where transfer = {id} and partner not in (select id from partner)")
                 .Must($"insert into signed_letter (transfer, partner, theirs) values ({id}, {request.Partner}, '')"));
 

@@ -526,15 +526,15 @@ internal sealed partial class TransferRules(
             changes.May(Word.Reply(member, it.Id, now));
         }
 
-        return Tell(changes, next);
+        return Notify(changes, next);
     }
 
-    private Changes Tell(Changes changes, Transfer next)
+    private Changes Notify(Changes changes, Transfer next)
     {
         if (!next.IsSent)
         {
             // A draft is nobody's but the member's.
-            return changes.Tell(it.Member!, Notice, it.Id);
+            return changes.Push(it.Member!, Notice, it.Id);
         }
 
         var nodes = new[] { it.Source, it.SourceOffice, it.Target, it.TargetOffice, next.Desk, next.Above };
@@ -543,12 +543,12 @@ internal sealed partial class TransferRules(
             .Select(static o => o.Member);
         foreach (var member in people.Append(it.Member).OfType<string>().Distinct())
         {
-            changes.Tell(member, Notice, it.Id);
+            changes.Push(member, Notice, it.Id);
         }
 
         foreach (var node in new[] { it.Source, it.Target }.OfType<string>())
         {
-            changes.TellPage(node, Notice, it.Id);
+            changes.NotifyPage(node, Notice, it.Id);
         }
 
         return changes;

@@ -119,12 +119,12 @@ internal sealed record ActivityRow(
     /// <summary>Holds only if nothing at all has changed since it was read.</summary>
     public Changes Becomes(ActivityState state) =>
         Told()
-            .TellDesk(Node)
+            .NotifyWorklist(Node)
             .Must(
                 $"update activity set state = {state}, version = version + 1 where id = {Id} and version = {Version}"
             );
 
-    private Changes Told() => new Changes().TellOpenPages(ActivityNotices.Activity, Id);
+    private Changes Told() => new Changes().NotifyOpenPages(ActivityNotices.Activity, Id);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -29,7 +29,7 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
             return (state == ActivityState.Proposed ? HostSearch.Back(row) : row.Becomes(state))
                 .Must($"update activity set reason = {awardReason ?? ""}, called_off_at = null where id = {id}")
                 .Audit(ActivityActions.Restore, row.Node, id)
-                .Then(await TellHosts(id))
+                .Then(await NotifyHosts(id))
                 .Then(
                     Record(AmendmentKind.ActivityRestored, AmendmentKind.ActivityCancelled, row)
                         .By(actor, request.Reason, now)
@@ -58,7 +58,7 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
                 .Must($"update activity set reason = '' where id = {id} and not exists ({Rooms(id)})")
                 .May($"delete from activity_host where activity = {id}")
                 .Audit(ActivityActions.WithdrawAward, row.Node, id)
-                .Then(await TellHosts(id))
+                .Then(await NotifyHosts(id))
                 .Then(record.By(actor, request.Reason, now));
         });
 
@@ -163,6 +163,6 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
         return row.DueAt is null || jurors > 0 ? ActivityState.Judging : ActivityState.Seeking;
     }
 
-    private async Task<Changes> TellHosts(string id) =>
-        (await store.HostsOf(id)).Aggregate(new Changes(), static (all, it) => all.TellDesk(it.Node));
+    private async Task<Changes> NotifyHosts(string id) =>
+        (await store.HostsOf(id)).Aggregate(new Changes(), static (all, it) => all.NotifyWorklist(it.Node));
 }

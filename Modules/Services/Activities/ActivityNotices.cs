@@ -52,7 +52,7 @@ public sealed class ActivityNotices(HubDatabase database) : IFeature, IExpiring
             );
         return (await database.Query<string>($"select id from member where id in ({candidates ?? members})")).Aggregate(
             changes,
-            (all, member) => all.Tell(member, Activity, subject)
+            (all, member) => all.Push(member, Activity, subject)
         );
     }
 

@@ -50,8 +50,8 @@ public sealed class ActivityService(
             var id = Ids.New("ac-");
             var changes = Insert(id, request.Node!, plan, actor.Member, now)
                 .Answer(id)
-                .TellDesk(request.Node!)
-                .TellOpenPages(ActivityNotices.Activity, id);
+                .NotifyWorklist(request.Node!)
+                .NotifyOpenPages(ActivityNotices.Activity, id);
             return organises
                 ? changes
                 : changes
@@ -194,8 +194,8 @@ public sealed class ActivityService(
         {
             Sql organisers = $"{row.Node}";
             changes
-                .TellOpenPages(ActivityNotices.Activity, row.Id)
-                .TellDesk(row.Node)
+                .NotifyOpenPages(ActivityNotices.Activity, row.Id)
+                .NotifyWorklist(row.Node)
                 .Then(
                     await notices.Send(
                         row.Node == node ? ActivityNews.Dissolved : ActivityNews.HostDissolved,

@@ -30,7 +30,7 @@ public sealed class DeclinedProposals(HubDatabase database) : IFeature, IAppeala
                 .May(
                     $"delete from activity_notice where subject = {decision.Id} and member = {member.Member} and news = {ActivityNews.Declined}"
                 )
-                .TellOpenPages(ActivityNotices.Activity, decision.Id)
-                .TellDesk(decision.Node)
+                .NotifyOpenPages(ActivityNotices.Activity, decision.Id)
+                .NotifyWorklist(decision.Node)
         );
 }

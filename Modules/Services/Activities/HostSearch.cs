@@ -68,7 +68,7 @@ public sealed class HostSearch(
             }
 
             var own = (await store.HostsOf(id)).FirstOrDefault(it => it.Node == unit)?.State;
-            var changes = row.Lock().TellDesk(unit).Audit(ActivityActions.Host, unit, id);
+            var changes = row.Lock().NotifyWorklist(unit).Audit(ActivityActions.Host, unit, id);
             return !row.Runs(now) ? ActivityRefusals.Over
                 : own == HostState.Agreed ? new Changes()
                 : row.State != ActivityState.Seeking
@@ -119,7 +119,7 @@ public sealed class HostSearch(
             var next =
                 row.Way == HostingWay.Rota ? await InviteNext(row, [.. all.Select(static it => it.Node)], now) : null;
             return new Changes()
-                .TellDesk(host.Node)
+                .NotifyWorklist(host.Node)
                 .Audit(ActivityActions.Decline, host.Node, id)
                 .Must(
                     $"""
@@ -208,7 +208,7 @@ public sealed class HostSearch(
 
     private async Task<Changes> Invite(ActivityRow row, string unit, DateTimeOffset now, bool byRota = false) =>
         Insert(row.Id, unit, HostState.Asked, now, byRota)
-            .TellDesk(unit)
+            .NotifyWorklist(unit)
             .Then(await notices.Send(ActivityNews.Asked, row, Hosts.Officers($"{unit}"), now));
 
     private async Task<Changes> InviteAll(ActivityRow row, Actor actor, string[] units, DateTimeOffset now)

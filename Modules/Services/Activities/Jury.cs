@@ -63,7 +63,7 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                     ? ActivityRefusals.BidDeadline
                 : added
                     .Aggregate(row.Becomes(row.State), (changes, juror) =>
-                        changes.Tell(juror, NoticeKinds.Desk, row.Node)
+                        changes.Push(juror, NoticeKinds.Desk, row.Node)
                     )
                     .Must($"update activity set due_at = {request.Until} where id = {id}")
                     .Audit(ActivityActions.Jury, row.Node, id)
@@ -86,8 +86,8 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                 || request.Marks.Any(static it => it is < 0 or > BidRules.MaxMark)
                     ? ActivityRefusals.BidMarkRange
                 : row.Lock()
-                    .TellDesk(row.Node)
-                    .Tell(actor.Member, NoticeKinds.Desk, row.Node)
+                    .NotifyWorklist(row.Node)
+                    .Push(actor.Member, NoticeKinds.Desk, row.Node)
                     .Must(
                         $"insert into activity_mark (activity, node, member, marks, at) values ({id}, {request.Unit}, {actor.Member}, {string.Join(' ', request.Marks)}, {now})"
                     );

@@ -106,8 +106,8 @@ internal sealed record ProjectRow(
             .Must(
                 $"insert into project_entry (project, seq, kind, unit, text, at) values ({Id}, {Version + 1}, {kind}, {Unit}, {text}, {now})"
             )
-            .TellOpenPages(ActivityNotices.Project, Id)
-            .TellDesk(Unit ?? Node);
+            .NotifyOpenPages(ActivityNotices.Project, Id)
+            .NotifyWorklist(Unit ?? Node);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -70,7 +70,7 @@ public sealed class ProjectAmendments(
                     where id = {id} and (select count(*) from project_place where project = {id}) <= {edit.Places}
                     """
                 )
-                .TellOpenPages(ActivityNotices.Project, id)
+                .NotifyOpenPages(ActivityNotices.Project, id)
                 .Audit(ProjectActions.Correct, row.Node, id)
                 .Then(
                     new DecisionRecord(AmendmentKind.ProjectText, id, title)

@@ -53,12 +53,12 @@ public sealed class ProjectClock(
                             workingDays.EndOf(requested, GraceDays),
                             row.Step
                         )
-                        .Then(await Tell(row, ActivityNews.ProgressAsked, now))
+                        .Then(await Notify(row, ActivityNews.ProgressAsked, now))
                 : row.Step is not null
                     ? row.Becomes(ProjectState.Overdue, ProjectEntryKind.Overdue, "", now, step: row.Step)
-                        .TellDesk(row.Node)
+                        .NotifyWorklist(row.Node)
                 : row.Becomes(ProjectState.Free, ProjectEntryKind.Freed, "", now)
-                    .Then(await Tell(row, ActivityNews.ProjectFreed, now))
+                    .Then(await Notify(row, ActivityNews.ProjectFreed, now))
             );
         });
     }
@@ -90,7 +90,7 @@ public sealed class ProjectClock(
         );
     }
 
-    internal Task<Changes> Tell(ProjectRow row, ActivityNews news, DateTimeOffset now, string why = "") =>
+    internal Task<Changes> Notify(ProjectRow row, ActivityNews news, DateTimeOffset now, string why = "") =>
         notices.Send(
             new ActivityNotice(news, row.Id, row.Title, why, now),
             Hosts.Officers($"{(news == ActivityNews.ProjectReturned ? row.Node : row.Unit ?? "")}")

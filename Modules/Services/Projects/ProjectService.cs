@@ -72,7 +72,7 @@ public sealed class ProjectService(
                     )
                     .Answer(id)
                     .Audit(ProjectActions.Offer, request.Node!, id)
-                    .TellOpenPages(ActivityNotices.Project, id)
+                    .NotifyOpenPages(ActivityNotices.Project, id)
             );
         });
 
@@ -150,7 +150,7 @@ public sealed class ProjectService(
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : row.Becomes(ProjectState.Free, ProjectEntryKind.Returned, reason, now)
                 .Audit(ProjectActions.Return, row.Unit!, id)
-                .Then(await due.Tell(row, ActivityNews.ProjectReturned, now, reason)));
+                .Then(await due.Notify(row, ActivityNews.ProjectReturned, now, reason)));
 
     public Task<Refusal?> Decide(Actor actor, string id, DecideProject request) =>
         commands.Run(actor.Member, request.RequestId, $"decide {id} {request.Free}", async now => await projects.Visible(
@@ -165,10 +165,10 @@ public sealed class ProjectService(
             : (
                 request.Free
                     ? row.Becomes(ProjectState.Free, ProjectEntryKind.Freed, reason, now)
-                        .Then(await due.Tell(row, ActivityNews.ProjectFreed, now, reason))
+                        .Then(await due.Notify(row, ActivityNews.ProjectFreed, now, reason))
                     : await RunOn(row, ProjectEntryKind.Kept, reason, now)
             )
-                .TellDesk(row.Node)
+                .NotifyWorklist(row.Node)
                 .Audit(ProjectActions.Decide, row.Node, id));
 
     public Task<Refusal?> Withdraw(Actor actor, string id, ReasonedRequest request) =>
@@ -180,13 +180,13 @@ public sealed class ProjectService(
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : row.Becomes(ProjectState.Withdrawn, ProjectEntryKind.Withdrawn, reason, now)
                 .Audit(ProjectActions.Withdraw, row.Node, id)
-                .Then(await due.Tell(row, ActivityNews.ProjectWithdrawn, now, reason)));
+                .Then(await due.Notify(row, ActivityNews.ProjectWithdrawn, now, reason)));
 
     /// <summary>The places are counted inside the transaction.</summary>
     public Task<Refusal?> Join(Actor actor, string id, JoinProject request) =>
         commands.Run(actor.Member, request.RequestId, $"join {id} {request.Joins}", async now =>
         {
-            var changes = new Changes().TellOpenPages(ActivityNotices.Project, id);
+            var changes = new Changes().NotifyOpenPages(ActivityNotices.Project, id);
             return await projects.Visible(actor, id) is not { } row ? Rulebook.NotFound
                 : !request.Joins ? changes.May($"delete from project_place where project = {id} and member = {actor.Member}")
                 : await projects.HasPlace(actor.Member, id) ? new Changes()
@@ -236,7 +236,7 @@ public sealed class ProjectService(
                 "",
                 change.At
             );
-            changes.TellOpenPages(ActivityNotices.Project, row.Id).Then(await notices.Send(notice, people));
+            changes.NotifyOpenPages(ActivityNotices.Project, row.Id).Then(await notices.Send(notice, people));
         }
 
         return changes;

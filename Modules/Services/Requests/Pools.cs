@@ -44,7 +44,7 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
                 : new Changes()
                     .Must($"update agency_service set pooled_at = {now} where id = {service}")
                     .Audit(AgencyActions.Pool, pool.Node, service)
-                    .TellDesk(pool.Node)
+                    .NotifyWorklist(pool.Node)
         );
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>

@@ -87,7 +87,7 @@ internal sealed record DutyDayRow(
     public Changes Lock() =>
         new Changes()
             .Must($"update duty_day set version = version where id = {Id} and version = {Version}")
-            .TellOpenPages(Notice, Id);
+            .NotifyOpenPages(Notice, Id);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -70,7 +70,7 @@ public sealed class DutyDays(
                     .Must($"update duty_day set entered_at = {now} where id = {id} and ({overlapping}) = 1")
                     .Audit(RotaActions.Add, node, id)
                     .Then(by.LinkUsed())
-                    .TellOpenPages(DutyDayRow.Notice, id);
+                    .NotifyOpenPages(DutyDayRow.Notice, id);
         });
 
     public Task<Refusal?> Cancel(DutyCaller by, string id, ReasonedRequest request) =>

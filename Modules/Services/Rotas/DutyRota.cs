@@ -172,7 +172,7 @@ public sealed class DutyRota(
         ];
         Sql again = $"on conflict (agency) do update set since = excluded.since";
         var changes = new Changes()
-            .TellOpenPages(DutyDayRow.Notice, node)
+            .NotifyOpenPages(DutyDayRow.Notice, node)
             .Insert($"rota_agency (agency, since)", members, static it => $"{it.Id}, {it.Since}", again);
         foreach (var day in open)
         {

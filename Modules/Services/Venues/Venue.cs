@@ -125,7 +125,7 @@ internal sealed record VenueRow(
     public Changes Lock() =>
         new Changes()
             .Must($"update venue set version = version where id = {Id} and version = {Version}")
-            .TellOpenPages(Notice, Id);
+            .NotifyOpenPages(Notice, Id);
 }
 
 [method: ExplicitConstructor]
@@ -161,8 +161,8 @@ internal sealed record BookingRow(
 
     public Changes Becomes(BookingState state, string? actorId, string reason) =>
         new Changes()
-            .TellOpenPages(VenueRow.Notice, Venue)
-            .TellDesk(Node)
+            .NotifyOpenPages(VenueRow.Notice, Venue)
+            .NotifyWorklist(Node)
             .Must(
                 $"""
                 update venue_booking set state = {state},

@@ -109,7 +109,7 @@ public sealed class VenueBookings(
                 .Then(Insert(booking, id, request.Unit!, actor.Member, purpose, times, heldUntil, now))
                 .Must($"update venue_booking set version = version where id = {booking} and ({open}) <= {MaxOpen}")
                 .Answer(booking);
-            return heldUntil is null ? changes : changes.TellDesk(venue.Node);
+            return heldUntil is null ? changes : changes.NotifyWorklist(venue.Node);
         });
 
     public Task<Refusal?> Decide(Actor actor, string id, DecideBooking request) =>
@@ -124,7 +124,7 @@ public sealed class VenueBookings(
             : row.Becomes(request.Approve ? BookingState.Booked : BookingState.Declined, actor.Member, reason)
                 .Audit(VenueActions.Decide, row.Node, row.Venue)
                 .Then(
-                    await Tell(
+                    await Notify(
                         row,
                         request.Approve ? ActivityNews.VenueApproved : ActivityNews.VenueDeclined,
                         await venues.TimesOf(id),
@@ -170,7 +170,7 @@ public sealed class VenueBookings(
         await JobTurn.Each(due, async row =>
             await commands.Run(
                 row.Becomes(BookingState.Lapsed, null, "")
-                    .Then(await Tell(row, ActivityNews.VenueLapsed, await venues.TimesOf(row.Id), "", now))
+                    .Then(await Notify(row, ActivityNews.VenueLapsed, await venues.TimesOf(row.Id), "", now))
             )
         );
     }
@@ -233,7 +233,7 @@ public sealed class VenueBookings(
         );
         return row.Member == actor.Member
             ? changes
-            : changes.Then(await Tell(row, ActivityNews.VenueCancelled, lost, reason, now));
+            : changes.Then(await Notify(row, ActivityNews.VenueCancelled, lost, reason, now));
     }
 
     private TimeRange[]? TimesOf(BookVenue request, DateTimeOffset now)
@@ -307,7 +307,7 @@ public sealed class VenueBookings(
             ).ToLookup(static it => it.Venue, static it => new TimeRange(it.From, it.To));
     }
 
-    private Task<Changes> Tell(
+    private Task<Changes> Notify(
         BookingRow row,
         ActivityNews news,
         IReadOnlyList<TimeRange> times,

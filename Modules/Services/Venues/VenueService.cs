@@ -49,7 +49,7 @@ public sealed class VenueService(
                 : Insert(id, request.Node!, plan)
                     .Answer(id)
                     .Audit(VenueActions.Save, request.Node!, id)
-                    .TellOpenPages(VenueRow.Notice, id)
+                    .NotifyOpenPages(VenueRow.Notice, id)
             );
         });
 
@@ -61,7 +61,7 @@ public sealed class VenueService(
                 ? Rulebook.NotFound
             : Clean(request.Plan) is not { } plan ? VenueRefusals.Plan
             : request.Version != row.Version ? VenueRefusals.Changed
-            : Update(row, plan).Audit(VenueActions.Save, row.Node, id).TellOpenPages(VenueRow.Notice, id));
+            : Update(row, plan).Audit(VenueActions.Save, row.Node, id).NotifyOpenPages(VenueRow.Notice, id));
 
     /// <summary>Cancels what is booked for those days in the same commit. Other closures stay.</summary>
     public Task<Refusal?> Close(Actor actor, string id, CloseVenue request) =>

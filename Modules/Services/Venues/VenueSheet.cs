@@ -141,7 +141,7 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
                 : changes
                     .Answer($"{now.Changed}")
                     .Audit(VenueActions.Import, node, $"{system}")
-                    .TellOpenPages(VenueRow.Notice, node);
+                    .NotifyOpenPages(VenueRow.Notice, node);
         });
         return (
             refusal,

@@ -35,7 +35,7 @@ public sealed class RefusedStints(HubDatabase database) : IFeature, IAppealable
                     """
                 )
                 .May($"delete from activity_notice where member = {member.Member} and subject = {decision.Id}")
-                .Tell(member.Member, ActivityNotices.Activity, decision.Id)
-                .TellDesk(decision.Node)
+                .Push(member.Member, ActivityNotices.Activity, decision.Id)
+                .NotifyWorklist(decision.Node)
         );
 }

@@ -97,7 +97,7 @@ public sealed class Stints(
                 : await database.First<long>(waiting) >= MaxReported ? StintRefusals.StintsOpen
                 : Insert(id, actor.Member, request.Host!, facts, null, now)
                     .Must($"update stint set at = at where id = {id} and ({waiting}) <= {MaxReported}")
-                    .TellDesk(request.Host!);
+                    .NotifyWorklist(request.Host!);
         });
 
     public Task<Refusal?> Enter(Actor actor, EnterStints request) =>
@@ -216,7 +216,7 @@ public sealed class Stints(
     private static Changes Becomes(Stint stint, StintState state) =>
         new Changes()
             .Must($"update stint set state = {state} where id = {stint.Id} and state = {stint.State}")
-            .TellDesk(stint.Host);
+            .NotifyWorklist(stint.Host);
 
     private static Sql Same(string host, StintFacts facts) =>
         $"host = {host} and day = {facts.Day} and work = {facts.Work} and state in ('Reported', 'Confirmed')";

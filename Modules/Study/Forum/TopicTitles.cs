@@ -47,7 +47,7 @@ public sealed class TopicTitles(CommandRunner commands, HubDatabase database, To
             var record = new DecisionRecord(AmendmentKind.TopicTitle, id, title) { Was = was, Members = [author] };
             return new Changes()
                 .Must($"update forum_topic set title = {title} where id = {id} and title = {was}")
-                .TellOpenPages(Topic.Notice, "")
+                .NotifyOpenPages(Topic.Notice, "")
                 .Then(record.By(actor, request.Reason, now));
         });
 

@@ -50,7 +50,7 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
                         on conflict do nothing
                         """
                     )
-                    .TellOpenPages(Topic.Notice, "")
+                    .NotifyOpenPages(Topic.Notice, "")
                     .Answer(id);
         });
 

@@ -27,7 +27,7 @@ public sealed class DeclinedLessons(HubDatabase database) : IFeature, IAppealabl
                 .Must(
                     $"update lesson_review set state = {LessonReviewState.Waiting}, at = {now} where lesson = {decision.Id} and node = {decision.Node} and state = {LessonReviewState.Declined}"
                 )
-                .Tell(member.Member, LessonRules.Notice, decision.Id)
-                .TellDesk(decision.Node)
+                .Push(member.Member, LessonRules.Notice, decision.Id)
+                .NotifyWorklist(decision.Node)
         );
 }

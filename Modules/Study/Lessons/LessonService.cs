@@ -92,7 +92,7 @@ public sealed class LessonService(
                 changes.Then(await Offer(id, node, now));
             }
 
-            return changes.Then(await Announce(id, branch)).Tell(actor.Member, LessonRules.Notice, id);
+            return changes.Then(await Announce(id, branch)).Push(actor.Member, LessonRules.Notice, id);
         });
 
     public async Task<Refusal?> Review(Actor actor, string id, ReviewLesson request)
@@ -113,7 +113,7 @@ public sealed class LessonService(
                             now
                         )
                     )
-                    .Tell(actor.Member, LessonRules.Notice, id)
+                    .Push(actor.Member, LessonRules.Notice, id)
         );
         await points.Settle();
         return refusal;
@@ -140,8 +140,8 @@ public sealed class LessonService(
                     )
                     .Then(await Announce(id, lesson.Node))
                     .Audit(LessonActions.Withdraw, lesson.Node, id)
-                    .Tell(lesson.Member, LessonRules.Notice, id)
-                    .Tell(actor.Member, LessonRules.Notice, id);
+                    .Push(lesson.Member, LessonRules.Notice, id)
+                    .Push(actor.Member, LessonRules.Notice, id);
         });
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
@@ -165,7 +165,7 @@ public sealed class LessonService(
             )
         )
         {
-            changes.Tell(officer, LessonRules.Notice, lesson);
+            changes.Push(officer, LessonRules.Notice, lesson);
         }
 
         return changes;
@@ -183,7 +183,7 @@ public sealed class LessonService(
                 where n.id = {node} or (n.parent = {node} and n.kind = 'Group') limit {Paging.Max}
                 """
             )
-        ).Aggregate(new Changes(), (changes, member) => changes.Tell(member, LessonRules.Notice, lesson));
+        ).Aggregate(new Changes(), (changes, member) => changes.Push(member, LessonRules.Notice, lesson));
 
     private static Approval ApprovalOf(Lesson lesson, string node) =>
         new(Flow.Lesson, LessonRefusals.Own)
@@ -196,7 +196,7 @@ public sealed class LessonService(
     {
         var changes = new Changes()
             .Audit(release ? LessonActions.Release : LessonActions.Decline, node, lesson.Id)
-            .Tell(lesson.Member, LessonRules.Notice, lesson.Id)
+            .Push(lesson.Member, LessonRules.Notice, lesson.Id)
             .Must(
                 $"""
                 insert into lesson_review (lesson, node, state, at)

@@ -101,7 +101,7 @@ public sealed class LessonShares(
         var times = listener.Times + (isSharer && !wasSharer ? 1 : 0);
         DateTimeOffset? since = isSharer ? listener.SharerAt ?? now : null;
         var changes = new Changes()
-            .Tell(member, LessonRules.Notice, lesson.Id)
+            .Push(member, LessonRules.Notice, lesson.Id)
             .Must(
                 $"""
                 insert into lesson_listener (lesson, member, version, played, times, first_at, sharer_at)
@@ -116,7 +116,7 @@ public sealed class LessonShares(
             ? changes
             : changes
                 .Then(await points.Shared(lesson, member, times, takenBack: wasSharer, now))
-                .Tell(lesson.Member, LessonRules.Notice, lesson.Id);
+                .Push(lesson.Member, LessonRules.Notice, lesson.Id);
     }
 
     private async Task<Listener> Load(string lesson, string member) =>

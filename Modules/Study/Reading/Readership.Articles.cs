@@ -38,7 +38,7 @@ public sealed partial class Readership
                     ? StudyRefusals.Articles
                 : new Changes()
                     .Audit(StudyActions.Article, request.Id!, node.Id)
-                    .TellPage(node.Id, StudyService.Notice, request.Id!)
+                    .NotifyPage(node.Id, StudyService.Notice, request.Id!)
                     .Must(
                         $"""
                         insert into study_item (id, node, col, stage, revision, title, body, author, source, link,

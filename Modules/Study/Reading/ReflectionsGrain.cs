@@ -58,11 +58,11 @@ internal sealed class ReflectionsGrain(
 
     public ValueTask Publish(ReflectionThread state, Draft draft)
     {
-        draft.TellMembers(GrainFactory);
+        draft.NotifyMembers(GrainFactory);
         // A flag makes no entry, so nobody notices it.
         if (RoomId.IsTopic(Id) && draft.Entries.Count > 0)
         {
-            GrainFactory.Tell(MemberTelling.OpenPages, new Notice(Topic.Notice, ""));
+            GrainFactory.Notify(MemberNotifications.OpenPages, new Notice(Topic.Notice, ""));
         }
 
         return ValueTask.CompletedTask;

@@ -66,7 +66,7 @@ public sealed class StudyAmendments(CommandRunner commands, HubDatabase database
                     .Must($"delete from {taken}")
                     .May($"insert into study_place_left (item, node) values ({item}, {node}) on conflict do nothing")
                     .Audit(StudyActions.GiveBack, node, item)
-                    .TellPage(node, StudyService.Notice, item)
+                    .NotifyPage(node, StudyService.Notice, item)
                     .Then(Seen($"{item}"));
         });
 

@@ -68,7 +68,7 @@ public sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase data
             foreach (var member in above)
             {
                 changes
-                    .Tell(member, StudyService.Notice, item)
+                    .Push(member, StudyService.Notice, item)
                     .May(
                         InboxLines.AddFor(
                             member,

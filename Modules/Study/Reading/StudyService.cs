@@ -205,7 +205,7 @@ public sealed class StudyService(
             );
         changes
             .May($"insert into study_writer (item, member) values ({id}, {actor.Member}) on conflict do nothing")
-            .TellPage(node, Notice, id);
+            .NotifyPage(node, Notice, id);
         var recalls = item?.At > now;
         refusal = await commands.Run(recalls ? Recall(changes, id) : changes, actor.Member);
         if (recalls)
@@ -240,7 +240,7 @@ public sealed class StudyService(
             var needed = await Reviewers(item.Node, item.Kind);
             return approval.Check(actor) is { } refusal ? refusal
                 : isLast
-                    ? (await Publish(item, actor, now, urgent: null)).Then(await TellWriters(item, actor, now, why: null))
+                    ? (await Publish(item, actor, now, urgent: null)).Then(await NotifyWriters(item, actor, now, why: null))
                 // If another approval arrives first and makes this one the last, it is decided again and releases the item.
                 : Change(item, StudyActions.Approve)
                     .Must(
@@ -279,8 +279,8 @@ public sealed class StudyService(
             return StudyRules.AuthorizeOversee(actor, item.Path) is { } refusal ? refusal
                 : item.Stage != StudyStage.Review && !(ends && item.Stage == StudyStage.Writing) ? StudyRefusals.Stage
                 : why is null ? StudyRefusals.Reason
-                : TellAuthor(Change(item, StudyActions.Return), item)
-                    .Then(await TellWriters(item, actor, now, why))
+                : NotifyAuthor(Change(item, StudyActions.Return), item)
+                    .Then(await NotifyWriters(item, actor, now, why))
                     .Must(
                         $"""
                         update study_item set stage = {(ends ? StudyStage.Refused : StudyStage.Writing)},
@@ -301,7 +301,7 @@ public sealed class StudyService(
                 : item.Version == 0 ? StudyRefusals.Stage
                 : why is null ? StudyRefusals.Reason
                 : Seen(
-                    TellAuthor(Change(item, StudyActions.Withdraw), item)
+                    NotifyAuthor(Change(item, StudyActions.Withdraw), item)
                         .Must(
                             $"update study_item set withdrawn_at = {now}, withdrawn_why = {why}, version = version + 1 where id = {id} and withdrawn_at is null"
                         )
@@ -397,7 +397,7 @@ public sealed class StudyService(
                     ? StudyRefusals.Policy
                 : new Changes()
                     .Audit(StudyActions.Policy, node.Id, $"{edit.Reviewers}")
-                    .TellPage(node.Id, Notice, node.Id)
+                    .NotifyPage(node.Id, Notice, node.Id)
                     .Must(
                         $"""
                         insert into study_policy (node, reviewers) values ({node.Id}, {edit.Reviewers})
@@ -681,7 +681,7 @@ public sealed class StudyService(
             changes.May(StudyAudience.Call(item.Id, item.Node, item.Path, now));
         }
 
-        return Seen(TellAuthor(Quiz.Release(changes, item.Id, item.Questions), item), item.Id);
+        return Seen(NotifyAuthor(Quiz.Release(changes, item.Id, item.Questions), item), item.Id);
     }
 
     /// <summary>Takes back a release that has not appeared yet. The edited text needs a release of its own.</summary>
@@ -746,7 +746,7 @@ public sealed class StudyService(
     }
 
     private static Changes Change(WorkingItem item, string action) =>
-        new Changes().Audit(action, item.Id, item.Node).TellPage(item.Node, Notice, item.Id);
+        new Changes().Audit(action, item.Id, item.Node).NotifyPage(item.Node, Notice, item.Id);
 
     /// <summary>Readers see a difference: every web node looks again.</summary>
     private static Changes Seen(Changes changes, string item) =>
@@ -755,7 +755,7 @@ public sealed class StudyService(
             .Must($"update study_item set changed = (select version from study_state where id = 1) where id = {item}");
 
     /// <param name="why">Why it is sent back; null if it is released.</param>
-    private async Task<Changes> TellWriters(WorkingItem item, Actor actor, DateTimeOffset now, string? why)
+    private async Task<Changes> NotifyWriters(WorkingItem item, Actor actor, DateTimeOffset now, string? why)
     {
         var title = item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body);
         var notice = new FlowNotice(Flow.Article, why is null, title, "/study/articles") { Note = why };
@@ -765,8 +765,8 @@ public sealed class StudyService(
             .Then((notice with { Page = "/org/study" }).Send(writers.Where(it => it != item.Member), actor.Member, now));
     }
 
-    private static Changes TellAuthor(Changes changes, WorkingItem item) =>
-        item.Member is { } member ? changes.Tell(member, Notice, item.Id) : changes;
+    private static Changes NotifyAuthor(Changes changes, WorkingItem item) =>
+        item.Member is { } member ? changes.Push(member, Notice, item.Id) : changes;
 
     /// <summary>Who may take the next step finds it on their desk.</summary>
     internal async Task<Changes> Told(Changes changes, WorkingItem item)
@@ -781,7 +781,7 @@ public sealed class StudyService(
             )
         )
         {
-            changes.Tell(member, Notice, item.Id);
+            changes.Push(member, Notice, item.Id);
         }
 
         return changes;

@@ -140,7 +140,7 @@ public sealed class BranchHours(
             : Approval.Bars(actor, member) ? TrainingRefusals.Own
             : new Changes()
                 .Audit(TrainingActions.Exempt, member)
-                .Tell(member, TrainingNotices.Changed, node)
+                .Push(member, TrainingNotices.Changed, node)
                 .Must(
                     $"""
                     insert into training_exemption (member, year, ground, at)

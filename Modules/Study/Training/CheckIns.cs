@@ -121,7 +121,7 @@ public sealed class CheckIns(
                 $"insert into training_check_in (class, member, nth, at, entered_by) values ({row.Id}, {member}, {nth}, {now}, {officer}) on conflict do nothing"
             )
             .May(await certificates.IssueIfEarned(row.Id, member, now))
-            .Tell(member, TrainingNotices.Changed, row.Id)
+            .Push(member, TrainingNotices.Changed, row.Id)
             .Then(await notices.RefreshDesk(row.Id));
 
     private async Task<Changes> Undo(string id, string member, int nth)
@@ -134,7 +134,7 @@ public sealed class CheckIns(
                 .Must($"{Enrolments.KeepsPlace(id, member)} and not exists ({certificate})")
                 .May($"delete from training_check_in where class = {id} and member = {member} and nth = {nth}")
                 .Audit(TrainingActions.UndoCheckIn, member, id)
-                .Tell(member, TrainingNotices.Changed, id)
+                .Push(member, TrainingNotices.Changed, id)
                 .Then(await notices.RefreshDesk(id));
     }
 }

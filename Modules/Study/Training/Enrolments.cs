@@ -21,7 +21,7 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
                 ? Rulebook.NotFound
             : !row.IsOpen(now) ? TrainingRefusals.Closed
             : row.Lock()
-                .Tell(actor.Member, TrainingNotices.Changed, id)
+                .Push(actor.Member, TrainingNotices.Changed, id)
                 .Then(await notices.RefreshDesk(id))
                 .May(
                     $"""
@@ -89,7 +89,7 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
                 .May(
                     $"delete from training_notice where member = {member} and subject = {row.Id} and kind = {TrainingNoticeKind.Placed}"
                 )
-                .Tell(member, TrainingNotices.Changed, row.Id)
+                .Push(member, TrainingNotices.Changed, row.Id)
                 .Then(await MoveUp(row.Id, now));
     }
 

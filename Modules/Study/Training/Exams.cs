@@ -75,7 +75,7 @@ public sealed class Exams(
             return attempts is [.., { Score: null }] ? new Changes()
                 : await ValidateStart(row, actor.Member, attempts, now) is { } refusal ? refusal
                 : row.Lock()
-                    .Tell(actor.Member, TrainingNotices.Changed, id)
+                    .Push(actor.Member, TrainingNotices.Changed, id)
                     .Must(
                         $"""
                         insert into training_attempt (class, member, nth, started_at, ends_at, answers)
@@ -208,7 +208,7 @@ public sealed class Exams(
                 $"update training_attempt set score = {score}, ends_at = {at} where {attempt.IsRunning} and answers = {attempt.Answers}"
             )
             .May(await certificates.IssueIfEarned(attempt.Class, attempt.Member, at))
-            .Tell(attempt.Member, TrainingNotices.Changed, attempt.Class)
+            .Push(attempt.Member, TrainingNotices.Changed, attempt.Class)
             .Then(await notices.RefreshDesk(attempt.Class));
     }
 

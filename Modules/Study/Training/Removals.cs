@@ -58,5 +58,5 @@ public sealed class Removals(HubDatabase database) : IFeature, IAppealable
     private static Changes Lock(Decision decision, string member) =>
         new Changes()
             .Must($"update training_class set version = version where id = {decision.Id}")
-            .Tell(member, TrainingNotices.Changed, decision.Id);
+            .Push(member, TrainingNotices.Changed, decision.Id);
 }

@@ -34,12 +34,12 @@ public sealed class Revocations(HubDatabase database) : IFeature, IAppealable
                 .May(
                     $"delete from training_notice where member = {member.Member} and subject = {decision.Id} and kind = {TrainingNoticeKind.Revoked}"
                 )
-                .Tell(member.Member, TrainingNotices.Changed, decision.Id)
+                .Push(member.Member, TrainingNotices.Changed, decision.Id)
         );
 
     public Changes Redo(Decision decision, string member, DateTimeOffset now) =>
         new Changes()
-            .Tell(member, TrainingNotices.Changed, decision.Id)
+            .Push(member, TrainingNotices.Changed, decision.Id)
             .May(
                 $"""
                 update training_certificate set revoked_at = {decision.At}, revoke_reason = {decision.Reason},

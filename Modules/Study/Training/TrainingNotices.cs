@@ -33,7 +33,7 @@ public sealed class TrainingNotices(HubDatabase database) : IFeature
         );
 
     internal static Changes Send(TrainingNoticeKind kind, string subject, string member, DateTimeOffset now) =>
-        Store(kind, subject, $"{member}", now).Tell(member, Changed, subject);
+        Store(kind, subject, $"{member}", now).Push(member, Changed, subject);
 
     internal async Task<Changes> SendAll(TrainingNoticeKind kind, string subject, Sql members, DateTimeOffset now) =>
         Store(kind, subject, members, now).Then(await Refresh(subject, members));
@@ -71,7 +71,7 @@ public sealed class TrainingNotices(HubDatabase database) : IFeature
 
     internal async Task<Changes> Refresh(string subject, Sql members, string kind = Changed) =>
         (await database.Query<string>(members)).Aggregate(new Changes(), (changes, member) =>
-            changes.Tell(member, kind, subject)
+            changes.Push(member, kind, subject)
         );
 
     private static Sql OfficersAlong(string path, string[] roles) =>

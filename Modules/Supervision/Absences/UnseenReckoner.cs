@@ -85,7 +85,7 @@ public sealed class UnseenReckoner(HubDatabase database, HubCalendar calendar) :
         );
         foreach (var row in changed.Concat(gone).Where(it => it.LineAt <= now))
         {
-            changes.Tell(row.Member, PersonalDuties.Notice, row.Member);
+            changes.Push(row.Member, PersonalDuties.Notice, row.Member);
         }
 
         return changed.Concat(gone).Select(static it => it.Node);

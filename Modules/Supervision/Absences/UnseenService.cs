@@ -141,9 +141,9 @@ public sealed class UnseenService(
 
     private static Changes Changed(string member, string branch) =>
         new Changes()
-            .Tell(member, PersonalDuties.Notice, member)
-            .TellPage(branch, DutyReckoner.Notice, branch)
-            .TellDesk(branch);
+            .Push(member, PersonalDuties.Notice, member)
+            .NotifyPage(branch, DutyReckoner.Notice, branch)
+            .NotifyWorklist(branch);
 
     // Answers are numbered, so of two at once the second is decided again.
     private async Task<Changes> Record(

@@ -53,7 +53,7 @@ public sealed class AssessmentReopening(
             return await IsModelSince(id, at, now)
                 ? AssessmentRefusals.ModelSince
                 : Oversight
-                    .Tell([id], actor.Member)
+                    .Notify([id], actor.Member)
                     .Must($"delete from assessment where {key} and confirmed_at = {at}")
                     .Audit(AssessmentActions.Reopen, id, period.Id)
                     .Then(await TakeBackRise(actor, id, period, at, now))
@@ -89,6 +89,6 @@ public sealed class AssessmentReopening(
             : stars[^1].Stars != stars[rise].Stars ? AssessmentRefusals.StarsSince
             : new Changes()
                 .Must(AssessmentService.Starred(node, stars[^1].Version + 1, before, period, null, actor.Member, now))
-                .TellPage(node, "organisation", node);
+                .NotifyPage(node, "organisation", node);
     }
 }

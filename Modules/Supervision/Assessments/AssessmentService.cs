@@ -64,7 +64,7 @@ public sealed class AssessmentService(
             return refusal is not null
                 ? refusal
                 : Oversight
-                    .Tell([id], actor.Member)
+                    .Notify([id], actor.Member)
                     .Audit(AssessmentActions.Judge, id, period.Id)
                     .Must(
                         $"""
@@ -105,7 +105,7 @@ public sealed class AssessmentService(
             }
 
             var changes = Oversight
-                .Tell([.. rows.Select(static it => it.Id)], actor.Member)
+                .Notify([.. rows.Select(static it => it.Id)], actor.Member)
                 .Audit(AssessmentActions.Confirm, id, $"{period.Id} {rows.Length}");
             foreach (var (row, it) in rows.Zip((await queries.Assess(node!, rows, period, exact: true)).All))
             {
@@ -116,7 +116,7 @@ public sealed class AssessmentService(
                 {
                     changes
                         .Must(Starred(row.Id, row.StarVersion + 1, it.Earned!.Value, period, null, actor.Member, now))
-                        .TellPage(row.Id, "organisation", row.Id);
+                        .NotifyPage(row.Id, "organisation", row.Id);
                 }
             }
 
@@ -128,7 +128,7 @@ public sealed class AssessmentService(
                 is not { } node
                 ? Rulebook.NotFound
             : Rights.AuthorizeSuperior(actor, node.Path) is { } refusal ? refusal
-            : Oversight.Tell([id], actor.Member).May(Settled(id)).Audit(AssessmentActions.Decline, id));
+            : Oversight.Notify([id], actor.Member).May(Settled(id)).Audit(AssessmentActions.Decline, id));
 
     public static Sql Confirmed(
         string node,

@@ -102,7 +102,7 @@ public sealed class AuditAmendments(
                             now
                         )
                     )
-                    .TellPage(node, "organisation", node);
+                    .NotifyPage(node, "organisation", node);
         });
 
     /// <summary>The auditor cannot bring back a finding that the level above has withdrawn on a dispute.</summary>
@@ -113,7 +113,7 @@ public sealed class AuditAmendments(
                 && (closing != FindingStep.Withdraw || !sides.HasFlag(AuditSides.Auditor));
 
     private static Changes Told(Actor actor, BranchAudit audit, string action, string detail) =>
-        Oversight.Tell([audit.Node], audit.Auditor, actor.Member).Audit(action, audit.Node, detail);
+        Oversight.Notify([audit.Node], audit.Auditor, actor.Member).Audit(action, audit.Node, detail);
 
     private static DecisionRecord Note(AmendmentKind kind, BranchAudit audit, string what) =>
         new(kind, audit.Id, what) { Node = audit.Node };

@@ -52,7 +52,7 @@ public sealed class BranchAuditService(
             return refusal is not null
                 ? refusal
                 : told.Append(request.Auditor!)
-                    .Aggregate(Oversight.Tell([id], request.Auditor!), (all, member) =>
+                    .Aggregate(Oversight.Notify([id], request.Auditor!), (all, member) =>
                         all.May(new Word(member, Urgency.Digest, now, AuditNoticeTarget.Kind).Line)
                     )
                     .Must(Announced(audit, id, request.Auditor!, request.Day!.Value, actor.Member, now))
@@ -71,7 +71,7 @@ public sealed class BranchAuditService(
             : await audits.AuthorizeAuditor(actor, node, request.Auditor) is { } refusal ? refusal
             : new Changes()
                 .Must($"update branch_audit set auditor = {request.Auditor} where id = {id}")
-                .Tell(request.Auditor!, Oversight.Notice, audit.Node));
+                .Push(request.Auditor!, Oversight.Notice, audit.Node));
 
     public Task<Refusal?> Cancel(Actor actor, string id, EndAudit request) =>
         Run(actor, id, request.RequestId, BranchAuditActions.Cancel, (audit, sides, now) => Task.FromResult(
@@ -244,7 +244,7 @@ public sealed class BranchAuditService(
         );
         return new Changes()
             .Audit(AssessmentActions.StarTaken, finding.Node, finding.Id)
-            .TellPage(finding.Node, "organisation", finding.Node)
+            .NotifyPage(finding.Node, "organisation", finding.Node)
             .Must(
                 AssessmentService.Starred(
                     finding.Node,
@@ -282,7 +282,7 @@ public sealed class BranchAuditService(
             await audits.Open(actor, id) is not var (audit, sides)
                 ? Rulebook.NotFound
                 : Oversight
-                    .Tell([audit.Node], audit.Auditor, actor.Member)
+                    .Notify([audit.Node], audit.Auditor, actor.Member)
                     .Audit(action, audit.Node, detail.Length > 0 ? detail : id)
                     .Then(await decide(audit, sides, now))
         );

@@ -45,11 +45,11 @@ public sealed class Oversight(HubDatabase database) : IFeature
         await Node(id) is { } node && Reads(actor, node.Path) ? node : null;
 
     /// <summary>Tells the officers of these nodes and of the level above each, and <paramref name="others"/>.</summary>
-    public static Changes Tell(string[] nodes, params IEnumerable<string> others) =>
+    public static Changes Notify(string[] nodes, params IEnumerable<string> others) =>
         others
             .Distinct()
             .Aggregate(
-                nodes.Distinct().Aggregate(new Changes(), static (all, node) => all.TellDesk(node)),
-                (all, member) => all.Tell(member, Notice, nodes[0])
+                nodes.Distinct().Aggregate(new Changes(), static (all, node) => all.NotifyWorklist(node)),
+                (all, member) => all.Push(member, Notice, nodes[0])
             );
 }

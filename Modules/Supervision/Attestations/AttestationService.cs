@@ -109,7 +109,7 @@ public sealed class AttestationService(
         return await database.First<long>(same) > 0 || await database.First<long>(waiting) >= MaxWaiting
             ? AttestationRefusals.Waiting
             : Parties
-                .Tell(await parties.Secretaries(path, now), id)
+                .Notify(await parties.Secretaries(path, now), id)
                 .Audit(AttestationActions.Ask, node, id)
                 .Must(
                     $"update enterprise set node = node where id = {enterprise} and ({same}) = 0 and ({waiting}) < {MaxWaiting}"
@@ -156,8 +156,8 @@ public sealed class AttestationService(
     {
         async Task<Changes> Told(Attestation it, AttestationParty party, string who, DateTimeOffset now) =>
             Parties
-                .Tell(await parties.Secretaries(it.Path, now), id)
-                .TellDesk(it.Node)
+                .Notify(await parties.Secretaries(it.Path, now), id)
+                .NotifyWorklist(it.Node)
                 .Then(await decide(it, party, who, now));
 
         return actor is null

@@ -113,7 +113,7 @@ public sealed class BulletinService(
             ? Rulebook.NotFound
             : await commands.Run(
                 Told(new Changes(), row)
-                    .Tell(actor.Member, Notice, id)
+                    .Push(actor.Member, Notice, id)
                     .May(
                         $"update bulletin_name set agreed = {request.Agreed} where bulletin = {id} and member = {actor.Member}"
                     ),
@@ -141,7 +141,7 @@ public sealed class BulletinService(
             )
         )
         {
-            changes.Tell(person.Member, Notice, row.Id);
+            changes.Push(person.Member, Notice, row.Id);
             changes
                 .May(new Word(person.Member, Urgency.Soon, now, BulletinNoticeTarget.Kind).Line)
                 .May(
@@ -157,7 +157,7 @@ public sealed class BulletinService(
     }
 
     private static Changes Told(Changes changes, BulletinRow row) =>
-        changes.TellDesk(row.Node).TellPage(row.Node, Notice, row.Id);
+        changes.NotifyWorklist(row.Node).NotifyPage(row.Node, Notice, row.Id);
 
     private static string NameOf(Period period) =>
         period.Cycle switch

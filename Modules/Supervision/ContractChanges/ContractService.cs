@@ -54,7 +54,7 @@ public sealed class ContractService(
             : it.State != ContractState.Open ? ContractRefusals.Answered
             : Texts.Read(() => request.Text, required: request.Objects) is not { } text ? ContractRefusals.Answer
             : Parties
-                .Tell([actor.Member, .. await parties.Above(it.Path, it.Member, now)], id)
+                .Notify([actor.Member, .. await parties.Above(it.Path, it.Member, now)], id)
                 .Then(it.Member is null ? new Changes() : Parties.Call(it.Member, id, now))
                 .Audit(request.Objects ? ContractActions.Objection : ContractActions.Acknowledge, it.Node, id)
                 .Must(
@@ -89,7 +89,7 @@ public sealed class ContractService(
                 : it.State == ContractState.Open ? AmendmentRefusals.Nothing
                 : await database.First<long>(ended) > 0 ? ContractRefusals.PostEnded
                 : Parties
-                    .Tell([actor.Member, it.Member, .. await parties.Above(it.Path, it.Member, now)], id)
+                    .Notify([actor.Member, it.Member, .. await parties.Above(it.Path, it.Member, now)], id)
                     .Audit(ContractActions.Reopen, it.Node, id)
                     .Must(
                         $"""
@@ -207,7 +207,7 @@ public sealed class ContractService(
         return await database.First<long>(same) > 0 ? ContractRefusals.Filed
             : await database.First<long>(open) >= MaxOpen ? ContractRefusals.ContractsOpen
             : Parties
-                .Tell([member, .. await parties.Above(path, member, now)], id)
+                .Notify([member, .. await parties.Above(path, member, now)], id)
                 .Audit(ContractActions.File, node, id)
                 .Must($"update node set name = name where id = {node} and ({same}) = 0 and ({open}) < {MaxOpen}")
                 .Must(

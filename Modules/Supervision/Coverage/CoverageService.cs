@@ -265,7 +265,7 @@ public sealed class CoverageService(
         {
             var place = await organisation.Node(targets.Key, default);
             var ratios = place is null ? [] : (await Ratios(place)).Ratios;
-            var changes = new Changes().TellPage(targets.Key, "coverage", targets.Key);
+            var changes = new Changes().NotifyPage(targets.Key, "coverage", targets.Key);
             foreach (var target in targets)
             {
                 // A node that is gone, or a period that is over, is measured no more.
@@ -441,7 +441,7 @@ public sealed class CoverageService(
             var place = await organisation.Node(node, default);
             return Validate(actor, place, action) is { } refusal
                 ? refusal
-                : (await decide(place!, now)).Audit(action, node, id!).Answer(id!).TellPage(node, "coverage", node);
+                : (await decide(place!, now)).Audit(action, node, id!).Answer(id!).NotifyPage(node, "coverage", node);
         });
 
     // To a stranger the node is not there.

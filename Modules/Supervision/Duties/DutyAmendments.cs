@@ -106,7 +106,7 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
                 : new Changes()
                     .Must($"update duty set reason = null, reason_by = null where {missed} and reason = {was}")
                     .Audit(DutyActions.WithdrawReason, node.Id, $"{duty} {period} {was}")
-                    .TellPage(node.Id, DutyReckoner.Notice, node.Id)
+                    .NotifyPage(node.Id, DutyReckoner.Notice, node.Id)
                     .Then((note with { Word = was }).By(actor, request.Reason, now));
         });
 

@@ -77,7 +77,7 @@ public sealed class DutyReckoner(
             .ToHashSet();
         foreach (var node in nodes.Where(it => told.Contains(it.Id)))
         {
-            changes.TellPage(node.Id, Notice, node.Id);
+            changes.NotifyPage(node.Id, Notice, node.Id);
         }
 
         foreach (
@@ -87,7 +87,7 @@ public sealed class DutyReckoner(
                 .DistinctBy(static it => it.officer)
         )
         {
-            changes.Tell(officer, Notice, node).Tell(officer, NoticeKinds.Desk, node);
+            changes.Push(officer, Notice, node).Push(officer, NoticeKinds.Desk, node);
         }
 
         return changes.Then(MissedNotices.Of(nodes, changed, leaders, calendar, now));

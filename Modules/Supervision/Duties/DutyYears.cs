@@ -293,8 +293,8 @@ select min(at) from (select created_at as at from node where id = {node.Id}
                         $"update duty set reason = {reason}, reason_by = {actor.Member} where {missed} and reason is null"
                     )
                     .Audit(DutyActions.Reason, node.Id, $"{request.Duty} {request.Period} {reason}")
-                    .TellPage(node.Id, DutyReckoner.Notice, node.Id)
-                    .TellDesk(node.Id);
+                    .NotifyPage(node.Id, DutyReckoner.Notice, node.Id)
+                    .NotifyWorklist(node.Id);
         });
 
     private static bool Owes(NodeKind kind, DutyRule rule) =>

@@ -179,7 +179,7 @@ public sealed class PersonalDuties(
             )
                 is var (node, officer, day, forYear)
                 ? Changed(node, actor.Member, forYear ?? day.Year)
-                    .Tell(officer, Notice, officer)
+                    .Push(officer, Notice, officer)
                     .Audit(DutyActions.Deny, actor.Member)
                     .May($"update talk set denied_at = {now} where id = {id} and denied_at is null")
                 : Rulebook.NotFound
@@ -230,8 +230,8 @@ public sealed class PersonalDuties(
     internal static Changes Changed(string branch, string member, int? year = null) =>
         new Changes()
             .TouchDuties(branch, year)
-            .Tell(member, Notice, member)
-            .TellPage(branch, DutyReckoner.Notice, branch);
+            .Push(member, Notice, member)
+            .NotifyPage(branch, DutyReckoner.Notice, branch);
 
     private async Task<Refusal?> CheckTalk(
         Actor actor,

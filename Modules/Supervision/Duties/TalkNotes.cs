@@ -46,6 +46,6 @@ public sealed class TalkNotes(CommandRunner commands, HubDatabase database) : IF
             return new Changes()
                 .Must($"update talk set note = {note} where id = {id} and coalesce(note, '') = {stored}")
                 .Audit(DutyActions.TalkNote, member)
-                .Tell(member, PersonalDuties.Notice, member);
+                .Push(member, PersonalDuties.Notice, member);
         });
 }

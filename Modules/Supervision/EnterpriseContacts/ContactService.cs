@@ -137,7 +137,7 @@ public sealed class ContactService(
         );
 
     private static Changes Change(string action, Enterprise enterprise, string contact) =>
-        new Changes().Audit(action, enterprise.Id, contact).TellDesk(enterprise.Node);
+        new Changes().Audit(action, enterprise.Id, contact).NotifyWorklist(enterprise.Node);
 }
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>

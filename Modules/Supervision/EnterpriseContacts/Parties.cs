@@ -23,14 +23,14 @@ public sealed class Parties(OfficeService offices, Responsible responsible) : IF
 
     /// <summary>Tells a member's open pages, and writes a line into their inbox.</summary>
     internal static Changes Call(string member, string id, DateTimeOffset now) =>
-        new Changes().Tell(member, Notice, id).May(new Word(member, Urgency.Soon, now).Line);
+        new Changes().Push(member, Notice, id).May(new Word(member, Urgency.Soon, now).Line);
 
     /// <summary>Tells open pages and desks.</summary>
-    internal static Changes Tell(IEnumerable<string?> members, string id) =>
+    internal static Changes Notify(IEnumerable<string?> members, string id) =>
         members
             .OfType<string>()
             .Distinct()
-            .Aggregate(new Changes(), (changes, member) => changes.Tell(member, Notice, id));
+            .Aggregate(new Changes(), (changes, member) => changes.Push(member, Notice, id));
 
     /// <summary>Who acts as the node's secretary: the secretary, else the deputies, else the level above.</summary>
     public async Task<string[]> Secretaries(string path, DateTimeOffset now) =>

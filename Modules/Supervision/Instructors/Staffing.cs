@@ -67,7 +67,7 @@ public sealed class Staffing(
             var works = await database.First<string>(
                 $"select node from party_worker where member = {request.Member ?? ""} and until is null"
             );
-            var changes = new Changes().TellPage(node, TieService.Notice, node);
+            var changes = new Changes().NotifyPage(node, TieService.Notice, node);
             return request.Ended == true
                 ? works != node
                     ? Rulebook.NotFound

@@ -72,14 +72,14 @@ public sealed class TieService(
             }
 
             var changes = new Changes();
-            orphans.ForEach(it => changes.Must(Ended(it.Id, now)).TellPage(it.Node, Notice, id).TellDesk(it.Node));
+            orphans.ForEach(it => changes.Must(Ended(it.Id, now)).NotifyPage(it.Node, Notice, id).NotifyWorklist(it.Node));
             var max = (await policies.On(post.Path, calendar.DateOf(now))).TiesMost;
             return changes
                 .Must(Tied(id, holder.Member, kind, post.Id, now, actor.Member))
                 .Audit(InstructorActions.Tie, holder.Member, $"{id} {kind}")
-                .Tell(holder.Member, Notice, id)
-                .Tell(holder.Member, NoticeKinds.Desk, post.Id)
-                .TellPage(enterprise.Node, Notice, id)
+                .Push(holder.Member, Notice, id)
+                .Push(holder.Member, NoticeKinds.Desk, post.Id)
+                .NotifyPage(enterprise.Node, Notice, id)
                 .Answer((await ties.OfMember(holder.Member)).Length >= max ? Overloaded : "");
         });
 
@@ -90,9 +90,9 @@ public sealed class TieService(
                 : new Changes()
                     .Must(Ended(id, now))
                     .Audit(InstructorActions.Untie, tie.Member, tie.Enterprise)
-                    .Tell(tie.Member, Notice, tie.Enterprise)
-                    .TellPage(tie.Node, Notice, tie.Enterprise)
-                    .TellDesk(tie.Node)
+                    .Push(tie.Member, Notice, tie.Enterprise)
+                    .NotifyPage(tie.Node, Notice, tie.Enterprise)
+                    .NotifyWorklist(tie.Node)
         );
 
     /// <summary>
@@ -113,9 +113,9 @@ public sealed class TieService(
             }
 
             var changes = new Changes()
-                .Tell(actor.Member, Notice, id)
-                .Tell(actor.Member, NoticeKinds.Desk, enterprise.Node)
-                .TellPage(enterprise.Node, Notice, id);
+                .Push(actor.Member, Notice, id)
+                .Push(actor.Member, NoticeKinds.Desk, enterprise.Node)
+                .NotifyPage(enterprise.Node, Notice, id);
             return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                 : request.Withdraw is not { } day
                     ? changes.May(Visited(id, actor.Member, calendar.DateOf(now))).Audit(InstructorActions.Visit, id)

@@ -42,7 +42,7 @@ public sealed class FormClock(
             if (form.DueAt > now)
             {
                 await commands.Run(
-                    (await forms.TellBranches(form)).Must(
+                    (await forms.NotifyBranches(form)).Must(
                         $"update report_form set told = 1 where id = {form.Id} and told = 0"
                     )
                 );

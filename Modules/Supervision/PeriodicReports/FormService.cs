@@ -96,7 +96,7 @@ public sealed class FormService(
         commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now =>
             await book.Form(id) is not { } form || Rights.AuthorizePersonnel(actor, form.Path) is not null
                 ? Rulebook.NotFound
-                : End(await TellBranches(form), $"series = {form.Series}", now)
+                : End(await NotifyBranches(form), $"series = {form.Series}", now)
                     .Audit(ReportActions.Withdraw, form.Node, id)
         );
 
@@ -224,7 +224,7 @@ public sealed class FormService(
 
     /// <summary>The form, and a report for each branch that stands below its issuer now.</summary>
     internal async Task<Changes> Open(ReportForm form, DateTimeOffset now) =>
-        (form.ShownAt <= now ? await TellBranches(form) : new Changes())
+        (form.ShownAt <= now ? await NotifyBranches(form) : new Changes())
             .Must(
                 $"""
                 insert into report_form (id, series, node, title, basis, purpose, period, figures, repeats, shown_at,
@@ -237,7 +237,7 @@ public sealed class FormService(
             .May($"insert into report (form, node) select {form.Id}, id from node where {Branches(form.Path)}");
 
     /// <summary>One reading finds all whose desk changes with a form, however many branches it is for.</summary>
-    internal async Task<Changes> TellBranches(ReportForm form) =>
+    internal async Task<Changes> NotifyBranches(ReportForm form) =>
         (
             await database.Query<string>(
                 $"""
@@ -246,7 +246,7 @@ public sealed class FormService(
                     and o.role in ('Secretary', 'Deputy', 'Organisation')
                 """
             )
-        ).Aggregate(new Changes(), (changes, member) => changes.Tell(member, NoticeKinds.Desk, form.Node));
+        ).Aggregate(new Changes(), (changes, member) => changes.Push(member, NoticeKinds.Desk, form.Node));
 
     // A branch that leaves the issuer's subtree owes it nothing more.
     void INodeEnds.Moves(Changes changes, string from, string to) =>

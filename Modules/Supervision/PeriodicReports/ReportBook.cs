@@ -129,7 +129,7 @@ public sealed class ReportBook(HubDatabase database, Catalogue catalogue) : IFea
             .Concat(filling.Adjustments.Select(static it => (it.Period, Ratio: it.Now)))
             .Aggregate(
                 new Changes()
-                    .TellDesk(node)
+                    .NotifyWorklist(node)
                     .Must(
                         $"update report set sent_at = {now}, sent_by = {actorId} where form = {form.Id} and node = {node} and sent_at is null"
                     ),

@@ -163,7 +163,7 @@ public sealed class ReportService(
                         where node = {branch} and period = {form.Period} and gist = {question.Gist} and answer = {was}
                         """
                     )
-                    .TellDesk(branch)
+                    .NotifyWorklist(branch)
                     .Audit(ReportActions.Correct, branch, id)
                     .Then(note.By(actor, request.Reason, now));
         });

@@ -114,8 +114,8 @@ public sealed class ResultService(
                 ?? people.Aggregate(
                     new Changes()
                         .Answer(id)
-                        .TellDesk(node.Id)
-                        .Tell(actor.Member, Notice, id)
+                        .NotifyWorklist(node.Id)
+                        .Push(actor.Member, Notice, id)
                         .Must(
                             $"""
                             insert into result (id, node, title, day, link, entered_by, at, due_at, state)
@@ -125,7 +125,7 @@ public sealed class ResultService(
                         ),
                     (changes, member) =>
                         changes
-                            .Tell(member, Notice, id)
+                            .Push(member, Notice, id)
                             .Must($"insert into result_person (result, member) values ({id}, {member})")
                 );
         });
@@ -148,8 +148,8 @@ public sealed class ResultService(
                         result.Node,
                         id
                     )
-                    .TellDesk(result.Node)
-                    .Tell(result.EnteredBy, Notice, id)
+                    .NotifyWorklist(result.Node)
+                    .Push(result.EnteredBy, Notice, id)
                     .Then(
                         new FlowNotice(Flow.Result, request.State == ResultState.Confirmed, result.Title, "/me/work")
                         {
@@ -168,7 +168,7 @@ public sealed class ResultService(
             ? Rulebook.NotFound
             : await commands.Run(
                 new Changes()
-                    .Tell(actor.Member, Notice, id)
+                    .Push(actor.Member, Notice, id)
                     .May($"delete from result_person where result = {id} and member = {actor.Member}"),
                 actor.Member
             );

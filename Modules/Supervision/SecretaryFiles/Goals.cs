@@ -121,7 +121,7 @@ public sealed class Goals(
                 : text is null ? AssessmentRefusals.Text
                 : proof is null ? TaskRefusals.Proof
                 : await database.First<long>(count) >= Max ? SecretaryFileRefusals.MaxGoals
-                : Tell(term, actor)
+                : Notify(term, actor)
                     .Audit(SecretaryFileActions.Goal, member, id)
                     .Must(Proposed(id, term, request.Year, text, proof, actor.Member, now));
         });
@@ -148,7 +148,7 @@ public sealed class Goals(
                         : null
                     );
             Sql same = $"where id = {id} and version = {goal.Version}";
-            var changes = Tell(term, actor).Audit(SecretaryFileActions.Goal, goal.Member, $"{id} {request.Step}");
+            var changes = Notify(term, actor).Audit(SecretaryFileActions.Goal, goal.Member, $"{id} {request.Step}");
             return refusal is not null
                 ? refusal
                 : request.Step switch
@@ -301,7 +301,7 @@ public sealed class Goals(
             Page = $"{goal.Member}/{goal.Year}",
         };
 
-    private static Changes Tell(FileTerm term, Actor actor) => Oversight.Tell([term.Node], term.Member, actor.Member);
+    private static Changes Notify(FileTerm term, Actor actor) => Oversight.Notify([term.Node], term.Member, actor.Member);
 
     /// <summary>The days of the year on which the person held the post.</summary>
     private ProofScope ScopeOf(FileTerm term, int year) =>

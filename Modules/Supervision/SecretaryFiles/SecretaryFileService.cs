@@ -30,7 +30,7 @@ public sealed class SecretaryFileService(
                 : !files.IsDrafted(request.Year) ? SecretaryFileRefusals.DebriefEarly
                 : text is null ? YearEndRefusals.Text with { Rule = AssessmentRefusals.Text.Rule }
                 : new Changes()
-                    .Tell(member, Oversight.Notice, held[0].Node)
+                    .Push(member, Oversight.Notice, held[0].Node)
                     .Must(
                         $"""
                         insert into debrief_part (member, year, part, text, at)
@@ -44,7 +44,7 @@ public sealed class SecretaryFileService(
     public Task<Refusal?> Fetched(SecretaryFile file) =>
         commands.Run(
             new Changes()
-                .Tell(file.Member, Oversight.Notice, file.Terms[0].Node)
+                .Push(file.Member, Oversight.Notice, file.Terms[0].Node)
                 .May(
                     $"""
                     insert into debrief_part (member, year, part, text, at)
@@ -72,7 +72,7 @@ public sealed class SecretaryFileService(
                 ).Count > 0
                     ? SecretaryFileRefusals.ObjectionOpen
                 : Oversight
-                    .Tell([held[^1].Node])
+                    .Notify([held[^1].Node])
                     .Audit(SecretaryFileActions.Object, member, $"{id} {request.Figure}")
                     .Must(
                         $"""
@@ -93,7 +93,7 @@ public sealed class SecretaryFileService(
             : ApprovalOf(term, await EnteredBy(it)).Check(actor) is { } refusal ? refusal
             : Texts.Required(() => request.Text) is not { } text ? AssessmentRefusals.Text
             : Oversight
-                .Tell([it.Node], it.Member)
+                .Notify([it.Node], it.Member)
                 .Then(
                     new FlowNotice(
                         Flow.FileObjection,

@@ -52,7 +52,7 @@ public sealed class Candidates(
             ? ContactRefusals.LinkInvalid
             : await commands.Run(known.Id, request.RequestId, $"{request.Step} {request.Part}", async now =>
                 await store.One(known.Selection) is { } selection && await store.Applications(own) is [var it]
-                    ? (await store.Tell(selection, it.Member, now)).Then(Decide(selection, it, request, now))
+                    ? (await store.Notify(selection, it.Member, now)).Then(Decide(selection, it, request, now))
                     : ContactRefusals.LinkInvalid
             );
     }
@@ -151,7 +151,7 @@ public sealed class Candidates(
             : null;
         return refusal is not null ? refusal
             : Texts.Required(() => request.Statement) is not { } statement ? ContactRefusals.Text
-            : (await store.Tell(selection, member?.Member, now))
+            : (await store.Notify(selection, member?.Member, now))
                 .Then(
                     member is not null && recommender is not null ? Parties.Call(member.Member, id, now) : new Changes()
                 )

@@ -73,7 +73,7 @@ public sealed class SelectionAmendments(CommandRunner commands, SelectionStore s
                 ? Rulebook.NotFound
             : it.State != SelectionState.Open ? SelectionRefusals.EndedSince
             : (await store.Step(it, application.Member, now))
-                .Tell(actor.Member, Parties.Notice, id)
+                .Push(actor.Member, Parties.Notice, id)
                 .Audit(action, id, application.Id)
                 .Then(decide(it, application, now)));
 }

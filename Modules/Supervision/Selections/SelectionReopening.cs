@@ -37,7 +37,7 @@ public sealed class SelectionReopening(
                 Urgency = Urgency.Soon,
             };
             return (await store.Step(it, null, now))
-                .Then(Parties.Tell([actor.Member, .. await database.Query<string>(candidates)], id))
+                .Then(Parties.Notify([actor.Member, .. await database.Query<string>(candidates)], id))
                 .Must(OpenAgain(id))
                 .Audit(SelectionActions.Reopen, id)
                 .Then(record.By(actor, request.Reason, now))
@@ -100,7 +100,7 @@ public sealed class SelectionReopening(
             );
             return election is null
                 ? new Changes()
-                : new Changes().TellPage(it.Node, ElectionNotices.Changed, election);
+                : new Changes().NotifyPage(it.Node, ElectionNotices.Changed, election);
         }
 
         var post = (await offices.Running(it.Node, now)).FirstOrDefault(line =>

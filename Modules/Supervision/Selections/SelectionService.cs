@@ -44,7 +44,7 @@ public sealed class SelectionService(
                 : await store.Where($"s.enterprise = {enterprise.Id} and s.state in ('Open', 'Chosen')", 1) is not []
                     ? SelectionRefusals.Running
                 : Parties
-                    .Tell([actor.Member, .. await parties.Above(enterprise.NodePath, null, now)], id)
+                    .Notify([actor.Member, .. await parties.Above(enterprise.NodePath, null, now)], id)
                     .Audit(SelectionActions.Open, enterprise.Id, id)
                     .Answer(id)
                     .Must(
@@ -241,7 +241,7 @@ public sealed class SelectionService(
                 $"select id from election where node = {it.Node} and stage not in ('Confirmed', 'Cancelled')"
             )
                 is { } election
-                ? changes.TellPage(it.Node, ElectionNotices.Changed, election)
+                ? changes.NotifyPage(it.Node, ElectionNotices.Changed, election)
             : changes;
     }
 
@@ -271,7 +271,7 @@ public sealed class SelectionService(
     ) =>
         commands.Run(actor.Member, request, $"{id} {subject}", async now =>
             await store.One(id) is { } it && await store.IsRunBy(actor, it)
-                ? new Changes().Tell(actor.Member, Parties.Notice, id).Then(await decide(it, now))
+                ? new Changes().Push(actor.Member, Parties.Notice, id).Then(await decide(it, now))
                 : Rulebook.NotFound
         );
 }

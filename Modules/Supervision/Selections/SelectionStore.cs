@@ -101,12 +101,12 @@ public sealed class SelectionStore(HubDatabase database, Parties parties) : IFea
 
     /// <summary>What every step begins with. It holds only if nothing that it was decided on has changed.</summary>
     internal async Task<Changes> Step(Selection selection, string? candidate, DateTimeOffset now) =>
-        (await Tell(selection, candidate, now)).Must(
+        (await Notify(selection, candidate, now)).Must(
             $"update selection set version = version + 1 where id = {selection.Id} and version = {selection.Version}"
         );
 
-    internal async Task<Changes> Tell(Selection selection, string? candidate, DateTimeOffset now) =>
-        Parties.Tell(
+    internal async Task<Changes> Notify(Selection selection, string? candidate, DateTimeOffset now) =>
+        Parties.Notify(
             [
                 candidate,
                 selection.FirstExaminer,

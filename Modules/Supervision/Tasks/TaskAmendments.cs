@@ -31,7 +31,7 @@ public sealed class TaskAmendments(
                 : Edits.Merge(request, request with { Title = book!.Title }, out var edit) is { } clash ? clash
                 : Texts.Required(() => edit.Title) is not { } title ? AssessmentRefusals.Text
                 : Oversight
-                    .Tell([book.Node])
+                    .Notify([book.Node])
                     .Must($"update task_book set title = {title} where id = {id} and title = {book.Title}")
                     .Audit(TaskActions.Rename, book.Node, id);
         });
@@ -105,5 +105,5 @@ public sealed class TaskAmendments(
             || !TaskQueries.Sees(actor, it)
                 ? Rulebook.NotFound
             : (await books.Issued(actor, it.Book)).Book is null ? TaskRefusals.IssuerOnly
-            : Oversight.Tell([it.BookNode, it.Node]).Audit(action, it.Node, id).Then(await decide(it, now)));
+            : Oversight.Notify([it.BookNode, it.Node]).Audit(action, it.Node, id).Then(await decide(it, now)));
 }

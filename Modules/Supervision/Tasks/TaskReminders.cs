@@ -94,7 +94,7 @@ public sealed class TaskReminders(
         // What was proven by its deadline stays done, whatever a ratio does afterwards.
         var closes = proven && kind != TaskReminder.Soon;
         var changes = Oversight
-            .Tell([it.BookNode, it.Node])
+            .Notify([it.BookNode, it.Node])
             .Must(
                 $"""
                 update task_measure set reminded = {kind}, remind_at = {(closes ? null : After(kind, it.Deadline))},
@@ -114,7 +114,7 @@ public sealed class TaskReminders(
         {
             changes
                 .May(new Word(member, Urgency.Digest, now, TaskNoticeTarget.Kind).Line)
-                .Tell(member, Oversight.Notice, it.Node)
+                .Push(member, Oversight.Notice, it.Node)
                 .May(
                     $"insert into task_reminder (member, measure, kind, deadline, at) values ({member}, {it.Id}, {kind}, {it.Deadline}, {now}) on conflict do nothing"
                 );

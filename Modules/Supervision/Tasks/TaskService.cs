@@ -96,7 +96,7 @@ public sealed class TaskService(
                 )
             );
             var changes = Oversight
-                .Tell([book!.Node, .. plans.Select(static it => it.Lead!.Node)])
+                .Notify([book!.Node, .. plans.Select(static it => it.Lead!.Node)])
                 .Audit(TaskActions.Add, book.Node, $"{id} {plans.Length}")
                 .Answer($"{plans.Length}");
             foreach (var (nth, plan) in plans.Index())
@@ -169,7 +169,7 @@ public sealed class TaskService(
             };
             var notice = new FlowNotice(Flow.Task, outcome, it.Title, PageOf(it.Book)) { Note = text };
             return Oversight
-                .Tell([it.BookNode, it.Node])
+                .Notify([it.BookNode, it.Node])
                 .Then(notice.Send(request.Step == MeasureStep.HandIn ? [] : held.At(it.Path, it.Role), actor.Member, now))
                 .Audit(TaskActions.Step, it.Node, $"{id} {request.Step}")
                 .Must(

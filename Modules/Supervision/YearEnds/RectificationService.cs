@@ -133,10 +133,10 @@ public sealed class RectificationService(
         new(kind, it.Id, it.Problem) { Was = was, Members = it.HasLeft ? [] : [it.Member] };
 
     private static Changes Assigned(Actor actor, string member, DateTimeOffset now) =>
-        member == actor.Member ? new Changes() : YearEndNoticeSource.Tell([member], now);
+        member == actor.Member ? new Changes() : YearEndNoticeSource.Notify([member], now);
 
     private static Changes Changed(string node, string id, string member) =>
-        Oversight.Tell([node], member).Audit(YearEndActions.Rectify, node, id);
+        Oversight.Notify([node], member).Audit(YearEndActions.Rectify, node, id);
 
     private static Changes Update(Rectification it, Sql values) =>
         Changed(it.Node, it.Id, it.Member)

@@ -96,7 +96,7 @@ public sealed class SelfReviewService(
             return due is []
                 ? YearEndRefusals.NobodyToRemind
                 : YearEndNoticeSource
-                    .Tell(due, now)
+                    .Notify(due, now)
                     .Insert(
                         $"self_review_reminder (member, year, at)",
                         due,
@@ -117,7 +117,7 @@ public sealed class SelfReviewService(
         DateTimeOffset now
     )
     {
-        var changes = new Changes().Tell(actor.Member, NoticeKinds.Me, actor.Member);
+        var changes = new Changes().Push(actor.Member, NoticeKinds.Me, actor.Member);
         if (stored is not null)
         {
             changes.Must(

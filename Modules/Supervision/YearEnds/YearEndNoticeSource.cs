@@ -32,10 +32,10 @@ public sealed class YearEndNoticeSource(HubDatabase database, RectificationQueri
             );
     }
 
-    internal static Changes Tell(string[] members, DateTimeOffset now) =>
+    internal static Changes Notify(string[] members, DateTimeOffset now) =>
         InboxLines
             .AddForEach(members, $"{Word.Place}/{now.Ms()}", Urgency.Soon, Word.Place, now)
-            .TellEach([.. members.Select(static it => new MemberNotice(it, new Notice(NoticeKinds.Me, it)))]);
+            .NotifyEach([.. members.Select(static it => new MemberNotice(it, new Notice(NoticeKinds.Me, it)))]);
 
     private static Sql Reminders(NoticeRequest request) =>
         $"""

@@ -91,7 +91,7 @@ public sealed class YearPeople(
             async now =>
                 await door.OpenFiles(actor, node, request.Year) is ({ } refused, _)
                     ? refused
-                    : (await confirmed.Set(actor, node, request.Year, request.Confirmed, now)).TellPage(
+                    : (await confirmed.Set(actor, node, request.Year, request.Confirmed, now)).NotifyPage(
                         node,
                         "duties",
                         node

@@ -73,7 +73,7 @@ public sealed class YearTexts(CommandRunner commands, HubDatabase database, Year
                 return text is null
                     ? YearEndRefusals.Text
                     : Write(actor, node, edit with { Text = text }, stored, now)
-                        .TellDesk(node)
+                        .NotifyWorklist(node)
                         .Audit(YearEndActions.Write, node, $"{request.Year} {request.Paper}");
             }
         );

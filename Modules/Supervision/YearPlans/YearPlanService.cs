@@ -137,8 +137,8 @@ public sealed class YearPlanService(
 
         return changes
             .Audit(YearPlanActions.Accept, branch.Id, $"{request.Year} {drafts.Count}")
-            .TellPage(branch.Id, DutyReckoner.Notice, branch.Id)
-            .TellDesk(branch.Id)
+            .NotifyPage(branch.Id, DutyReckoner.Notice, branch.Id)
+            .NotifyWorklist(branch.Id)
             .Then(await meetings.Plan(actor, drafts, now));
     }
 

@@ -84,24 +84,24 @@ public sealed class Changes
     }
 
     /// <summary>Tells a member's devices that something they see has changed.</summary>
-    public Changes Tell(string member, string kind, string id)
+    public Changes Push(string member, string kind, string id)
     {
-        _notices.Add(grains => grains.Tell(member, new Notice(kind, id)));
+        _notices.Add(grains => grains.Notify(member, new Notice(kind, id)));
         return this;
     }
 
     /// <summary>The same for many members, in few calls.</summary>
-    public Changes TellEach(MemberNotice[] notices)
+    public Changes NotifyEach(MemberNotice[] notices)
     {
-        _notices.Add(grains => grains.TellEach(notices));
+        _notices.Add(grains => grains.NotifyEach(notices));
         return this;
     }
 
     /// <summary>Tells everybody who has a page of places, slots, claims or marks open, wherever they belong.</summary>
-    public Changes TellOpenPages(string kind, string id) => Tell(MemberTelling.OpenPages, kind, id);
+    public Changes NotifyOpenPages(string kind, string id) => Push(MemberNotifications.OpenPages, kind, id);
 
     /// <summary>Tells the node's officers and the level above that a line of their desk is new or finished.</summary>
-    public Changes TellDesk(string node)
+    public Changes NotifyWorklist(string node)
     {
         _notices.Add(grains => grains.Known<IDeskGrain>(IDeskGrain.Key).Changed(node).Ignore());
         return this;

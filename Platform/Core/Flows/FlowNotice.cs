@@ -35,6 +35,6 @@ public sealed record FlowNotice(Flow Flow, FlowEvent Event, string Title, string
                 $"{Ids.New("fn-")}, {member}, {Flow}, {Event}, {Title}, {Note ?? ""}, {Page}, {now}"
             )
             .Then(InboxLines.AddForEach(told, $"{Word.Place}/{now.Ms()}", Urgency.Soon, Word.Place, now))
-            .TellEach([.. told.Select(static it => new MemberNotice(it, new Notice(NoticeKinds.Flow, it)))]);
+            .NotifyEach([.. told.Select(static it => new MemberNotice(it, new Notice(NoticeKinds.Flow, it)))]);
     }
 }

@@ -31,21 +31,21 @@ internal sealed class GatewayDirectoryGrain(TimeProvider clock) : Grain, IGatewa
         return Task.CompletedTask;
     }
 
-    public Task Tell(string member, MemberPush push)
+    public Task Push(string member, MemberPush push)
     {
         foreach (var gateway in Up())
         {
-            gateway.Told(member, push).Ignore();
+            gateway.OnPush(member, push).Ignore();
         }
 
         return Task.CompletedTask;
     }
 
-    public Task TellEach(MemberNotice[] notices)
+    public Task PushEach(MemberNotice[] notices)
     {
         foreach (var gateway in Up())
         {
-            gateway.ToldEach(notices).Ignore();
+            gateway.OnPushEach(notices).Ignore();
         }
 
         return Task.CompletedTask;

@@ -25,11 +25,11 @@ public interface IGatewayDirectoryGrain : IGrainWithStringKey
 
     /// <summary>Tells a member's devices; a node without the member passes over it.</summary>
     [Alias("tell")]
-    Task Tell(string member, MemberPush push);
+    Task Push(string member, MemberPush push);
 
     /// <summary>The same for many members, with one message a node.</summary>
     [Alias("tell-each")]
-    Task TellEach(MemberNotice[] notices);
+    Task PushEach(MemberNotice[] notices);
 
     /// <summary>Every node drops the connections of these sign-in sessions (signed out, revoked).</summary>
     [Alias("revoke")]
@@ -44,10 +44,10 @@ public interface IGatewayObserver : IGrainObserver
 {
     /// <summary>The node tells the member's devices, where it holds any.</summary>
     [Alias("told"), OneWay]
-    Task Told(string member, MemberPush push);
+    Task OnPush(string member, MemberPush push);
 
     [Alias("told-each"), OneWay]
-    Task ToldEach(MemberNotice[] notices);
+    Task OnPushEach(MemberNotice[] notices);
 
     /// <summary>The node tells those of its connected members whom it concerns.</summary>
     [Alias("news"), OneWay]

@@ -17,7 +17,7 @@ public sealed record MemberNotice([property: Id(0)] string Member, [property: Id
 /// Telling a member: every web node hears it and knows by itself whether it holds a device of the member. Nothing is
 /// awaited and nothing kept: what is missed is replayed at Hello or read again.
 /// </summary>
-public static class MemberTelling
+public static class MemberNotifications
 {
     /// <summary>Stands for everybody who has a page open that changes with other people's taps.</summary>
     public const string OpenPages = "*";
@@ -25,17 +25,17 @@ public static class MemberTelling
     /// <summary>A node handles nothing else of the kind meanwhile.</summary>
     private const int InOneCall = 200;
 
-    public static void Tell(this IGrainFactory grains, string member, MemberPush push) =>
-        grains.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).Tell(member, push).Ignore();
+    public static void Notify(this IGrainFactory grains, string member, MemberPush push) =>
+        grains.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).Push(member, push).Ignore();
 
-    public static void Tell(this IGrainFactory grains, string member, Notice notice) =>
-        grains.Tell(member, new MemberPush(notice));
+    public static void Notify(this IGrainFactory grains, string member, Notice notice) =>
+        grains.Notify(member, new MemberPush(notice));
 
-    public static void TellEach(this IGrainFactory grains, IEnumerable<MemberNotice> notices)
+    public static void NotifyEach(this IGrainFactory grains, IEnumerable<MemberNotice> notices)
     {
         foreach (var some in notices.Chunk(InOneCall))
         {
-            grains.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).TellEach(some).Ignore();
+            grains.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).PushEach(some).Ignore();
         }
     }
 }

@@ -12,7 +12,7 @@ internal sealed class OperationsGrain(TimeProvider clock) : Grain, IOperationsGr
     public const int MaxNodes = 256;
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(10);
 
-    private readonly Dictionary<string, Told> _nodes = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, NodeReportEntry> _nodes = new(StringComparer.Ordinal);
 
     public Task Report(NodeReport report)
     {
@@ -24,7 +24,7 @@ internal sealed class OperationsGrain(TimeProvider clock) : Grain, IOperationsGr
                 return Task.CompletedTask;
             }
 
-            _nodes.Add(report.Sample.Node, told = new Told());
+            _nodes.Add(report.Sample.Node, told = new NodeReportEntry());
         }
 
         (told.At, told.Rooms) = (clock.Now(), report.Rooms);
@@ -57,7 +57,7 @@ internal sealed class OperationsGrain(TimeProvider clock) : Grain, IOperationsGr
         }
     }
 
-    private sealed class Told
+    private sealed class NodeReportEntry
     {
         public DateTimeOffset At { get; set; }
         public RoomFigures[] Rooms { get; set; } = [];

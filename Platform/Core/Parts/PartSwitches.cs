@@ -77,7 +77,7 @@ public sealed class PartSwitches(
 
             var changes = new Changes()
                 .Audit(on ? PartActions.On : PartActions.Off, NodePaths.Upwards(actor.Path)[^1], $"{part}")
-                .Tell(actor.Member, NoticeKinds.Me, actor.Member);
+                .Push(actor.Member, NoticeKinds.Me, actor.Member);
             foreach (var follower in followers)
             {
                 follower.Switched(changes);

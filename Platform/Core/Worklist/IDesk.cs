@@ -180,7 +180,7 @@ public sealed record MatterName(string Text, string? Person, string? Detail = nu
 /// A feature in which matters wait for officers. The desk asks every feature that offers this; there is no list to
 /// keep.
 /// </summary>
-/// <remarks>A command after which a matter is new or finished says so by <see cref="Changes.TellDesk"/>.</remarks>
+/// <remarks>A command after which a matter is new or finished says so by <see cref="Changes.NotifyWorklist"/>.</remarks>
 public interface IDesk
 {
     /// <summary>

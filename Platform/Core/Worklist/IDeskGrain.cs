@@ -1,7 +1,7 @@
 namespace Platform.Core;
 
 /// <summary>
-/// Tells officers that a line of their desk is new or finished. Commands reach it by <see cref="Changes.TellDesk"/>.
+/// Tells officers that a line of their desk is new or finished. Commands reach it by <see cref="Changes.NotifyWorklist"/>.
 /// </summary>
 [Alias("desk-grain")]
 public interface IDeskGrain : IGrainWithStringKey

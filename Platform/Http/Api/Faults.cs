@@ -22,7 +22,7 @@ public sealed class Faults(RequestDelegate next, ILogger<Faults> logger)
         try
         {
             await next(context);
-            await TellBareStatusAsync(context);
+            await ExplainBareStatusAsync(context);
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {
@@ -88,7 +88,7 @@ public sealed class Faults(RequestDelegate next, ILogger<Faults> logger)
     /// <summary>
     /// Where the framework itself refused an API request (too large, malformed), it told a status and no rule.
     /// </summary>
-    private static Task TellBareStatusAsync(HttpContext context) =>
+    private static Task ExplainBareStatusAsync(HttpContext context) =>
         context.Response is { StatusCode: >= 400 and < 500, HasStarted: false, ContentType: null } response
         && context.Request.Path.StartsWithSegments("/api")
             ? Answers.Write(

@@ -83,7 +83,7 @@ public sealed class Dispatcher(
                 }
 
                 await queue.Next(moves[new Move(Step.Over)], at: null);
-                Tell(grains, moves[new Move(Step.Over)]);
+                Notify(grains, moves[new Move(Step.Over)]);
                 var calls = moves[new Move(Step.Message)].ToList();
                 await queue.Next(calls, now + SetAside);
                 var doubted = calls
@@ -273,7 +273,7 @@ public sealed class Dispatcher(
             await queue.Later(alike.SelectMany(static letter => letter.Lines), alike.Key);
         }
 
-        Tell(grains, letters.SelectMany(static letter => letter.Lines));
+        Notify(grains, letters.SelectMany(static letter => letter.Lines));
     }
 
     private async Task Hand(IGrainFactory grains, DateTimeOffset now, DueMessage[] some)
@@ -335,7 +335,7 @@ public sealed class Dispatcher(
 
         await queue.Later(fates[Fate.Waits].SelectMany(static letter => letter.Lines), delivery.Again);
         await queue.Called(fates[Fate.Reached].SelectMany(static letter => letter.Lines), now);
-        Tell(grains, fates[Fate.Reached].SelectMany(static letter => letter.Lines));
+        Notify(grains, fates[Fate.Reached].SelectMany(static letter => letter.Lines));
         await Carry(
             grains,
             now,
@@ -351,11 +351,11 @@ public sealed class Dispatcher(
     private async Task Text(IGrainFactory grains, List<DueLine> lines, DateTimeOffset now)
     {
         await smsDispatch.Send(lines, now);
-        Tell(grains, lines);
+        Notify(grains, lines);
     }
 
     /// <summary>Whoever summoned sees how far the summons has got.</summary>
-    private static void Tell(IGrainFactory grains, IEnumerable<DueLine> lines)
+    private static void Notify(IGrainFactory grains, IEnumerable<DueLine> lines)
     {
         foreach (
             var (summoner, gathering) in lines
@@ -364,7 +364,7 @@ public sealed class Dispatcher(
                 .Distinct()
         )
         {
-            grains.Tell(summoner, new Notice(NoticeKinds.Reached, gathering));
+            grains.Notify(summoner, new Notice(NoticeKinds.Reached, gathering));
         }
     }
 

@@ -164,7 +164,7 @@ public sealed class InboxService(
         return !Array.Exists(await _unread.OfAsync(member) ?? [], it => it.Place == place && it.Since <= seen)
             ? null
             : await commands.Run(
-                new Changes().Row(MarkRead, member, place, seen, clock.Now()).Tell(member, NoticeKinds.Inbox, place)
+                new Changes().Row(MarkRead, member, place, seen, clock.Now()).Push(member, NoticeKinds.Inbox, place)
             );
     }
 

@@ -48,7 +48,7 @@ public sealed class PhoneChanges(HubDatabase database, Addresses addresses, Sms 
             new Changes()
                 .Must(MemberRows.SetOwnPhone(member, right.Address))
                 .Audit(MemberActions.Phone, member)
-                .Tell(member, NoticeKinds.Me, member)
+                .Push(member, NoticeKinds.Me, member)
         );
     }
 

@@ -115,14 +115,14 @@ public sealed class OwnerChecks(
                     """
                 )
                 .Audit(isConfirmed ? AccountActions.ConfirmOwner : AccountActions.UnconfirmOwner, owner.Member)
-                .Tell(owner.Member, NoticeKinds.Me, owner.Member)
+                .Push(owner.Member, NoticeKinds.Me, owner.Member)
                 .Then(await Notify(owner.Member))
-                .TellDesk(owner.Branch.Id);
+                .NotifyWorklist(owner.Branch.Id);
         });
 
     /// <summary>Tells everybody whose list may hold this member's account, the code's issuer included.</summary>
     public async Task<Changes> Notify(string member) =>
-        new Changes().TellEach([
+        new Changes().NotifyEach([
             .. from reader in await PeopleNear(member, $"r.is_reset = 1 and (r.state = 'Pending' or {CanBeUndone})")
             select new MemberNotice(reader, new Notice(Notice, member)),
         ]);

@@ -47,6 +47,6 @@ public sealed class UnconfirmedAccounts(CommandRunner commands, HubDatabase data
                 ? AccountRefusals.NoConfirmer
                 : (await checks.Notify(actor.Member))
                     .May($"update dues_request set note = {Note} where member = {actor.Member} and {IdentityLock.Locks}")
-                    .TellDesk(actor.Branch.Id)
+                    .NotifyWorklist(actor.Branch.Id)
         );
 }

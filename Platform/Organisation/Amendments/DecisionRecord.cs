@@ -76,8 +76,8 @@ public sealed record DecisionRecord
         changes
             .AuditByDefault(DecisionActions.Record, people[0] ?? Node ?? _subject, $"{_kind}{_remedy}")
             .Then(InboxLines.AddForEach(told, InboxLine(now), Urgency, Platform.Core.Word.Place, now))
-            .TellEach([.. Members.Select(static it => new MemberNotice(it, new Notice(NoticeKinds.Me, it)))]);
-        return Node is null ? changes : changes.TellDesk(Node);
+            .NotifyEach([.. Members.Select(static it => new MemberNotice(it, new Notice(NoticeKinds.Me, it)))]);
+        return Node is null ? changes : changes.NotifyWorklist(Node);
     }
 
     private static string InboxLine(DateTimeOffset now) => $"{Platform.Core.Word.Place}/{now.Ms()}";

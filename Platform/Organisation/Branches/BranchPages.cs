@@ -4,10 +4,10 @@ namespace Platform.Organisation;
 public static class BranchPages
 {
     /// <summary>Tells those who have the branch's page open.</summary>
-    public static Changes TellPage(this Changes changes, string node, string kind, string id)
+    public static Changes NotifyPage(this Changes changes, string node, string kind, string id)
     {
         changes.AfterCommit(grains => grains.GetGrain<IBranchGrain>(node).Notice(new Notice(kind, id)).Ignore());
-        return ChangesWorklist(kind) ? changes.TellDesk(node) : changes;
+        return ChangesWorklist(kind) ? changes.NotifyWorklist(node) : changes;
     }
 
     /// <summary>Whether a change of this kind may also add a line to the officers' worklist.</summary>

@@ -109,8 +109,8 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
     private static Changes Change(string action, string branch, string club) =>
         new Changes()
             .Audit(action, branch)
-            .TellPage(branch, "organisation", branch)
-            .TellPage(club, "organisation", club);
+            .NotifyPage(branch, "organisation", branch)
+            .NotifyPage(club, "organisation", club);
 
     private async Task<ClubRow?> Find(string? club, NodeRow? branch) =>
         branch is null

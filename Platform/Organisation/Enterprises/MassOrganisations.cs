@@ -40,7 +40,7 @@ public sealed class MassOrganisations(
 
             var changes = new Changes()
                 .Audit(EnterpriseActions.Mass, id, $"{request.Kind} {request.FoundedOn:O}")
-                .TellPage(enterprise.Node, "coverage", id);
+                .NotifyPage(enterprise.Node, "coverage", id);
             return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                 : request.Kind is not { } kind
                 || !Enum.IsDefined(kind)

@@ -22,13 +22,13 @@ public sealed class InvitationNews(HubDatabase database) : IFeature
             .Select(static it => it.Node)
             .Distinct()
             .Aggregate(
-                new Changes().TellEach([
+                new Changes().NotifyEach([
                     .. keepers
                         .Select(static it => it.Member)
                         .Distinct()
                         .Select(member => new MemberNotice(member, notice)),
                 ]),
-                static (changes, node) => changes.TellDesk(node)
+                static (changes, node) => changes.NotifyWorklist(node)
             );
     }
 }

@@ -70,7 +70,7 @@ public sealed class PrivacyService(CommandRunner commands, HubDatabase database,
             )
             .May($"delete from privacy_conflict where member = {member}")
             .Audit(PrivacyActions.Set, member, $"{audience}")
-            .Tell(member, NoticeKinds.Me, member);
+            .Push(member, NoticeKinds.Me, member);
         foreach (var name in names)
         {
             changes.Must($"insert into privacy_conflict (member, name) values ({member}, {name})");

@@ -60,7 +60,7 @@ public sealed class Dismissals(HubDatabase database, IOrganisationStore organisa
             || OfficeRules.AuthorizeHolder(reviewer, role, node.Kind, node.Path, member.Category, member.Relation, isInReach)
                 is not null
             ? Rulebook.AppealUndo
-            : Tell(node.Id, member.Member)
+            : Notify(node.Id, member.Member)
                 .Then(Promotion.Of(member.Member, node.Id, role))
                 .Must(
                     $"""
@@ -72,7 +72,7 @@ public sealed class Dismissals(HubDatabase database, IOrganisationStore organisa
 
     // The time in between is no second dismissal.
     public Changes Redo(Decision decision, string member, DateTimeOffset now) =>
-        Tell(decision.Id, member)
+        Notify(decision.Id, member)
             .May(
                 $"""
                 update office set until = {now}, ended_at = {now} where member = {member} and node = {decision.Id}
@@ -80,10 +80,10 @@ public sealed class Dismissals(HubDatabase database, IOrganisationStore organisa
                 """
             );
 
-    private static Changes Tell(string node, string member) =>
+    private static Changes Notify(string node, string member) =>
         new Changes()
             .TouchDuties(node)
-            .Tell(member, NoticeKinds.Me, member)
-            .TellPage(node, NoticeKinds.Offices, node)
-            .TellDesk(node);
+            .Push(member, NoticeKinds.Me, member)
+            .NotifyPage(node, NoticeKinds.Offices, node)
+            .NotifyWorklist(node);
 }

@@ -224,7 +224,7 @@ public sealed class OfficeService(
                 )
             )
             {
-                change.Tell(member, NoticeKinds.Offices, term.Node);
+                change.Push(member, NoticeKinds.Offices, term.Node);
             }
 
             return commands.Run(change);
@@ -415,9 +415,9 @@ public sealed class OfficeService(
         new Changes()
             .Audit(action, holder, $"{node} {role}")
             .TouchDuties(node)
-            .Tell(holder, NoticeKinds.Me, holder)
-            .TellPage(node, NoticeKinds.Offices, node)
-            .TellDesk(node);
+            .Push(holder, NoticeKinds.Me, holder)
+            .NotifyPage(node, NoticeKinds.Offices, node)
+            .NotifyWorklist(node);
 
     [method: ExplicitConstructor]
     private sealed record OverRow(string Member, string Node, Role Role, long Since, DateTimeOffset Until, string Path);

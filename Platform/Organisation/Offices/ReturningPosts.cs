@@ -34,8 +34,8 @@ public sealed class ReturningPosts(HubDatabase database) : IFeature
                     """
                 )
                 .TouchDuties(node)
-                .Tell(member, NoticeKinds.Me, member)
-                .TellPage(node, NoticeKinds.Offices, node);
+                .Push(member, NoticeKinds.Me, member)
+                .NotifyPage(node, NoticeKinds.Offices, node);
         }
 
         return changes;

@@ -54,7 +54,7 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
                     """
                 )
                 .Audit(request.Allowed ? VotePolicyActions.Allow : VotePolicyActions.End, node, $"version {version}")
-                .TellPage(node, NoticeKinds.Offices, node);
+                .NotifyPage(node, NoticeKinds.Offices, node);
         });
 
     /// <summary>The last version; null: the node never had one, which is off.</summary>

@@ -83,7 +83,7 @@ public sealed class BranchCorrections(HubDatabase database, IOrganisationStore o
         return record
             .Store(draft.Actor, isUndone ? change.Answer ?? "" : change.Reason, draft.Now)
             .TouchDuties(right.Id)
-            .TellPage(right.Id, "members", right.Id);
+            .NotifyPage(right.Id, "members", right.Id);
     }
 
     private static string BranchId(NodeRow place) => place.Kind == NodeKind.Group ? place.Parent! : place.Id;

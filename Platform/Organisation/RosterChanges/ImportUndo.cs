@@ -138,7 +138,7 @@ public sealed class ImportUndo(
         draft
             .Changes.Must($"update roster_import set undone_at = {now} where id = {import.Id} and undone_at is null")
             .Audit(RollActions.UndoImport, import.Node)
-            .TellPage(import.Node, RosterDraft.Notice, import.Node)
+            .NotifyPage(import.Node, RosterDraft.Notice, import.Node)
             .Then(RosterPast.Undo(import.Id, now));
         foreach (var change in plan.Reverted)
         {

@@ -164,12 +164,12 @@ public sealed class RosterDraft(Actor actor, DateTimeOffset now)
         var year = _news.Exists(it => it.Day?.Year <= lastYear) ? lastYear : (int?)null;
         foreach (var node in _news.Select(static it => it.Node).Distinct().Take(MaxTold))
         {
-            Changes.TouchDuties(node, year).TellPage(node, Notice, node).TellPage(node, "members", node).TellDesk(node);
+            Changes.TouchDuties(node, year).NotifyPage(node, Notice, node).NotifyPage(node, "members", node).NotifyWorklist(node);
         }
 
         foreach (var member in _news.SelectMany(static it => it.People).Distinct().Take(MaxTold))
         {
-            Changes.Tell(member, NoticeKinds.Me, member).Tell(member, Notice, member);
+            Changes.Push(member, NoticeKinds.Me, member).Push(member, Notice, member);
         }
 
         var rung = _news.Where(Rings).SelectMany(static it => it.People).Where(it => it != actor.Member).Distinct();

@@ -108,7 +108,7 @@ public sealed class ImportDesk(
         {
             // The codes go first: a code without a member is void, a member without a code could never sign in.
             using var codes = new CodeLines(lines);
-            var plan = FirstCodes.Issue(checkedPlan, codes, share => lines.Tell("codes", share));
+            var plan = FirstCodes.Issue(checkedPlan, codes, share => lines.Report("codes", share));
             codes.Flush();
             var ending = await DemoEnding.OfAsync(printed, plan, order.Actor?.Member, order.Session);
             if (ending?.SignIn is { } signIn)
@@ -124,7 +124,7 @@ public sealed class ImportDesk(
                 Alongside = ending?.Statements ?? [],
             };
             await writer.ImportAsync(plan, act, new Progress(lines), cancellation);
-            Tell(plan);
+            Report(plan);
             await lines.WriteAsync(new ImportLine("done") { Counts = counts });
         }
         catch (RosterConflictException conflict)
@@ -194,7 +194,7 @@ public sealed class ImportDesk(
     }
 
     // Not awaited: who misses it reads the change the next time.
-    private void Tell(RosterPlan plan)
+    private void Report(RosterPlan plan)
     {
         foreach (var node in plan.Roots().Take(MaxTold))
         {
@@ -224,7 +224,7 @@ public sealed class ImportDesk(
         return RosterCheck.Run(file, book, options, share =>
         {
             cancellation.ThrowIfCancellationRequested();
-            lines.Tell("check", share);
+            lines.Report("check", share);
         });
     }
 
@@ -277,7 +277,7 @@ public sealed class ImportDesk(
     private sealed class Progress(ImportLines lines) : IProgress<RosterProgress>
     {
         public void Report(RosterProgress value) =>
-            lines.Tell("write", value.Total == 0 ? 1 : (double)value.Rows / value.Total);
+            lines.Report("write", value.Total == 0 ? 1 : (double)value.Rows / value.Total);
     }
 }
 

@@ -35,7 +35,7 @@ public sealed class ImportLines : IAsyncDisposable
         _writing = Task.Run(() => WriteAllAsync(response));
     }
 
-    public void Tell(string stage, double share)
+    public void Report(string stage, double share)
     {
         if (stage != _stage || share - _told >= Step || share >= 1)
         {

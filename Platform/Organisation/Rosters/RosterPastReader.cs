@@ -94,7 +94,7 @@ internal sealed class RosterPastReader(RosterBook book, RosterOptions options, R
         )
         {
             _posts.Take(line, known.Actor.Member, LastDay(leaver.Left, known.Arrived));
-            Tell(line, "已经登记过离开", "Their departure is on record already");
+            Report(line, "已经登记过离开", "Their departure is on record already");
         }
         else if (continued is [var person])
         {
@@ -102,7 +102,7 @@ internal sealed class RosterPastReader(RosterBook book, RosterOptions options, R
             Add(new PastStay(person.Actor.Member, line.Node.Id, line.Arrived?.First, last), line.Name, line.Branch);
             _posts.Take(line, person.Actor.Member, last);
             var now = tree[person.Actor.Node]!.Name;
-            Tell(
+            Report(
                 line,
                 $"{last:O} 离开{line.Branch.Name} · 现在{now}",
                 $"Left {line.Branch.Name} on {last:O} · now in {now}"
@@ -121,7 +121,7 @@ internal sealed class RosterPastReader(RosterBook book, RosterOptions options, R
                 "People who have left, as the table says, but are on the roster. An import removes nobody, so end their membership there: {n}",
                 line.Name
             );
-            Tell(line, "还在名册上，不作更改", "Is on the roster, and stays there");
+            Report(line, "还在名册上，不作更改", "Is on the roster, and stays there");
         }
         else
         {
@@ -188,7 +188,7 @@ internal sealed class RosterPastReader(RosterBook book, RosterOptions options, R
             )
         )
         {
-            Tell(line, "与前面的一行是同一个人", "Is the same person as in an earlier line");
+            Report(line, "与前面的一行是同一个人", "Is the same person as in an earlier line");
             return;
         }
 
@@ -223,7 +223,7 @@ internal sealed class RosterPastReader(RosterBook book, RosterOptions options, R
             "People who have left get no place on the roster and no account, but earlier meetings expect them: {n}",
             $"{line.Name}：{last:O} {leaver.Why.Word()}"
         );
-        Tell(
+        Report(
             line,
             $"{line.Branch.Name} · {last:O} {leaver.Why.Word()} · 不进名册",
             $"Left {line.Branch.Name} on {last:O} · not on the roster"
@@ -302,7 +302,7 @@ internal sealed class RosterPastReader(RosterBook book, RosterOptions options, R
         );
     }
 
-    private void Tell(ListedPerson line, string zh, string en) =>
+    private void Report(ListedPerson line, string zh, string en) =>
         reading
             .Showing(line.At.Sheet, line.At.Line)
             ?.Becomes(line.At.Line, new LineResult($"{line.Name} · {zh}", $"{line.Name} · {en}"));

@@ -18,19 +18,19 @@ public sealed class SessionEnds(
     public async Task<Refusal?> OpenAsync(string member, NewSession session, string was, string hash)
     {
         var ended = await accounts.Open(member, session, was, hash, CancellationToken.None);
-        cache.Forget(Tell(member, ended));
+        cache.Forget(Notify(member, ended));
         return ended is not null ? null
             : await accounts.IsLocked(member) ? AccountRefusals.Locked
             : AccountRefusals.SignInWrong;
     }
 
     /// <summary>Closes what was open under sessions that have just been deleted.</summary>
-    public void Ended(string member, IReadOnlyList<string> sessions) => cache.Forget(Tell(member, sessions));
+    public void Ended(string member, IReadOnlyList<string> sessions) => cache.Forget(Notify(member, sessions));
 
     /// <summary>The member ends one session, or all of theirs where null.</summary>
     public async Task EndAsync(string member, string? session)
     {
-        var ended = Tell(member, await accounts.End(member, session, CancellationToken.None));
+        var ended = Notify(member, await accounts.End(member, session, CancellationToken.None));
         cache.Forget(ended);
         if (ended.Length > 0)
         {
@@ -44,7 +44,7 @@ public sealed class SessionEnds(
     public async Task<Refusal?> ChangeAsync(string member, string was, string hash, string keep)
     {
         var ended = await accounts.Change(member, was, hash, keep, CancellationToken.None);
-        Tell(member, ended);
+        Notify(member, ended);
         cache.ForgetMember(member);
         return ended is null ? AccountRefusals.PasswordWrong : null;
     }
@@ -53,7 +53,7 @@ public sealed class SessionEnds(
     public async Task ResetAsync(string member, string hash, string actorId)
     {
         var record = new AuditFact(clock.Now(), actorId, AccountActions.Code, member, "");
-        Tell(member, await accounts.Reset(member, hash, record, CancellationToken.None));
+        Notify(member, await accounts.Reset(member, hash, record, CancellationToken.None));
         cache.ForgetMember(member);
     }
 
@@ -63,7 +63,7 @@ public sealed class SessionEnds(
     public async Task<Refusal?> RecoverAsync(RightCode code, string hash)
     {
         var ended = await accounts.Recover(code, hash, clock.Now(), CancellationToken.None);
-        Tell(code.Member, ended);
+        Notify(code.Member, ended);
         cache.ForgetMember(code.Member);
         return ended is null ? AccountRefusals.AddressCode : null;
     }
@@ -73,11 +73,11 @@ public sealed class SessionEnds(
     /// </summary>
     public void Changed(string member, IReadOnlyList<string> ended)
     {
-        Tell(member, ended);
+        Notify(member, ended);
         cache.ForgetMember(member);
     }
 
-    private string[] Tell(string member, IReadOnlyList<string>? ended)
+    private string[] Notify(string member, IReadOnlyList<string>? ended)
     {
         string[] sessions = [.. ended ?? []];
         if (sessions.Length > 0)

@@ -318,8 +318,8 @@ public sealed class TreeService(
         foreach (var id in ids.Where(static id => !string.IsNullOrEmpty(id)).Distinct().Take(MaxTold))
         {
             _ = id!.StartsWith("m-", StringComparison.Ordinal)
-                ? changes.Tell(id, "organisation", id)
-                : changes.TellPage(id, "organisation", id);
+                ? changes.Push(id, "organisation", id)
+                : changes.NotifyPage(id, "organisation", id);
         }
 
         return changes;

@@ -122,7 +122,7 @@ public sealed class DeskService(
 
             var until = due < now.AddDays(request.Days) ? due.Value : now.AddDays(request.Days);
             var changes = new Changes()
-                .Tell(actor.Member, NoticeKinds.Desk, request.Node!)
+                .Push(actor.Member, NoticeKinds.Desk, request.Node!)
                 .May($"delete from desk_put_off where member = {actor.Member} and until <= {now}");
             return line.Select(KeyOf)
                 .Distinct()

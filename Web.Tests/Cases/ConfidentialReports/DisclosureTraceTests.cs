@@ -280,7 +280,7 @@ public sealed class DisclosureTraceTests(TalkativeHub hub) : IClassFixture<Talka
         using var turns = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         for (var heard = page.HearAsync("notice"); !heard.IsCompleted; await turns.WaitForNextTickAsync())
         {
-            grains.Tell(Inspector.Id, new Notice("own", "probe"));
+            grains.Notify(Inspector.Id, new Notice("own", "probe"));
         }
 
         await ReportAsync();

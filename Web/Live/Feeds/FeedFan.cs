@@ -172,7 +172,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         {
             if (_list is { } list && MayBeSent(waiting, now))
             {
-                Tell(waiting, list, now, ref cost);
+                Notify(waiting, list, now, ref cost);
                 waiting.Served();
             }
         }
@@ -220,7 +220,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
             return true;
         }
 
-        Tell(viewer, list, now, ref cost);
+        Notify(viewer, list, now, ref cost);
         foreach (var feed in _feeds)
         {
             if (feed.Feed.Kind == FeedKind.Screen)
@@ -233,7 +233,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
                 if (!feed.HasChangedSince(viewer.LastOf(feed.Feed)))
                 {
                     viewer.LacksSince = null;
-                    Tell(viewer, list, now, ref cost);
+                    Notify(viewer, list, now, ref cost);
                 }
             }
             else if (!list.CamerasPaused && feed.Feed.Member != viewer.Pass.Holder)
@@ -274,7 +274,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         return true;
     }
 
-    private void Tell(FeedViewer viewer, FeedList open, long now, ref long cost)
+    private void Notify(FeedViewer viewer, FeedList open, long now, ref long cost)
     {
         var list = now - viewer.LacksSince >= BehindMilliseconds ? open.Behind : open;
         if (viewer.Told == list.Tag && now - viewer.SentAt < KeepAliveMilliseconds)

@@ -12,19 +12,19 @@ public sealed class ChatActivity(HubConnections connections) : IWebFeature
 
     private readonly Lock _gate = new();
     private List<ChatNews> _waiting = [];
-    private bool _isTelling;
+    private bool _isNotifying;
 
-    public async Task Tell(ChatNews news)
+    public async Task Notify(ChatNews news)
     {
         lock (_gate)
         {
             _waiting.Add(news);
-            if (_isTelling)
+            if (_isNotifying)
             {
                 return;
             }
 
-            _isTelling = true;
+            _isNotifying = true;
         }
 
         while (TakeWaiting() is [_, ..] waiting)
@@ -48,7 +48,7 @@ public sealed class ChatActivity(HubConnections connections) : IWebFeature
         lock (_gate)
         {
             (var waiting, _waiting) = (_waiting, []);
-            _isTelling = waiting.Count > 0;
+            _isNotifying = waiting.Count > 0;
             return waiting;
         }
     }

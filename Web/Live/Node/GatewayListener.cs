@@ -20,12 +20,12 @@ public sealed class GatewayListener(
 ) : IGatewayObserver
 {
     /// <inheritdoc />
-    public async Task Told(string member, MemberPush push)
+    public async Task OnPush(string member, MemberPush push)
     {
-        if (member == MemberTelling.OpenPages)
+        if (member == MemberNotifications.OpenPages)
         {
             // The next notices must not wait for its pause.
-            pages.Tell(push.Notice!).Ignore();
+            pages.Notify(push.Notice!).Ignore();
             return;
         }
 
@@ -60,15 +60,15 @@ public sealed class GatewayListener(
     }
 
     /// <inheritdoc />
-    public Task ToldEach(MemberNotice[] notices) =>
-        Task.WhenAll(notices.Select(it => Told(it.Member, new MemberPush(it.Notice))));
+    public Task OnPushEach(MemberNotice[] notices) =>
+        Task.WhenAll(notices.Select(it => OnPush(it.Member, new MemberPush(it.Notice))));
 
     /// <inheritdoc />
     public Task News(INews news)
     {
         if (news is ChatNews chat)
         {
-            chats.Tell(chat).Ignore();
+            chats.Notify(chat).Ignore();
         }
 
         return news is GatheringNews gathering ? Announce(gathering) : Task.CompletedTask;

@@ -11,7 +11,7 @@ public sealed class OpenPages(HubConnections connections) : IWebFeature
 
     private readonly Dictionary<Notice, bool> _again = [];
 
-    public async Task Tell(Notice notice)
+    public async Task Notify(Notice notice)
     {
         lock (_again)
         {

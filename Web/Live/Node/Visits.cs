@@ -42,13 +42,13 @@ public sealed class Visits(
         if (_seen.GetValueOrDefault(connection.Member) != today)
         {
             _seen[connection.Member] = today;
-            _ = Tell(connection.Member);
+            _ = Report(connection.Member);
         }
     }
 
     public void Dispose() => _places.Dispose();
 
-    private async Task Tell(string member)
+    private async Task Report(string member)
     {
         var came = Stopwatch.GetTimestamp();
         if (

@@ -6,14 +6,14 @@ namespace Grains.Gatherings;
 /// Writes a gathering at times that are told and not read from a clock, by the rules of any room: what a hub that is
 /// shown has behind it. No activation may hold the gathering meanwhile.
 /// </summary>
-public sealed class ToldGathering
+public sealed class ScriptedGathering
 {
     private readonly IJournal _journal;
     private readonly Room _room;
 
-    private ToldGathering(IJournal journal, Room room) => (_journal, _room) = (journal, room);
+    private ScriptedGathering(IJournal journal, Room room) => (_journal, _room) = (journal, room);
 
-    public static async Task<ToldGathering> PlanAsync(
+    public static async Task<ScriptedGathering> PlanAsync(
         IGatheringStore store,
         IJournal journal,
         GatheringCharter charter,
@@ -26,7 +26,7 @@ public sealed class ToldGathering
             Proceedings = plan ?? Proceedings.None,
         };
         await store.Create(charter, terms, Guid.NewGuid().ToString("N")[..8], default);
-        return new ToldGathering(journal, new Room((await store.Take(charter.Id, default))!, new RoomOptions()));
+        return new ScriptedGathering(journal, new Room((await store.Take(charter.Id, default))!, new RoomOptions()));
     }
 
     /// <summary>Opens it at its time; answers who is called.</summary>
