@@ -24,18 +24,18 @@ public sealed class VirtualService(
     CommandRunner commands,
     TimeProvider clock,
     IOptions<VirtualBranchOptions> options
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     public const string NoticeKind = "virtual-branch";
 
     /// <summary>Woken at one turn of the clock; the others wait for the next.</summary>
     private const int MaxWoken = 200;
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("virtual-branches", "处理虚拟党支部的到期事项", "Act on deadlines of virtual branches");
 
     /// <summary>Wakes those whose secretary may be silent or whose election is over.</summary>
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         foreach (var node in await queries.Due(now, MaxWoken, cancellation))
         {

@@ -9,7 +9,7 @@ namespace Silo.Hosting;
 /// </summary>
 internal sealed class ClockTimer(Func<Task> wake, TimeProvider time, ILogger<ClockTimer> logger) : BackgroundService
 {
-    public static readonly TimeSpan Period = Job.Round;
+    public static readonly TimeSpan Period = JobInfo.Round;
 
     public ClockTimer(IGrainFactory grains, TimeProvider time, ILogger<ClockTimer> logger)
         : this(() => grains.GetGrain<IClockGrain>(IClockGrain.Key).Wake(), time, logger) { }
@@ -18,7 +18,7 @@ internal sealed class ClockTimer(Func<Task> wake, TimeProvider time, ILogger<Clo
     public TimeSpan Grace { get; init; }
 
     /// <summary>The jobs that stop with this timer.</summary>
-    public DueRounds? Rounds { get; init; }
+    public JobScheduler? Rounds { get; init; }
 
     /// <summary>While set, nothing is woken. Tests run the jobs themselves.</summary>
     public bool IsHeld { get; set; }

@@ -3,14 +3,14 @@ using Platform.Core;
 namespace Silo.Hosting;
 
 /// <summary>One of the <see cref="NodeJobs"/>. It has a timer of its own, so it runs while no silo answers.</summary>
-internal sealed class NodeJob(Job job, Func<CancellationToken, Task> work) : IDueSource
+internal sealed class NodeJob(JobInfo job, Func<CancellationToken, Task> work) : IJob
 {
-    public Job Job => job;
+    public JobInfo Info => job;
 
-    public static void Add(IServiceCollection services, Job job, Func<IServiceProvider, CancellationToken, Task> work)
+    public static void Add(IServiceCollection services, JobInfo job, Func<IServiceProvider, CancellationToken, Task> work)
     {
         services.AddKeyedSingleton(job.Id, (provider, _) =>
-            new DueRounds(
+            new JobScheduler(
                 provider,
                 [new NodeJob(job, stopping => work(provider, stopping))],
                 provider.GetService<NodeName>()?.Text ?? Environment.MachineName
@@ -18,7 +18,7 @@ internal sealed class NodeJob(Job job, Func<CancellationToken, Task> work) : IDu
         );
         services.AddSingleton<IHostedService>(provider =>
         {
-            var rounds = provider.GetRequiredKeyedService<DueRounds>(job.Id);
+            var rounds = provider.GetRequiredKeyedService<JobScheduler>(job.Id);
             return new ClockTimer(
                 () => rounds.Next(provider.GetRequiredService<IGrainFactory>(), PartStates.AllOn),
                 provider.GetRequiredService<TimeProvider>(),
@@ -30,7 +30,7 @@ internal sealed class NodeJob(Job job, Func<CancellationToken, Task> work) : IDu
         });
     }
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => work(cancellation);
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => work(cancellation);
 }
 
 /// <summary>What operators call this process. It stays the same after a restart.</summary>

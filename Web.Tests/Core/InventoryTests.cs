@@ -27,7 +27,7 @@ public sealed class InventoryTests(HubServer hub) : IClassFixture<HubServer>
             .. Lines("data", hub.Services.GetRequiredService<MyDataQueries>().Parts.Select(static it => it.Key)),
             .. Lines("filtered", FilteredRoutes()),
             .. Lines("grain", GrainTypes()),
-            .. Lines("job", hub.Services.GetServices<IDueSource>().Select(static it => it.Job.Id)),
+            .. Lines("job", hub.Services.GetServices<IJob>().Select(static it => it.Info.Id)),
             .. Lines("migration", MigrationFiles()),
             .. Lines("provider-check", hub.Services.GetServices<ITriable>().Select(static it => it.GetType().Name)),
             .. Lines("refusal", refusals.Select(static it => $"{it.GetProperty("rule")}")),

@@ -20,7 +20,7 @@ public sealed class RetentionClockTests
         await using var database = await OpenAsync(folder);
         var time = new FakeClock();
         await using var services = HubServices.Over(database, time);
-        var now = time.GetUtcNow() + Job(services).Job.Every;
+        var now = time.GetUtcNow() + Job(services).Info.Every;
         await FillAsync(
             database,
             Fact(now.AddDays(-31), "roster.look"),
@@ -36,8 +36,8 @@ public sealed class RetentionClockTests
 
         using var log = new LogCapture();
         services.GetRequiredService<ILoggerFactory>().AddProvider(log);
-        using var rounds = new DueRounds(services, [Job(services)]);
-        time.Advance(Job(services).Job.Every);
+        using var rounds = new JobScheduler(services, [Job(services)]);
+        time.Advance(Job(services).Info.Every);
         await rounds.RunAsync();
         Assert.Contains("2 entries", log.Text, StringComparison.Ordinal);
         // A look exactly thirty days old, exports of a month, other kinds and what only begins alike stay.
@@ -76,13 +76,13 @@ public sealed class RetentionClockTests
 
         using var log = new LogCapture();
         services.GetRequiredService<ILoggerFactory>().AddProvider(log);
-        using var rounds = new DueRounds(services, [Job(services)]);
-        time.Advance(Job(services).Job.Every);
+        using var rounds = new JobScheduler(services, [Job(services)]);
+        time.Advance(Job(services).Info.Every);
         await rounds.RunAsync();
         Assert.Contains("The job retention failed", log.Text, StringComparison.Ordinal);
         await VerifiesAsync(database, removed: 0);
         await RunAsync(database, "alter table audit_policy_away rename to audit_policy");
-        time.Advance(Job(services).Job.Every);
+        time.Advance(Job(services).Info.Every);
         await rounds.RunAsync();
         Assert.Contains("1 entries", log.Text, StringComparison.Ordinal);
         await VerifiesAsync(database, removed: 1);

@@ -97,9 +97,9 @@ public sealed class SessionWatchTests : IAsyncLifetime
         await using var client = await RoomClient.EnterAsync(_hub, Tenant.Member, await _hub.OpenAsync());
         await CheckAfterAsync(3);
         await Database.Execute($"delete from session");
-        await ends.Wake(null!, TestDate.Now, default);
+        await ends.Run(null!, TestDate.Now, default);
         Assert.NotEmpty((await ends.Lately())!);
-        await ends.Wake(null!, TestDate.Now + (2 * EndedSessions.Listed), default);
+        await ends.Run(null!, TestDate.Now + (2 * EndedSessions.Listed), default);
         Assert.Empty((await ends.Lately())!);
 
         await CheckAfterAsync(70);

@@ -64,7 +64,7 @@ internal sealed class ReleasedData : IAsyncDisposable
         // One of its own, because the hub's may be in the middle of its round.
         await ActivatorUtilities
             .CreateInstance<MeetingLogs>(_hub.Services)
-            .Wake(_hub.GrainFactory, _hub.Clock.GetUtcNow(), default);
+            .Run(_hub.GrainFactory, _hub.Clock.GetUtcNow(), default);
     }
 
     /// <summary>Runs a command of today's program on it; answers the exit code and all that it said.</summary>

@@ -13,9 +13,9 @@ internal static class Jobs
         services.GetRequiredService<UnfinishedWork>().Idle().WaitAsync(Timing.Hang);
 
     /// <summary>Gives these jobs one turn, and waits for them.</summary>
-    public static async Task RunJobsAsync(this IServiceProvider services, params IDueSource[] jobs)
+    public static async Task RunJobsAsync(this IServiceProvider services, params IJob[] jobs)
     {
-        using var rounds = new DueRounds(services, jobs);
+        using var rounds = new JobScheduler(services, jobs);
         await rounds.RunAsync(services.GetRequiredService<IGrainFactory>());
     }
 
@@ -23,9 +23,9 @@ internal static class Jobs
     public static async Task RunAllJobsAsync(this IServiceProvider services)
     {
         var grains = services.GetRequiredService<IGrainFactory>();
-        using var rounds = new DueRounds(services, services.GetServices<IDueSource>());
+        using var rounds = new JobScheduler(services, services.GetServices<IJob>());
         await rounds.RunAsync(grains, await services.GetRequiredService<PartSwitches>().Read());
-        foreach (var own in Timers(services).Select(static it => it.Rounds).OfType<DueRounds>())
+        foreach (var own in Timers(services).Select(static it => it.Rounds).OfType<JobScheduler>())
         {
             await own.RunAsync(grains);
         }
@@ -37,7 +37,7 @@ internal static class Jobs
     /// <summary>For a hub that is composed as <c>run</c> composes it. A <see cref="HubServer"/> has no clock to hold.</summary>
     public static void HoldJobClock(this IServiceCollection services) => services.AddHostedService<Holder>();
 
-    public static async Task RunAsync(this DueRounds rounds, IGrainFactory? grains = null, PartStates? parts = null)
+    public static async Task RunAsync(this JobScheduler rounds, IGrainFactory? grains = null, PartStates? parts = null)
     {
         await rounds.Next(grains!, parts ?? PartStates.AllOn);
         await rounds.Idle().WaitAsync(Timing.Hang);

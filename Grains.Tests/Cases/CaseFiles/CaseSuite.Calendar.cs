@@ -84,7 +84,7 @@ public abstract partial class CaseSuite
     public async Task Counting_all_deadlines_again_with_the_same_calendar_moves_no_case()
     {
         var id = await FileAsync();
-        await Task.WhenAll(hub.Services.GetServices<IDueSource>().Select(static it => it.RecountDeadlines()));
+        await Task.WhenAll(hub.Services.GetServices<IJob>().Select(static it => it.RecountDeadlines()));
         Assert.Equal(EndOf(10, 10), (await ViewAsync(id)).DueAt);
     }
 }

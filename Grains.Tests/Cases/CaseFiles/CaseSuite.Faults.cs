@@ -10,7 +10,7 @@ public abstract partial class CaseSuite
         var (bad, good) = (await FileAsync(), await FileAsync());
         await hub.Database.Execute($"update case_file set kind = 'Unreadable' where id = {bad}");
         MoveTo(10, 20);
-        using var rounds = new DueRounds(hub.Services, [_clock]);
+        using var rounds = new JobScheduler(hub.Services, [_clock]);
 
         await rounds.Next(hub.Grains, PartStates.AllOn);
         await rounds.Idle();
@@ -23,6 +23,6 @@ public abstract partial class CaseSuite
                 $"select id from case_file where id in ({bad}, {good}) and wakes_at <= {Now}"
             )
         );
-        Assert.Equal(JobState.Failing, (await Get<JobBoard>().Read()).Single(it => it.Id == _clock.Job.Id).State);
+        Assert.Equal(JobState.Failing, (await Get<JobBoard>().Read()).Single(it => it.Id == _clock.Info.Id).State);
     }
 }

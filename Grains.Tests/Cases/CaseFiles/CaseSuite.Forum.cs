@@ -66,7 +66,7 @@ public abstract partial class CaseSuite
         );
         Assert.True(await WaitsAsync(_deputy));
         MoveTo(11, 6);
-        await Get<LateAppeals>().Wake(hub.Grains, Now, default);
+        await Get<LateAppeals>().Run(hub.Grains, Now, default);
         Assert.Equal((false, true), (await WaitsAsync(_deputy), await WaitsAsync(_above)));
         Assert.Equal(ModerationRefusals.AppealAbove, await JudgeAsync(id, new DecideAppeal(_deputy, 1, true, "")));
         Assert.Null(await JudgeAsync(id, new DecideAppeal(_above, 1, true, "")));

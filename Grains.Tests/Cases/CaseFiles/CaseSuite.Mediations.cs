@@ -202,7 +202,7 @@ public abstract partial class CaseSuite
         async Task<IEnumerable<string>> RemindersAsync(int day)
         {
             MoveTo(10, day);
-            await Get<AgreementReminders>().Wake(hub.Grains, Now, default);
+            await Get<AgreementReminders>().Run(hub.Grains, Now, default);
             return (await ViewAsync(id)).Entries.Where(static it => it.Word == "reminder").Select(static it => it.Text);
         }
     }

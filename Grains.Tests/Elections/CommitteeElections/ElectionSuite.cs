@@ -75,10 +75,10 @@ public abstract partial class ElectionSuite(GrainsOverStorage hub)
     }
 
     private Task PassAsync<T>(TimeSpan time)
-        where T : IDueSource
+        where T : IJob
     {
         hub.Clock.Advance(time);
-        return Get<T>().Wake(hub.Grains, Now, default);
+        return Get<T>().Run(hub.Grains, Now, default);
     }
 
     private async Task<MatterKind[]> WaitingAsync<T>(Actor officer)

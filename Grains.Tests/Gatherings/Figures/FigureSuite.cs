@@ -46,7 +46,7 @@ public abstract class FigureSuite(GrainsOverStorage hub)
     }
 
     private Task CountAsync() =>
-        hub.Services.GetRequiredService<FigureCounting>().Wake(hub.Grains, hub.Clock.Now(), default);
+        hub.Services.GetRequiredService<FigureCounting>().Run(hub.Grains, hub.Clock.Now(), default);
 
     private Task<int?> StoredAsync(string id) =>
         hub.Database.First<int?>($"select expected_count from gathering where id = {id}");

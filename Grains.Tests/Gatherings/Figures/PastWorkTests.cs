@@ -105,7 +105,7 @@ public sealed class PastWorkTests(SqliteGrains hub) : IClassFixture<SqliteGrains
         );
         for (var turn = 0; turn < 3; turn++)
         {
-            await hub.Services.GetRequiredService<FigureCounting>().Wake(hub.Grains, hub.Clock.Now(), default);
+            await hub.Services.GetRequiredService<FigureCounting>().Run(hub.Grains, hub.Clock.Now(), default);
         }
 
         Assert.Null(await hub.Database.First<string>($"select id from gathering where expected_count is null"));

@@ -381,11 +381,11 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
             ),
         ];
 
-    private sealed class Indexing(SearchIndex index) : IDueSource
+    private sealed class Indexing(SearchIndex index) : IJob
     {
-        public Job Job => NodeJobs.Search;
+        public JobInfo Info => NodeJobs.Search;
 
-        public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+        public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
         {
             while (await index.Follow(cancellation)) { }
         }

@@ -85,10 +85,10 @@ public abstract partial class VoteSuite
             await meeting.Do(new AnnounceVote(person, On: true)) ?? await meeting.Do(new SendOpinion(person, Choice.No))
         );
         await meeting.Restart(after: TimeSpan.FromHours(1));
-        await Get<VoteStore>().Wake(hub.Grains, hub.Clock.GetUtcNow(), default);
+        await Get<VoteStore>().Run(hub.Grains, hub.Clock.GetUtcNow(), default);
         Assert.Single(await Seals(meeting));
         Assert.Null(await meeting.Do(new Close(meeting.Chair)));
-        await Get<VoteStore>().Wake(hub.Grains, hub.Clock.GetUtcNow(), default);
+        await Get<VoteStore>().Run(hub.Grains, hub.Clock.GetUtcNow(), default);
         Assert.Empty(await Seals(meeting));
     }
 

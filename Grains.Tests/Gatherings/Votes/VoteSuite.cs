@@ -185,7 +185,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         async Task<IReadOnlyList<string>> MarksAfter(TimeSpan time)
         {
-            await Get<VoteStore>().Wake(hub.Grains, hub.Clock.GetUtcNow() + time, default);
+            await Get<VoteStore>().Run(hub.Grains, hub.Clock.GetUtcNow() + time, default);
             return await hub.Database.Query<string>(
                 $"select member || id || coalesce(choices, '') from ballot where gathering = {meeting.Id}"
             );

@@ -212,7 +212,7 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
     // As the clock does; what other tests left is woken too, which harms nobody.
     private Task WakeAsync<TSource>() =>
         hub
-            .Services.GetServices<IDueSource>()
+            .Services.GetServices<IJob>()
             .Single(static source => source is TSource)
-            .Wake(hub.Grains, hub.Clock.GetUtcNow(), default);
+            .Run(hub.Grains, hub.Clock.GetUtcNow(), default);
 }

@@ -331,7 +331,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private static string Id() => $"c-{Interlocked.Increment(ref _posts)}";
 
-    private Task WakeAsync(IDueSource source) => source.Wake(hub.Grains, hub.Clock.Now(), default);
+    private Task WakeAsync(IJob source) => source.Run(hub.Grains, hub.Clock.Now(), default);
 
     private GatheringCharter Charter(DateTimeOffset opens) =>
         Scene.Charter(_people.Branch, opens: opens) with

@@ -157,7 +157,7 @@ internal sealed partial class WholeOrganisation
             }
         }
 
-        await Cards.Wake(_hub.Grains, now, default);
+        await Cards.Run(_hub.Grains, now, default);
 
         foreach (var id in await _hub.Services.GetRequiredService<VirtualQueries>().Due(now, 10_000, default))
         {

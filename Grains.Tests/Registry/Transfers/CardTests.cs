@@ -262,7 +262,7 @@ public abstract class CardSuite(GrainsOverStorage hub)
 
     private async Task<Card> CardAsync(string id) => (await Cards.Find(id))!;
 
-    private Task TickAsync() => Cards.Wake(hub.Grains, hub.Clock.GetUtcNow(), default);
+    private Task TickAsync() => Cards.Run(hub.Grains, hub.Clock.GetUtcNow(), default);
 
     private static void Done(Refusal? refusal) => Assert.Null(refusal);
 }

@@ -157,6 +157,6 @@ public abstract partial class ActivitySuite
     private Task PassDeadlineAsync()
     {
         hub.Clock.Advance(TimeSpan.FromHours(25));
-        return Get<Bidding>().Wake(hub.Grains, Now, default);
+        return Get<Bidding>().Run(hub.Grains, Now, default);
     }
 }

@@ -212,7 +212,7 @@ public abstract partial class ActivitySuite
     private async Task<ProjectState> StateOnAsync(string id, DateOnly day, int hour = 1)
     {
         GoTo(day, hour);
-        await Get<ProjectClock>().Wake(hub.Grains, Now, default);
+        await Get<ProjectClock>().Run(hub.Grains, Now, default);
         return (await ProjectAsync(id)).Brief.State;
     }
 }

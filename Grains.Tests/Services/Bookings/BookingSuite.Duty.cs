@@ -18,7 +18,7 @@ public abstract partial class BookingSuite
         Assert.Equal([At(1, 14), At(3, 14), At(8, 14)], first[..3].Select(static it => it.StartsAt));
 
         GoTo(56, 0);
-        await Task.WhenAll(Get<DutyRota>().Wake(null!, Now, default), Get<DutyRota>().Wake(null!, Now, default));
+        await Task.WhenAll(Get<DutyRota>().Run(null!, Now, default), Get<DutyRota>().Run(null!, Now, default));
         Assert.Equal(
             first.Select(static it => (it.Agency, it.StartsAt.AddDays(56))),
             (await DaysAsync()).Select(static it => (it.Agency, it.StartsAt))
@@ -31,12 +31,12 @@ public abstract partial class BookingSuite
         await RotaAsync(2);
         await AgenciesAsync(1);
         GoTo(21, 9);
-        await Get<DutyRota>().Wake(null!, Now, default);
+        await Get<DutyRota>().Run(null!, Now, default);
         Assert.Equal([2, 0, 1, 2, 0, 1], (await DaysAsync())[^6..].Select(it => _agencies.IndexOf(it.Agency)));
 
         Assert.Null(await SlotAsync(_member, (await DaysAsync())[0], 0));
         await hub.Database.Execute($"update agency set removed_at = {Now} where id = {_agencies[0]}");
-        await Get<DutyRota>().Wake(null!, Now, default);
+        await Get<DutyRota>().Run(null!, Now, default);
         Assert.Equal((16, 0), ((await DaysAsync()).Length, (await DaysAsync()).Count(it => it.Agency == _agencies[0])));
         Assert.Equal([ActivityNews.DutyCancelled], await NewsAsync(_member));
     }

@@ -61,12 +61,12 @@ public abstract partial class BookingSuite
         Assert.Equal(Rulebook.NotFound, await DecideAsync(_secretary, request));
 
         GoTo(8, 23.9);
-        await Get<VenueBookings>().Wake(null!, Now, default);
+        await Get<VenueBookings>().Run(null!, Now, default);
         Assert.Equal(VenueRefusals.Taken.Rule, (await BookAsync(_neighbour, venue, 14, 14, 16)).Refusal?.Rule);
 
         GoTo(9, 0);
         Assert.Equal(VenueRefusals.Decided, await DecideAsync(_keeper, request));
-        await Get<VenueBookings>().Wake(null!, Now, default);
+        await Get<VenueBookings>().Run(null!, Now, default);
         Assert.Equal([ActivityNews.VenueLapsed], await NewsAsync(_member));
 
         request = (await BookAsync(_neighbour, venue, 14, 14, 16)).Result;

@@ -233,7 +233,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task A_committee_whose_award_cannot_be_stored_holds_up_no_other_and_gets_it_later()
     {
-        await Get<BestLessons>().Wake(hub.Grains, hub.Clock.Now(), default);
+        await Get<BestLessons>().Run(hub.Grains, hub.Clock.Now(), default);
         await SharersAsync(await RecordAsync(), 3);
         GoTo(Month.Of(Today).Add(1).First);
         await using (await UnwritableRows.InAsync(hub.Database, "lesson_best", "node", _scene.Beijing.Id))
@@ -432,7 +432,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<IReadOnlyList<BestLesson>> EndMonthAsync()
     {
         GoTo(Month.Of(Today).Add(1).First);
-        await Get<BestLessons>().Wake(hub.Grains, hub.Clock.Now(), default);
+        await Get<BestLessons>().Run(hub.Grains, hub.Clock.Now(), default);
         return await Lessons.WonBy(_speaker.Member, DateTimeOffset.UnixEpoch);
     }
 

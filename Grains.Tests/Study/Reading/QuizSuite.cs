@@ -116,7 +116,7 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(
             await _scene.Study.Release(_scene.Editor(_scene.Branch), item, new StepItem(StudyScene.Request(), 2))
         );
-        await _quiz.Wake(hub.Grains, hub.Clock.GetUtcNow(), default);
+        await _quiz.Run(hub.Grains, hub.Clock.GetUtcNow(), default);
 
         Assert.Equal(2, await PointsAsync());
         _reader = other;

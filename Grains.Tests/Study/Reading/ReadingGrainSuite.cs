@@ -134,7 +134,7 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
 
         async Task<IReadOnlyList<long>> FactsAsync()
         {
-            await hub.Services.GetRequiredService<ReadingPauses>().Wake(hub.Grains, hub.Clock.Now(), default);
+            await hub.Services.GetRequiredService<ReadingPauses>().Run(hub.Grains, hub.Clock.Now(), default);
             return await database.Query<long>($"select read_ms from reading where member = {member} order by nth");
         }
     }

@@ -90,7 +90,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         await hub.Database.Execute(
             $"insert into award_due (member, rule, source, reverses, gathering, at) values ({member.Member}, {PointRules.Reflection}, {item + "/1"}, 0, {item}, {at})"
         );
-        await hub.Services.GetRequiredService<ReflectionDues>().Wake(hub.Grains, at.AddMinutes(1), default);
+        await hub.Services.GetRequiredService<ReflectionDues>().Run(hub.Grains, at.AddMinutes(1), default);
         Assert.Equal([1], await PointsAsync(member, 1));
     }
 

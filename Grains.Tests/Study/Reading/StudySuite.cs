@@ -651,10 +651,10 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var above = await Node.UpAsync(hub.Grains, _scene.Editor(_scene.Centre).Member);
         hub.Clock.Advance(TimeSpan.FromHours(24));
         await hub
-            .Services.GetServices<IDueSource>()
+            .Services.GetServices<IJob>()
             .OfType<UnsignedEmergencies>()
             .Single()
-            .Wake(hub.Grains, hub.Clock.Now(), default);
+            .Run(hub.Grains, hub.Clock.Now(), default);
         Assert.Equal(new Notice("study", id), (await above.NextAsync()).Notice);
         Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Centre)), it => it.Id == id);
         Assert.Null(await Study.Sign(_scene.Editor(_scene.Centre), id, new StepItem(StudyScene.Request(), 1)));
@@ -678,10 +678,10 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
 
         hub.Clock.Advance(TimeSpan.FromHours(24));
         await hub
-            .Services.GetServices<IDueSource>()
+            .Services.GetServices<IJob>()
             .OfType<UnsignedEmergencies>()
             .Single()
-            .Wake(hub.Grains, hub.Clock.Now(), default);
+            .Run(hub.Grains, hub.Clock.Now(), default);
         Assert.Equal(
             1,
             await hub.Database.First<long>(

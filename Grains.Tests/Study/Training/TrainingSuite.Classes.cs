@@ -262,7 +262,7 @@ public abstract partial class TrainingSuite
 
         Advance(TimeSpan.FromMinutes(29));
         Assert.Null(await exams.Start(_member, id, Request));
-        await exams.Wake(null!, Now, default);
+        await exams.Run(null!, Now, default);
         var running = (await ViewAsync(id)).Exam!;
         Assert.InRange(running.EndsAt!.Value, deadline, Now.AddMinutes(1));
         Assert.Equal([0, 0, 0, null, null], running.Questions.Select(static it => it.Choice));
@@ -270,7 +270,7 @@ public abstract partial class TrainingSuite
 
         Advance(TimeSpan.FromMinutes(1));
         Assert.Equal(TrainingRefusals.HandedIn, await exams.Answer(_member, id, new AnswerExam(NewId, 4, 0)));
-        await exams.Wake(null!, Now, default);
+        await exams.Run(null!, Now, default);
         Assert.True((await ViewAsync(id)).Exam is { Score: 60, Passed: true, Questions: [] });
     }
 
@@ -324,7 +324,7 @@ public abstract partial class TrainingSuite
         foreach (var (daysLeft, reminders) in new[] { (61, 0), (60, 1), (1, 1) })
         {
             Advance(certificate.ExpiresAt.AddDays(-daysLeft) - Now);
-            await certificates.Wake(null!, Now, default);
+            await certificates.Run(null!, Now, default);
             Assert.Equal((valid, reminders), (await certificates.Verify(certificate.Id), await InboxAsync(_member)));
         }
 

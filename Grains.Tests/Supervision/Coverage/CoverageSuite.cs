@@ -264,7 +264,7 @@ public abstract class CoverageSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private async Task TickAsync()
     {
-        await Coverage.Wake(hub.Grains, hub.Clock.GetUtcNow(), default);
+        await Coverage.Run(hub.Grains, hub.Clock.GetUtcNow(), default);
         await Coverage.MeasureDue(hub.Clock.GetUtcNow());
     }
 

@@ -34,11 +34,11 @@ internal sealed class VoteStore(
     MeetingPolicies policies,
     HubCalendar calendar,
     IElectionProgress elections
-) : IVoteStore, IDueSource, IFeature
+) : IVoteStore, IJob, IFeature
 {
     private const int SweptAtOnce = 20;
 
-    public Job Job { get; } = new("vote-cleanup", "清除无记名表决的投票痕迹", "Erase traces of secret votes");
+    public JobInfo Info { get; } = new("vote-cleanup", "清除无记名表决的投票痕迹", "Erase traces of secret votes");
 
     public async Task<VoteRows> Load(string gathering)
     {
@@ -93,7 +93,7 @@ internal sealed class VoteStore(
         );
     }
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var expired = await database.Query<(string, string)>(
             $"select gathering, id from vote where forget_at <= {now} limit {SweptAtOnce}",

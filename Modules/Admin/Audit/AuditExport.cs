@@ -52,7 +52,7 @@ public sealed class AuditExport(
     AuditTrail trail,
     IOptions<AuditOptions> options,
     TimeProvider clock
-) : IFeature, IDueSource, IWatch
+) : IFeature, IJob, IWatch
 {
     private const int Page = 5_000;
     private const int SyslogPort = 6514;
@@ -70,7 +70,7 @@ public sealed class AuditExport(
     internal TimeSpan Linger { get; set; } = TimeSpan.FromSeconds(1);
 
     // A test copy's chain goes another way than the real one, under the same positions, so it must not be sent.
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("audit-export", "外送审计记录", "Export the audit")
         {
             Every = TimeSpan.FromSeconds(5),
@@ -109,7 +109,7 @@ public sealed class AuditExport(
 
     public async ValueTask<bool> IsEnabled() => await Sinks() is not [];
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
 
     internal async Task Round() => await JobTurn.All(await Sinks(), CatchUp);
 

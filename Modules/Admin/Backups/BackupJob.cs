@@ -1,9 +1,9 @@
 namespace Modules.Admin;
 
 /// <summary>Asks every minute whether the daily backup is due. It counts as failing until a failed backup is made up.</summary>
-public sealed class BackupJob(DailyBackups backups) : IFeature, IDueSource
+public sealed class BackupJob(DailyBackups backups) : IFeature, IJob
 {
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("daily-backup", "检查并执行每日备份", "Make the daily backup when it is due")
         {
             Every = TimeSpan.FromMinutes(1),
@@ -14,7 +14,7 @@ public sealed class BackupJob(DailyBackups backups) : IFeature, IDueSource
 
     public async ValueTask<bool> IsEnabled() => (await backups.Read()).State != DailyState.Off;
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         await backups.RunIfDue(cancellation);
         if (await backups.Read(cancellation) is { Failure: not null })

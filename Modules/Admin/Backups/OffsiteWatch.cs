@@ -4,9 +4,9 @@ using Platform.Storage.Backups;
 namespace Modules.Admin;
 
 /// <summary>Looks every hour whether the off-site backup that the overview promises is still there.</summary>
-public sealed class OffsiteWatch(HubDatabase database, Offsite offsite, BackupKeys keys) : IFeature, IDueSource
+public sealed class OffsiteWatch(HubDatabase database, Offsite offsite, BackupKeys keys) : IFeature, IJob
 {
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("offsite-watch", "查看异地备份是否还在", "Look for the off-site backup")
         {
             Every = TimeSpan.FromHours(1),
@@ -15,7 +15,7 @@ public sealed class OffsiteWatch(HubDatabase database, Offsite offsite, BackupKe
 
     public async ValueTask<bool> IsEnabled() => await Promised(default) is not null;
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         if (await IsGone(cancellation))
         {

@@ -30,14 +30,14 @@ public sealed class Alarms(
     HubCalendar calendar,
     TimeProvider clock,
     ILogger<Alarms> log
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     private const string Page = "/admin";
     private const string Usual = "你有一条提醒";
     private const int MaxAddress = 128;
     private static readonly TimeSpan Lapses = TimeSpan.FromDays(1);
 
-    public Job Job { get; } = new("alarms", "向管理员发送告警", "Alert operators") { Every = TimeSpan.FromSeconds(30) };
+    public JobInfo Info { get; } = new("alarms", "向管理员发送告警", "Alert operators") { Every = TimeSpan.FromSeconds(30) };
 
     public async Task<IReadOnlyList<Trouble>> Troubles(CancellationToken cancellation)
     {
@@ -114,7 +114,7 @@ public sealed class Alarms(
             null
         );
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
 
     internal async Task Round()
     {

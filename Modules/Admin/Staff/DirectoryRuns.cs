@@ -74,7 +74,7 @@ public sealed class DirectoryRuns(
     HubCalendar calendar,
     TimeProvider clock,
     ILogger<DirectoryRuns> log
-) : IFeature, IDueSource, IWatch
+) : IFeature, IJob, IWatch
 {
     private const int Shown = 14;
 
@@ -84,7 +84,7 @@ public sealed class DirectoryRuns(
     /// <summary>If a run takes longer, its process is assumed to have died.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(30);
 
-    public Job Job { get; } = new("staff-directory", "同步员工目录", "Read the staff directory") { Patience = Longest };
+    public JobInfo Info { get; } = new("staff-directory", "同步员工目录", "Read the staff directory") { Patience = Longest };
 
     public Task<IReadOnlyList<DirectoryRun>> Latest(int count = Shown) =>
         database.Query<DirectoryRun>(
@@ -132,7 +132,7 @@ public sealed class DirectoryRuns(
 
     public ValueTask<bool> IsEnabled() => ValueTask.FromResult(options.Value.IsOn);
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         await Next();
         if (await Latest(1) is [{ State: RunState.Incomplete }])

@@ -12,7 +12,7 @@ public sealed class CaseClock(
     CaseStore store,
     CaseRecount recount,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     /// <summary>Cases in one commit: on SQLite a message waits for it.</summary>
     private const int Some = 200;
@@ -20,12 +20,12 @@ public sealed class CaseClock(
     /// <summary>Cases that are looked for at once.</summary>
     private const int Many = 20_000;
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("case-deadlines", "处理到期事项", "Act on case deadlines") { Patience = TimeSpan.FromHours(1) };
 
     public Task RecountDeadlines() => recount.Run();
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => CatchUp();
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => CatchUp();
 
     /// <summary>
     /// Does everything that is due. What cannot be committed is still due at the next turn.

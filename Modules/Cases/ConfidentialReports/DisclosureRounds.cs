@@ -18,16 +18,16 @@ public sealed class DisclosureRounds(
     HubCalendar calendar,
     ClockGuard guard,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     private const int QuartersShown = 8;
     private long _minute;
     private DateTimeOffset _told;
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("confidential-reports", "举报整点送达", "Deliver confidential reports") { IsConfidential = true };
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         // On the minute, so that readers are told at the full hour.
         var minute = now.UtcTicks / TimeSpan.TicksPerMinute;

@@ -6,13 +6,13 @@ namespace Modules.Cases;
 /// Wakes the consultations whose clock is due. That stands in their rows, so a hub that was off catches up, and each
 /// acts once.
 /// </summary>
-public sealed class ConsultationClock(HubDatabase database, TimeProvider clock) : IFeature, IDueSource
+public sealed class ConsultationClock(HubDatabase database, TimeProvider clock) : IFeature, IJob
 {
     private const int Some = 100;
 
-    public Job Job { get; } = new("consultation-deadlines", "处理到期咨询", "Act on consultation deadlines");
+    public JobInfo Info { get; } = new("consultation-deadlines", "处理到期咨询", "Act on consultation deadlines");
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => CatchUp(grains);
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => CatchUp(grains);
 
     /// <summary>What fails is still due at the next turn.</summary>
     public async Task CatchUp(IGrainFactory grains)

@@ -11,19 +11,19 @@ public sealed class LateConsultations(
     HubDatabase database,
     ConsultationQueries consultations,
     IOptions<ConsultationOptions> options
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     /// <summary>What became late while the hub was down is told later, unless it would have lapsed.</summary>
     private static readonly TimeSpan Back = TimeSpan.FromDays(3);
     private DateTimeOffset? _until;
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("consultation-reminders", "提醒答复超时咨询", "Remind officers of unanswered consultations")
         {
             Every = TimeSpan.FromMinutes(1),
         };
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var limit = options.Value.FirstReplyLimit;
         var due = await consultations.Waiting((_until ?? now - Back) - limit, now - limit, cancellation);

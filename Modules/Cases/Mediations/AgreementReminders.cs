@@ -9,13 +9,13 @@ namespace Modules.Cases;
 /// </summary>
 public sealed class AgreementReminders(CommandRunner commands, HubDatabase database, CaseService cases)
     : IFeature,
-        IDueSource
+        IJob
 {
     internal static readonly TimeOnly Hour = new(9, 0);
 
-    public Job Job { get; } = new("agreement-reminders", "提醒履行调解协议", "Send reminders for mediation agreements");
+    public JobInfo Info { get; } = new("agreement-reminders", "提醒履行调解协议", "Send reminders for mediation agreements");
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var due = await database.Query<(string, int, int, string, string)>(
             $"""

@@ -4,15 +4,15 @@ namespace Modules.Dues;
 
 /// <summary>Bills each month, and follows branches that move. A new month does not hold up the moves.</summary>
 [PartOf(OptionalPart.Dues)]
-public sealed class DuesClock(HubDatabase database, Billing billing, BranchMoves moves) : IFeature, IDueSource
+public sealed class DuesClock(HubDatabase database, Billing billing, BranchMoves moves) : IFeature, IJob
 {
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("dues-billing", "生成党费账单", "Bill dues") { IsHeavy = true, RetriesWithin = BadItems.RetriedWithin };
 
     public async ValueTask<bool> IsEnabled() =>
         await database.First<string>($"select node from books limit 1") is not null;
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         await JobTurn.Beside(billing.Run, nameof(billing));
         await JobTurn.Beside(moves.Follow, nameof(moves));
@@ -23,11 +23,11 @@ public sealed class DuesClock(HubDatabase database, Billing billing, BranchMoves
 [PartOf(OptionalPart.Dues)]
 public sealed class PaymentClock(DuesClock dues, Orders orders, Refunds refunds, Statements statements)
     : IFeature,
-        IDueSource
+        IJob
 {
     private bool _hasRun;
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("dues-payments", "党费查单、退款和对账", "Check payments, refunds and statements")
         {
             Patience = TimeSpan.FromHours(1),
@@ -36,7 +36,7 @@ public sealed class PaymentClock(DuesClock dues, Orders orders, Refunds refunds,
 
     public ValueTask<bool> IsEnabled() => dues.IsEnabled();
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var isFirst = !_hasRun;
         _hasRun = true;

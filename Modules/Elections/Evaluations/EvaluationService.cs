@@ -51,9 +51,9 @@ public sealed class EvaluationService(
     IGrainFactory factory,
     OfficeService offices,
     WorkingDays workingDays
-) : IFeature, IDueSource, INodeEnds
+) : IFeature, IJob, INodeEnds
 {
-    public Job Job { get; } = new("evaluations", "公布民主评议结果", "Announce evaluation results");
+    public JobInfo Info { get; } = new("evaluations", "公布民主评议结果", "Announce evaluation results");
 
     public Task<CommandOutcome> Start(Actor actor, string node, StartEvaluation request) =>
         commands.RunFor(actor.Member, request.RequestId, $"evaluate {node} {request.Year}", async now =>
@@ -247,7 +247,7 @@ public sealed class EvaluationService(
         );
     }
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var reviewed = await database.Query<Evaluation>(
             $"select * from evaluation where stage = 'Review' and review_ends_at <= {now} limit 50",

@@ -12,11 +12,11 @@ public sealed class PostClock(
     PostQueries queries,
     Constituencies constituencies,
     SecretBoxes boxes
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
-    public Job Job { get; } = new("post-elections", "推进岗位选举", "Advance elections to posts");
+    public JobInfo Info { get; } = new("post-elections", "推进岗位选举", "Advance elections to posts");
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var due = await database.Query<PostElection>(
             $"select * from post_election where ends_at <= {now} order by ends_at limit 50",

@@ -12,7 +12,7 @@ namespace Modules.Meetings;
 /// </summary>
 public sealed class PrintMaker(RecordPrints prints, MediaStore media, Spool spool, ILogger<PrintMaker> log)
     : IWebFeature,
-        IDueSource,
+        IJob,
         IDisposable
 {
     private static readonly TimeSpan MaxScanTime = TimeSpan.FromMinutes(1);
@@ -21,7 +21,7 @@ public sealed class PrintMaker(RecordPrints prints, MediaStore media, Spool spoo
     private readonly ChildHub _drawer = new(atOnce: 1, log);
     private readonly SemaphoreSlim _photoTurn = new(1);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("record-prints", "为打印准备照片和扫描件", "Prepare photos and scans for printing")
         {
             Every = TimeSpan.FromSeconds(5),
@@ -29,7 +29,7 @@ public sealed class PrintMaker(RecordPrints prints, MediaStore media, Spool spoo
             RetriesWithin = 2 * RecordPrints.RetryAfter,
         };
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
         await JobTurn.Each(await prints.Due(now, cancellation), async id =>
         {
             if (await prints.Claim(id))

@@ -3,12 +3,12 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Stores the figures of gatherings that have ended, or whose attendance has been corrected since they were stored.</summary>
-public sealed class FigureCounting(HubDatabase database, CommandRunner commands) : IFeature, IDueSource
+public sealed class FigureCounting(HubDatabase database, CommandRunner commands) : IFeature, IJob
 {
     /// <summary>After an upgrade all past meetings are due. The latest come first, and each has a commit of its own.</summary>
     private const int BatchSize = 200;
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("count-meetings", "保存已结束会议的人数", "Store the figures of past meetings")
         {
             Every = TimeSpan.FromSeconds(4),
@@ -16,7 +16,7 @@ public sealed class FigureCounting(HubDatabase database, CommandRunner commands)
 
     private static Sql IsDue => $"expected_count is null and state not in ('Planned', 'Open')";
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var due = await database.Query<string>(
             $"select id from gathering where {IsDue} order by opens_at desc limit {BatchSize}",

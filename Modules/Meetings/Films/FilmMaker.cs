@@ -23,22 +23,22 @@ public sealed class FilmMaker(
     IHostApplicationLifetime lifetime,
     TimeProvider clock,
     UnfinishedWork work
-) : IWebFeature, IDueSource
+) : IWebFeature, IJob
 {
     private const string Prefix = "f-";
     private const int IdLength = 24;
     private const string Unnamed = "影音";
     private static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(1);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("films", "重新转换中断的影音", "Restart interrupted conversions of films")
         {
             Every = UnfinishedWork.Beat,
             IsHeavy = true,
         };
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
-        work.Resume(Job, Restart, GiveUp);
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+        work.Resume(Info, Restart, GiveUp);
 
     public async Task<Refusal?> Validate(StageCaller caller, string? id) =>
         await stage.ValidatePresent(caller)
@@ -127,7 +127,7 @@ public sealed class FilmMaker(
         try
         {
             await using var input = File.Open(Path.Combine(folder.FullName, FilmConverter.Input), FileMode.Open);
-            await work.Record(Job, id, input);
+            await work.Record(Info, id, input);
         }
         catch
         {

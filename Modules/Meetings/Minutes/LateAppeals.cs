@@ -10,17 +10,17 @@ public sealed class LateAppeals(
     OfficeService offices,
     WorkingDays workingDays,
     IThreadSource threads
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     public const int Days = 3;
 
     public static readonly Actor Hub = new("hub", "", Category.Guest, Relation.Unknown, "", "", []);
 
-    public Job Job { get; } = new("late-appeals", "上报超时未办的申诉", "Escalate overdue appeals");
+    public JobInfo Info { get; } = new("late-appeals", "上报超时未办的申诉", "Escalate overdue appeals");
 
     public DateTimeOffset DueAt(DateTimeOffset appealed) => workingDays.EndOf(appealed, Days);
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var waiting = await database.Query<(string Gathering, long Seq, string Member, DateTimeOffset At, string Path)>(
             $"""

@@ -14,14 +14,14 @@ public sealed class MeetingLogs(
     HubCalendar calendar,
     ClockGuard guard,
     TimeProvider clock
-) : IFeature, IDueSource, IExpiring
+) : IFeature, IJob, IExpiring
 {
     /// <summary>Few at a time, because rooms that are open share the journal.</summary>
     private const int ErasedAtOnce = 20;
 
     private static readonly TimeSpan LifeLogKept = TimeSpan.FromDays(30);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("meeting-log-cleanup", "清除到期的生活会发言", "Erase expired logs of life meetings")
         {
             Every = TimeSpan.FromMinutes(1),
@@ -42,7 +42,7 @@ public sealed class MeetingLogs(
             _ => null,
         };
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         // These go on the minute, as their members were promised; all others with the daily job.
         var certain = await guard.TrustedTime(now, cancellation);

@@ -7,7 +7,7 @@ namespace Modules.Meetings;
 /// An hour before a planned gathering opens, everybody who is invited and has not asked to be excused gets a reminder
 /// in the inbox. When it opens, the summons replaces the reminder. If it was planned at shorter notice, they get it at once.
 /// </summary>
-public sealed class MeetingReminders(HubDatabase database) : IFeature, IDueSource
+public sealed class MeetingReminders(HubDatabase database) : IFeature, IJob
 {
     public static readonly TimeSpan Ahead = TimeSpan.FromHours(1);
 
@@ -16,9 +16,9 @@ public sealed class MeetingReminders(HubDatabase database) : IFeature, IDueSourc
     /// </summary>
     private readonly HashSet<(string Id, DateTimeOffset OpensAt)> _told = [];
 
-    public Job Job { get; } = new("meeting-reminders", "发送会前提醒", "Send meeting reminders");
+    public JobInfo Info { get; } = new("meeting-reminders", "发送会前提醒", "Send meeting reminders");
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var near = await database.Query<GatheringData>(
             $"select * from gathering where state = {GatheringState.Planned} and opens_at > {now} and opens_at <= {now + Ahead}",

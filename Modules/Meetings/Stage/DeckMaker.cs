@@ -20,7 +20,7 @@ public sealed class DeckMaker(
     Spool spool,
     UnfinishedWork work,
     TimeProvider clock
-) : IWebFeature, IDueSource
+) : IWebFeature, IJob
 {
     private const string Prefix = "k-";
     private const int IdLength = 24;
@@ -30,15 +30,15 @@ public sealed class DeckMaker(
         .DisableHtml()
         .Build();
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("decks", "重新转换中断的课件", "Restart interrupted conversions of slides")
         {
             Every = UnfinishedWork.Beat,
             IsHeavy = true,
         };
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
-        work.Resume(Job, Restart, GiveUp);
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+        work.Resume(Info, Restart, GiveUp);
 
     public async Task<Refusal?> Validate(StageCaller caller, string? id) =>
         await door.ValidatePresent(caller)
@@ -147,7 +147,7 @@ public sealed class DeckMaker(
         try
         {
             Refusal? refusal = null;
-            await work.Record(Job, deck.Id, file);
+            await work.Record(Info, deck.Id, file);
             file?.Position = 0;
             await work.Run(deck.Id, async () => refusal = await fill(deck));
             return refusal;

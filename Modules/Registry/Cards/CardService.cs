@@ -122,7 +122,7 @@ public sealed class CardService(
     OfficeService offices,
     HubCalendar calendar,
     IPaidMonths dues
-) : IFeature, IDueSource, IApprovals
+) : IFeature, IJob, IApprovals
 {
     private const int MaxMonths = 6;
     internal const string Notice = "card";
@@ -130,7 +130,7 @@ public sealed class CardService(
     /// <summary>Cards that are ended at one turn of the clock; the others wait for the next.</summary>
     private const int EndedAtOnce = 200;
 
-    public Job Job { get; } = new("activity-cards", "结束到期的活动证", "End expired activity cards");
+    public JobInfo Info { get; } = new("activity-cards", "结束到期的活动证", "End expired activity cards");
 
     public Task<Refusal?> Request(Actor actor, RequestCard request) =>
         commands.Run(actor.Member, request.RequestId, $"{request.Id}/{nameof(RequestCard)}", async now =>
@@ -246,7 +246,7 @@ public sealed class CardService(
                 ).Then(notice.Send([card.Member], actor.Member, now));
         });
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var over = await database.Query<Card>(
             Select($"where until <= {now} and state in ('Requested', 'Running') order by until limit {EndedAtOnce}"),

@@ -23,7 +23,7 @@ public sealed class CorrectionService(
     HubCalendar calendar,
     IEnumerable<ICorrectable> figures,
     WorkingDays workingDays
-) : IFeature, IDueSource, IDesk, IDeskDeadlines
+) : IFeature, IJob, IDesk, IDeskDeadlines
 {
     internal const int MaxReason = 500;
     internal const string Notice = "correction";
@@ -40,7 +40,7 @@ public sealed class CorrectionService(
     /// <summary>Reminded of at one turn of the clock; the others wait for the next.</summary>
     private const int RemindedAtOnce = 200;
 
-    public Job Job { get; } = new("correction-reminders", "提醒处理更正申请", "Remind officers of correction requests");
+    public JobInfo Info { get; } = new("correction-reminders", "提醒处理更正申请", "Remind officers of correction requests");
 
     /// <summary>Answers the id of the new correction.</summary>
     public Task<CommandOutcome> File(string member, FileCorrection request) =>
@@ -492,7 +492,7 @@ public sealed class CorrectionService(
             });
 
     /// <summary>Reminds those who decide of what nobody has answered.</summary>
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var waiting = await Query(
             $"""

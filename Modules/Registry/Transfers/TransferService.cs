@@ -21,13 +21,13 @@ public sealed class TransferService(
     TimeProvider clock,
     IOfficeGuard guard,
     ITransferDues dues
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     /// <summary>Cases woken at one turn of the clock; the others wait for the next.</summary>
     private const int WokenAtOnce = 200;
     private const int AlarmsAtOnce = 4;
 
-    public Job Job { get; } = new("transfers", "组织关系转接的催办和报备", "Follow up and file transfers");
+    public JobInfo Info { get; } = new("transfers", "组织关系转接的催办和报备", "Follow up and file transfers");
 
     /// <summary>Opens a member's own case. Idempotent by id and by request.</summary>
     public Task<Refusal?> Begin(Actor actor, BeginTransfer request) => Begin(actor, actor, request);
@@ -264,7 +264,7 @@ public sealed class TransferService(
             new StoredDeadline($"transfer", column, from, running).Recount(database, workingDays, count);
     }
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         foreach (var id in await queries.Due(now, WokenAtOnce, cancellation))
         {

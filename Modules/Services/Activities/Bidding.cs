@@ -20,9 +20,9 @@ public sealed class Bidding(
     Hosts hosts,
     HostSearch hosting,
     ActivityNotices notices
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
-    public Job Job { get; } = new("activity-bids", "活动竞办到期开标", "Open bids for activities");
+    public JobInfo Info { get; } = new("activity-bids", "活动竞办到期开标", "Open bids for activities");
 
     /// <summary>Neither the audit nor other people's pages learn of it: the organisers read both.</summary>
     public Task<Refusal?> Bid(Actor actor, string id, PlaceBid request) =>
@@ -85,7 +85,7 @@ public sealed class Bidding(
         });
 
     /// <summary>Opens the bids whose deadline has passed. If nobody has bid, the rota decides.</summary>
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var due = await store.Read($"a.state = {ActivityState.Seeking} and a.due_at <= {now}");
         await JobTurn.Each(due, async row =>

@@ -12,13 +12,13 @@ public sealed class ProjectClock(
     ProjectQueries projects,
     ActivityNotices notices,
     WorkingDays workingDays
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     private const int QuietDays = 10;
     private const int GraceDays = 5;
     private static readonly TimeSpan Night = TimeSpan.FromHours(7);
 
-    public Job Job { get; } = new("projects", "催报项目进展", "Ask for project progress");
+    public JobInfo Info { get; } = new("projects", "催报项目进展", "Ask for project progress");
 
     public async Task RecountDeadlines()
     {
@@ -36,7 +36,7 @@ public sealed class ProjectClock(
         );
     }
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var due = await projects.Read($"p.due_at <= {now}");
         await JobTurn.Each(due, async row =>

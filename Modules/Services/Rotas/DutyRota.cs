@@ -17,11 +17,11 @@ public sealed class DutyRota(
     RotaQueries duties,
     DutyDays dutyDays,
     WorkingDays days
-) : IFeature, IDueSource, INodeEnds
+) : IFeature, IJob, INodeEnds
 {
     public const int DaysAhead = 56;
 
-    public Job Job { get; } = new("duty-rota", "安排值班", "Plan the duty rota");
+    public JobInfo Info { get; } = new("duty-rota", "安排值班", "Plan the duty rota");
 
     /// <summary>The coming days that nobody has booked, swapped or cancelled are dealt anew.</summary>
     public Task<Refusal?> Set(Actor actor, string node, SetRota request) =>
@@ -70,7 +70,7 @@ public sealed class DutyRota(
                 .Audit(RotaActions.Plan, node);
         });
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var today = days.Calendar.DateOf(now);
         // The days of an agency that has left the directory go back to the rota.

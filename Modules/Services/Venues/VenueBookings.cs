@@ -39,7 +39,7 @@ public sealed class VenueBookings(
     VenueQueries venues,
     ActivityNotices notices,
     WorkingDays days
-) : IFeature, IDueSource, IExpiring
+) : IFeature, IJob, IExpiring
 {
     /// <summary>For appointments too.</summary>
     internal static readonly Kept Kept = new(1, KeptUnit.Years);
@@ -49,7 +49,7 @@ public sealed class VenueBookings(
     private const int HeldDays = 2;
     private const int MinMinutes = 15;
 
-    public Job Job { get; } = new("venue-bookings", "释放超时未确认的场地", "Release unconfirmed venue bookings");
+    public JobInfo Info { get; } = new("venue-bookings", "释放超时未确认的场地", "Release unconfirmed venue bookings");
 
     /// <summary>Answers the booking's id. A series is one booking.</summary>
     public Task<CommandOutcome> Book(Actor actor, string id, BookVenue request) =>
@@ -164,7 +164,7 @@ public sealed class VenueBookings(
         }.Recount(database, days, HeldDays);
     }
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var due = await venues.Bookings($"b.held_until <= {now}");
         await JobTurn.Each(due, async row =>

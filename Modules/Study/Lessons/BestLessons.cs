@@ -15,11 +15,11 @@ public sealed class BestLessons(
     Shelves shelves,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     private readonly BadItems _bad = new(clock);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("best-lessons", "评选每月精品党课", "Choose the best lessons of the month")
         {
             Patience = TimeSpan.FromHours(1),
@@ -30,7 +30,7 @@ public sealed class BestLessons(
     /// Chooses for every month that is over. After a failure the next turn goes on with the committees that are
     /// missing.
     /// </summary>
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var running = Month.Of(calendar.DateOf(now));
         var month = Month

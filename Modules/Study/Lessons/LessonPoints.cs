@@ -14,11 +14,11 @@ public sealed class LessonPoints(
     IOrganisationStore organisation,
     IGrainFactory grains,
     HubCalendar calendar
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
-    public Job Job { get; } = new("lesson-points", "发放党课积分", "Award points for lessons");
+    public JobInfo Info { get; } = new("lesson-points", "发放党课积分", "Award points for lessons");
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Settle();
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Settle();
 
     /// <summary>The ledger gives one award per source group, and the group is the week.</summary>
     internal Task<Changes> Released(Lesson lesson, DateTimeOffset now) =>

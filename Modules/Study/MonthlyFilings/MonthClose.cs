@@ -19,7 +19,7 @@ public sealed class MonthClose(
     IOptions<MonthOptions> options,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     /// <summary>Members whose lines are written together: some 50,000 events.</summary>
     private const int Part = 400;
@@ -39,14 +39,14 @@ public sealed class MonthClose(
 
     private readonly BadItems _bad = new(clock);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("month-close", "月度结算和报备", "Close and file the month")
         {
             IsHeavy = true,
             RetriesWithin = BadItems.RetriedWithin,
         };
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
         Turn(now, cancellation);
 
     /// <summary>

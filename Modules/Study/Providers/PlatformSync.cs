@@ -15,7 +15,7 @@ public sealed class PlatformSync(
     MediaStore media,
     IPlatformPort port,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     private const int BatchSize = 20;
     private const int MaxDoublings = 5;
@@ -26,14 +26,14 @@ public sealed class PlatformSync(
     /// </summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("platform-posts", "同步外部平台的内容", "Update posts on other platforms")
         {
             Patience = TimeSpan.FromHours(1),
             SendsOut = true,
         };
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
 
     internal async Task Round()
     {

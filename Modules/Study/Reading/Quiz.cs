@@ -59,7 +59,7 @@ public sealed class Quiz(
     IGrainFactory grains,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     /// <summary>More mistakes only where there is nothing new.</summary>
     private const int MistakesFirst = 3;
@@ -72,7 +72,7 @@ public sealed class Quiz(
     /// </summary>
     private readonly ConcurrentDictionary<string, QuizQuestion> _parsed = new(StringComparer.Ordinal);
 
-    public Job Job { get; } = new("quiz-points", "发放答题积分", "Award points for quizzes");
+    public JobInfo Info { get; } = new("quiz-points", "发放答题积分", "Award points for quizzes");
 
     public async Task<(Refusal? Refusal, QuizView? View)> Open(
         Actor actor,
@@ -157,7 +157,7 @@ public sealed class Quiz(
     }
 
     /// <summary>Days that the process did not come to, and those that a corrected key concerns.</summary>
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
         await JobTurn.All(
             await database.Query<(string Member, DateOnly Day)>(
                 $"select member, day from quiz_due order by member, day limit {AtOnce}",

@@ -67,15 +67,15 @@ public sealed class ReadingStorage(CommandRunner commands, ReadingRows stored, T
 /// Turns the progress of members who have stopped reading into facts. It works from stored state, so it survives a
 /// restart.
 /// </summary>
-public sealed class ReadingPauses(HubDatabase database) : IFeature, IDueSource
+public sealed class ReadingPauses(HubDatabase database) : IFeature, IJob
 {
     /// <summary>After this long without a report, every web node has sent what it had.</summary>
     public static readonly TimeSpan Pause = ReadingBeats.ReportEvery * 2;
     private const int ReadersPerRound = 200;
 
-    public Job Job { get; } = new("reading-progress", "记录阅读进度", "Record reading progress");
+    public JobInfo Info { get; } = new("reading-progress", "记录阅读进度", "Record reading progress");
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var paused = await database.Query<string>(
             $"select member from reading_progress where at <= {now - Pause} order by at limit {ReadersPerRound}",

@@ -12,11 +12,11 @@ public sealed class ReadingReminders(
     HubDatabase database,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     internal const string Place = "reading";
 
-    public Job Job { get; } = new("reading-reminders", "发送学习提醒", "Send reading reminders");
+    public JobInfo Info { get; } = new("reading-reminders", "发送学习提醒", "Send reading reminders");
 
     public async Task<Refusal?> Set(string member, SetReminder request)
     {
@@ -36,7 +36,7 @@ public sealed class ReadingReminders(
         );
     }
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var due = await database.Query<int>(
             $"select distinct minute from reading_reminder where next_at <= {now}",

@@ -183,14 +183,14 @@ internal sealed class ReflectionsGrain(
 }
 
 /// <summary>Pays what a thread gave while its grain or the member's went down.</summary>
-public sealed class ReflectionDues(HubDatabase database) : IFeature, IDueSource
+public sealed class ReflectionDues(HubDatabase database) : IFeature, IJob
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
     private const int Some = 500;
 
-    public Job Job { get; } = new("reflection-points", "发放心得积分", "Award points for reflections");
+    public JobInfo Info { get; } = new("reflection-points", "发放心得积分", "Award points for reflections");
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         // '.' follows '-': everything that begins with s-.
         var due = await database.Query<Award>(

@@ -38,11 +38,11 @@ internal static class StudyAudience
 /// rung.
 /// </summary>
 [PartOf(OptionalPart.Study)]
-public sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase database) : IFeature, IDueSource
+public sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase database) : IFeature, IJob
 {
-    public Job Job { get; } = new("unsigned-emergencies", "上报未补签的紧急发布", "Escalate unsigned emergency posts");
+    public JobInfo Info { get; } = new("unsigned-emergencies", "上报未补签的紧急发布", "Escalate unsigned emergency posts");
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
         var due = await database.Query<string>(

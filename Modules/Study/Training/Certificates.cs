@@ -44,12 +44,12 @@ public sealed class Certificates(
     TrainingPolicies policies,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     private const int BatchSize = 200;
     internal static readonly TimeSpan ReminderLead = TimeSpan.FromDays(60);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("training-certificates", "提醒培训证书到期", "Warn of expiring training certificates");
 
     public Task<IReadOnlyList<Certificate>> OfMember(string member) => Query($"t.member = {member}");
@@ -84,7 +84,7 @@ public sealed class Certificates(
                 .Audit(TrainingActions.Revoke, certificate.Member, id));
 
     /// <summary>Reminds each holder once before the certificate expires.</summary>
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
         await JobTurn.All(
             await database.Query<(string Id, string Class, string Member)>(
                 $"select id, class, member from training_certificate where remind_at <= {now} order by remind_at limit {BatchSize}",

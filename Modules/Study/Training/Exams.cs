@@ -51,7 +51,7 @@ public sealed class Exams(
     TrainingNotices notices,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     private const int ExamAttempts = 2;
     private const int QuizAttemptsPerDay = 3;
@@ -59,7 +59,7 @@ public sealed class Exams(
     private const char Unanswered = '-';
     private const int OpenDaysAfterClass = 7;
 
-    public Job Job { get; } = new("exams", "考试到时自动交卷", "Hand in exams when time is up");
+    public JobInfo Info { get; } = new("exams", "考试到时自动交卷", "Hand in exams when time is up");
 
     /// <summary>Starts an attempt. A running one simply continues, so a second device gains no time.</summary>
     public Task<Refusal?> Start(Actor actor, string id, TrainingRequest request) =>
@@ -112,7 +112,7 @@ public sealed class Exams(
             : attempt.Score is null ? await Mark(attempt, now)
             : new Changes());
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
         await JobTurn.All(
             await database.Query<AttemptRow>(
                 $"select * from training_attempt where score is null and ends_at <= {now} order by ends_at limit {BatchSize}",

@@ -92,7 +92,7 @@ public sealed class CoverageService(
     DemonstrationRules demonstrations,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     private const int MaxGoal = 1_000;
     private const int MaxTargetYears = 5;
@@ -103,7 +103,7 @@ public sealed class CoverageService(
     /// <summary>Targets that are measured at one turn of the clock; the others wait for the next.</summary>
     private const int MeasuredAtOnce = 200;
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("coverage-targets", "统计覆盖目标进度", "Measure coverage targets") { Patience = TimeSpan.FromHours(1) };
 
     public Task<Refusal?> Set(Actor actor, string node, SetTarget request) =>
@@ -249,7 +249,7 @@ public sealed class CoverageService(
                 )
         );
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => MeasureDue(now);
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => MeasureDue(now);
 
     internal async Task MeasureDue(DateTimeOffset now)
     {

@@ -16,7 +16,7 @@ public sealed class DutyBooks(
     DutyReckoner reckoner,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDueSource, IDisposable
+) : IFeature, IJob, IDisposable
 {
     private const int Part = 50;
     private const int ChangesAtOnce = 2_000;
@@ -24,14 +24,14 @@ public sealed class DutyBooks(
     private readonly SemaphoreSlim _one = new(1);
     private readonly BadItems _bad = new(clock);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("duties", "更新组织生活台账", "Work out the duties of branches")
         {
             IsHeavy = true,
             RetriesWithin = BadItems.RetriedWithin,
         };
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         while (await Alone(() => Step(_bad)))
         {

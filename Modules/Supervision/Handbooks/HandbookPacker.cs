@@ -27,7 +27,7 @@ public sealed class HandbookPacker(
     HubCalendar calendar,
     TimeProvider clock,
     ILogger<HandbookPacker> log
-) : IWebFeature, IDueSource, IDisposable
+) : IWebFeature, IJob, IDisposable
 {
     private const int MaxParts = 80;
 
@@ -37,7 +37,7 @@ public sealed class HandbookPacker(
 
     private readonly SemaphoreSlim _turn = new(1);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("handbook-zips", "重新打包中断的工作手册", "Restart interrupted zips of handbooks")
         {
             Every = UnfinishedWork.Beat,
@@ -47,8 +47,8 @@ public sealed class HandbookPacker(
     /// <summary>A zip takes no further handbook beyond this. With the largest one it still fits a PostgreSQL value.</summary>
     internal long PartBytes { get; set; } = 256L << 20;
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
-        work.Resume(Job, (id, _) => Restart(id, cancellation), id => jobs.Report(id, HandbookJobState.Failed, 0));
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+        work.Resume(Info, (id, _) => Restart(id, cancellation), id => jobs.Report(id, HandbookJobState.Failed, 0));
 
     public async Task<(Refusal? Refusal, HandbookJob? Job)> Start(
         Actor actor,
@@ -66,7 +66,7 @@ public sealed class HandbookPacker(
 
         if (job is { State: HandbookJobState.Running, Done: 0 } && !work.IsRunningHere(job.Id))
         {
-            await work.Record(Job, job.Id);
+            await work.Record(Info, job.Id);
             work.Start(job.Id, () => Run(job, actor.Member, node, branches));
         }
 

@@ -16,20 +16,20 @@ public sealed class FormClock(
     DutyBooks duties,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     private const int Some = 100;
 
     /// <summary>A form that comes again with questions is shown this long before its deadline.</summary>
     private static readonly TimeSpan ToAnswer = TimeSpan.FromDays(7);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("periodic-reports", "下发和报送定期报表", "Issue and send periodic reports")
         {
             Patience = TimeSpan.FromHours(1),
         };
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Turn();
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Turn();
 
     public async Task Turn()
     {

@@ -27,11 +27,11 @@ public sealed class TaskReminders(
     PostHolders holders,
     WorkingDays workingDays,
     HubCalendar calendar
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     private const int AboveDays = 10;
 
-    public Job Job { get; } = new("task-reminders", "提醒任务期限", "Send task reminders");
+    public JobInfo Info { get; } = new("task-reminders", "提醒任务期限", "Send task reminders");
 
     /// <summary>When the reminder that follows this one is due; null after the last.</summary>
     public DateTimeOffset? After(TaskReminder last, DateOnly deadline) =>
@@ -73,7 +73,7 @@ public sealed class TaskReminders(
         }
     }
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => SendDue(now);
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => SendDue(now);
 
     internal async Task SendDue(DateTimeOffset now)
     {

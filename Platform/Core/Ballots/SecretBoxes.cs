@@ -35,13 +35,13 @@ public enum OwnBallot
 /// <summary>Opens and reads ballot boxes, and deletes their marks a day after they close.</summary>
 public sealed class SecretBoxes(CommandRunner commands, HubDatabase database, IGrainFactory factory)
     : IFeature,
-        IDueSource
+        IJob
 {
     /// <summary>With fewer voters, a result says too much about each of them.</summary>
     public const int MinVoters = 5;
     private static readonly TimeSpan MarksKept = TimeSpan.FromHours(24);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("ballot-box-cleanup", "清除无记名票箱的投票痕迹", "Erase voter marks from secret ballot boxes") { };
 
     /// <summary>The voters are fixed from here on.</summary>
@@ -65,7 +65,7 @@ public sealed class SecretBoxes(CommandRunner commands, HubDatabase database, IG
         : await factory.GetGrain<ISecretBoxGrain>(id).HasVoted(member) ? OwnBallot.Cast
         : OwnBallot.Due;
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var due = await database.Query<string>(
             $"select id from secret_box where forgotten = 0 and closed_at <= {now - MarksKept} limit 200",

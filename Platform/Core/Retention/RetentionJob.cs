@@ -55,14 +55,14 @@ public sealed partial class RetentionJob(
     TimeProvider clock,
     IPeakLoad load,
     ILogger<RetentionJob> log
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     private static readonly TimeOnly Hour = new(3, 0);
 
     /// <summary>After so long everything has expired that ever will.</summary>
     private static readonly TimeSpan Ever = TimeSpan.FromDays(200 * 365);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("retention", "检查并清理到期数据", "Delete expired data when it is due")
         {
             Every = TimeSpan.FromMinutes(5),
@@ -70,7 +70,7 @@ public sealed partial class RetentionJob(
             IsHeavy = true,
         };
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         if (await RunIfDue(cancellation) is { } deleted)
         {

@@ -10,7 +10,7 @@ namespace Platform.Core;
 /// </summary>
 public sealed class BadItems(TimeProvider clock)
 {
-    /// <summary>For <see cref="Job.RetriesWithin"/>.</summary>
+    /// <summary>For <see cref="JobInfo.RetriesWithin"/>.</summary>
     public static readonly TimeSpan RetriedWithin = TimeSpan.FromMinutes(2);
     internal static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
 

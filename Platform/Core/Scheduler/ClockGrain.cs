@@ -5,7 +5,7 @@ namespace Platform.Core;
 
 /// <summary>Runs the background jobs, in one silo for the whole hub.</summary>
 internal sealed class ClockGrain(
-    IEnumerable<IDueSource> sources,
+    IEnumerable<IJob> sources,
     PartSwitches parts,
     TimeProvider clock,
     IServiceProvider services
@@ -15,7 +15,7 @@ internal sealed class ClockGrain(
     private static readonly TimeSpan Min = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    private readonly DueRounds _rounds = new(services, sources);
+    private readonly JobScheduler _rounds = new(services, sources);
     private PartStates _parts = new(Enum.GetValues<OptionalPart>());
     private long? _last;
 

@@ -16,7 +16,7 @@ public sealed partial class ClockGuard(
     IOptions<ClockOptions> settings,
     TimeProvider clock,
     ILogger<ClockGuard> log
-) : IFeature, IDueSource, IWatch
+) : IFeature, IJob, IWatch
 {
     public static readonly Bilingual Advice = new(
         "如果时间没错，请在书记的待办或“后台任务”里确认，或运行 hub clock confirm；否则请校准时钟。",
@@ -31,7 +31,7 @@ public sealed partial class ClockGuard(
     private (DateTimeOffset At, long Timestamp)? _stored;
     private bool _hasWarned;
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("trusted-time", "记录当前时间", "Record the time") { Every = TimeSpan.FromMinutes(1) };
 
     private TimeSpan MaxGap => TimeSpan.FromHours(settings.Value.MaxGapHours);
@@ -84,7 +84,7 @@ public sealed partial class ClockGuard(
             ? [new Trouble("clock jump", doubt.Zh + Advice.Zh, $"{doubt.En} {Advice.En}", JobBoard.Page)]
             : [];
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Observe(cancellation);
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Observe(cancellation);
 
     /// <summary>Returns false after a jump. Otherwise the time counts as seen, also by a command that runs while the hub is off.</summary>
     internal async Task<bool> Believe(DateTimeOffset now)

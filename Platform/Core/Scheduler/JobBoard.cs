@@ -39,8 +39,8 @@ public sealed class JobBoard(JobStore store, IServiceProvider services, TimeProv
 
         // Resolved here, because the job that sends alarms depends on this class.
         var jobs = services
-            .GetServices<IDueSource>()
-            .Select(static it => it.Job)
+            .GetServices<IJob>()
+            .Select(static it => it.Info)
             .Where(static it => !it.IsConfidential)
             .Concat(NodeJobs.All.Where(it => rows[it.Id].Any(IsRecent)));
         return Latest = [
@@ -80,7 +80,7 @@ public sealed class JobBoard(JobStore store, IServiceProvider services, TimeProv
 
     private bool IsRecent(JobRow row) => (clock.Now() - row.ReportedAt).Duration() <= SilentAfter;
 
-    private JobLine Line(Job job, IEnumerable<JobRow> rows)
+    private JobLine Line(JobInfo job, IEnumerable<JobRow> rows)
     {
         var row = rows.MaxBy(it => (IsRecent(it), it.Record.IsAlarming, it.State, it.ReportedAt));
         var record = row?.Record;

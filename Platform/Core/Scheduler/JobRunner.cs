@@ -5,14 +5,14 @@ using Platform.Storage;
 namespace Platform.Core;
 
 /// <summary>Runs one job: one turn at a time, at its interval, with growing pauses while it throws.</summary>
-internal sealed partial class JobRunner(IDueSource source, RestoreHold hold, TimeProvider clock, ILogger log)
+internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvider clock, ILogger log)
 {
     public static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(30);
 
     private readonly long _createdAt = clock.GetTimestamp();
     private readonly ConcurrentDictionary<JobTurn, bool> _turns = new();
     private readonly Lock _gate = new();
-    private JobRecord _record = new(source.Job.Id, JobState.Waiting, null, null, null, 0, null);
+    private JobRecord _record = new(source.Info.Id, JobState.Waiting, null, null, null, 0, null);
     private Task _waking = Task.CompletedTask;
     private (DateTimeOffset From, TimeSpan Length) _pause;
     private bool _hasRecounted;
@@ -20,7 +20,7 @@ internal sealed partial class JobRunner(IDueSource source, RestoreHold hold, Tim
 
     public ConcurrentDictionary<string, bool> BusyKeys { get; } = new();
 
-    public Job Job { get; } = source.Job;
+    public JobInfo Job { get; } = source.Info;
 
     public JobRecord Record => _isStuck ? _record with { State = JobState.Stuck } : _record;
 
@@ -65,7 +65,7 @@ internal sealed partial class JobRunner(IDueSource source, RestoreHold hold, Tim
 
     // Rounds are not exact, so a pause of one round is none. A clock that is set back ends the pause.
     private bool IsPaused(DateTimeOffset now) =>
-        _pause.Length > Job.Round && now >= _pause.From && now < _pause.From + _pause.Length;
+        _pause.Length > JobInfo.Round && now >= _pause.From && now < _pause.From + _pause.Length;
 
     private async Task<JobState> Wake(
         JobTurn turn,
@@ -92,19 +92,19 @@ internal sealed partial class JobRunner(IDueSource source, RestoreHold hold, Tim
                 _hasRecounted = _hasRecounted || (await JobTurn.Try(source.RecountDeadlines) && !turn.HasFailed);
                 await (
                     Job.IsHeavy
-                        ? HeavyWork.Run(() => source.Wake(grains, now, stopping))
-                        : source.Wake(grains, now, stopping)
+                        ? HeavyWork.Run(() => source.Run(grains, now, stopping))
+                        : source.Run(grains, now, stopping)
                 );
             }
         });
 
         // A bad item causes no pause, which would make the good ones late.
-        _pause = hasReturned || Job.Priority != DuePriority.Normal ? (now, Job.Every) : (clock.Now(), BackOff());
+        _pause = hasReturned || Job.Priority != JobPriority.Normal ? (now, Job.Every) : (clock.Now(), BackOff());
         return state;
     }
 
     private TimeSpan BackOff() =>
-        TimeSpan.FromSeconds(Math.Min(Job.Round.TotalSeconds * Math.Pow(2, _record.Failures), MaxPause.TotalSeconds));
+        TimeSpan.FromSeconds(Math.Min(JobInfo.Round.TotalSeconds * Math.Pow(2, _record.Failures), MaxPause.TotalSeconds));
 
     private async Task Finish(JobTurn turn, Task<JobState> waking, CancellationToken stopping)
     {

@@ -35,7 +35,7 @@ public sealed class UnfinishedWork(
         _running.TryGetValue(id, out var run) ? Task.WhenAny(run.Value) : Task.CompletedTask;
 
     /// <summary>Comes before the work is run or acknowledged.</summary>
-    public async Task Record(Job job, string id, Stream? input = null)
+    public async Task Record(JobInfo job, string id, Stream? input = null)
     {
         // An earlier try under this id deletes its record as it ends.
         await Finished(id);
@@ -60,7 +60,7 @@ public sealed class UnfinishedWork(
     /// <summary>A job's turn: takes over its work that has fallen silent.</summary>
     /// <param name="restart">Gets the id and the recorded file, if there is one.</param>
     /// <param name="giveUp">Marks the work as failed, where the person sees it.</param>
-    public async Task Resume(Job job, Func<string, Stream?, Task> restart, Func<string, Task> giveUp)
+    public async Task Resume(JobInfo job, Func<string, Stream?, Task> restart, Func<string, Task> giveUp)
     {
         Sql silent = $"job = {job.Id} and alive_at < {clock.Now() - MaxSilence}";
         var found = await database.Query<(string Id, string? Media, long Attempts)>(

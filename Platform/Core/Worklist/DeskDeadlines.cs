@@ -3,11 +3,11 @@ namespace Platform.Core;
 /// <summary>
 /// Counts again the deadlines that only stand on desks. A clock that acts on a deadline recounts it itself.
 /// </summary>
-public sealed class DeskDeadlines(IEnumerable<IDeskDeadlines> features, WorkingDays days) : IFeature, IDueSource
+public sealed class DeskDeadlines(IEnumerable<IDeskDeadlines> features, WorkingDays days) : IFeature, IJob
 {
-    public Job Job { get; } = new("desk-deadlines", "按节假日重算待办期限", "Adjust to-do deadlines for holidays");
+    public JobInfo Info { get; } = new("desk-deadlines", "按节假日重算待办期限", "Adjust to-do deadlines for holidays");
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Task.CompletedTask;
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Task.CompletedTask;
 
     public async Task RecountDeadlines()
     {

@@ -22,7 +22,7 @@ public sealed class Dispatcher(
     RestoreHold hold,
     Reasons reasons,
     DueLines queue
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     /// <summary>People whose lines are checked before any of them is rung.</summary>
     private const int CheckedAtOnce = 200;
@@ -40,15 +40,15 @@ public sealed class Dispatcher(
         static channel => (channel, new SemaphoreSlim(Beside))
     );
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("messages", "发送消息和短信", "Send messages and SMS")
         {
-            Priority = DuePriority.RingsPhones,
+            Priority = JobPriority.RingsPhones,
             RetriesWithin = 2 * SetAside,
         };
 
     /// <summary>The next round goes on while providers take their time: one that hangs delays no other.</summary>
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var sending = await Begin(grains);
         await JobTurn.Beside(() => Task.WhenAll(sending));

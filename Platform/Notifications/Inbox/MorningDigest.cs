@@ -13,7 +13,7 @@ public sealed class MorningDigest(
     HubCalendar calendar,
     WorkingDays workingDays,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     public const string Place = "desk";
     internal const string Path = "/org";
@@ -25,13 +25,13 @@ public sealed class MorningDigest(
     private (DateOnly Day, string Member) _last;
     private DateOnly _skipped;
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("morning-digest", "生成早间待办摘要", "Prepare the morning digest")
         {
             RetriesWithin = BadItems.RetriedWithin,
         };
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Next();
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Next();
 
     /// <summary>
     /// Asks for the next officers whose phone can ring. False: it is not the time, or everybody has had their turn.

@@ -40,7 +40,7 @@ public sealed partial class Webhooks(
     TimeProvider clock,
     ILogger<Webhooks> log,
     IOperatorDirectory operators
-) : IFeature, IDueSource, IWatch
+) : IFeature, IJob, IWatch
 {
     /// <summary>How many calls wait for a paused webhook. Older ones are replaced by one <see cref="Missed"/>.</summary>
     internal const int MaxWaiting = 10_000;
@@ -62,7 +62,7 @@ public sealed partial class Webhooks(
         TimeSpan.FromHours(24),
     ];
 
-    public Job Job { get; } = new("webhooks", "发送回调", "Call webhooks") { SendsOut = true };
+    public JobInfo Info { get; } = new("webhooks", "发送回调", "Call webhooks") { SendsOut = true };
 
     public Task<IReadOnlyList<Webhook>> Read(CancellationToken cancellation) =>
         database.Query<Webhook>(
@@ -131,7 +131,7 @@ public sealed partial class Webhooks(
             actorId
         );
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Round();
 
     /// <summary>
     /// Makes all calls that are due, beside each other: one address that hangs delays no other for long.

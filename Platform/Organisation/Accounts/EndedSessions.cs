@@ -6,7 +6,7 @@ namespace Platform.Organisation;
 /// Lets web nodes learn of ended sessions without comparing all that they hold. A trigger lists each one in the transaction
 /// that deletes or limits it, so no announcement is needed. Its reads do not queue behind pages.
 /// </summary>
-public sealed class EndedSessions(HubDatabase database) : IFeature, IDueSource
+public sealed class EndedSessions(HubDatabase database) : IFeature, IJob
 {
     /// <summary>At least so long after its commit an end stays listed.</summary>
     public static readonly TimeSpan Listed = TimeSpan.FromMinutes(1);
@@ -16,7 +16,7 @@ public sealed class EndedSessions(HubDatabase database) : IFeature, IDueSource
 
     private static readonly Sql List = $"select id from ended_session limit {MaxList}";
 
-    public Job Job { get; } = new("session-cleanup", "清理已退出的登录", "Clear ended sessions");
+    public JobInfo Info { get; } = new("session-cleanup", "清理已退出的登录", "Clear ended sessions");
 
     /// <summary>Null if they are too many to list.</summary>
     public async Task<HashSet<string>?> Lately() =>
@@ -41,7 +41,7 @@ public sealed class EndedSessions(HubDatabase database) : IFeature, IDueSource
         return open.ToDictionary();
     }
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         Sql old = $"noticed_at < {now - Listed}";
         if (

@@ -11,11 +11,11 @@ public sealed class FactorDuty(
     CommandRunner commands,
     MessagePolicies policies,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     public static readonly TimeSpan Grace = TimeSpan.FromDays(14);
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("second-factor", "检查谁须开启两步验证", "Check who needs a second factor")
         {
             Every = TimeSpan.FromHours(1),
@@ -27,7 +27,7 @@ public sealed class FactorDuty(
 
     public ValueTask<bool> IsEnabled() => ValueTask.FromResult(!IsOff);
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Sweep();
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Sweep();
 
     internal async Task Sweep()
     {

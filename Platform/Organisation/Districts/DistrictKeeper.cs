@@ -12,7 +12,7 @@ public sealed class DistrictKeeper(
     IEnumerable<ITallies> features,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDueSource
+) : IFeature, IJob
 {
     /// <summary>However busy a district is, it is counted at most this often.</summary>
     public static readonly TimeSpan Rest = TimeSpan.FromMinutes(5);
@@ -28,14 +28,14 @@ public sealed class DistrictKeeper(
     /// <summary>A subtree of this many organisations is cut. A smaller one is counted in a tenth of a second.</summary>
     internal int WideFrom { get; set; } = 1_000;
 
-    public Job Job { get; } =
+    public JobInfo Info { get; } =
         new("district-counts", "汇总大型组织的统计数据", "Total the figures of large organisations")
         {
             Every = TimeSpan.FromMinutes(1),
             IsHeavy = true,
         };
 
-    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Settle();
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Settle();
 
     /// <summary>Brings every count up to date that is due, and tells how many there were.</summary>
     public async Task<int> Settle()
@@ -117,7 +117,7 @@ public sealed class DistrictKeeper(
         // An import says nothing of single nodes. A book may be committed a moment after its time.
         Sql entered = $"from audit where id > {was.Entry} and id <= {entry}";
         var unaudited = features
-            .Select(feature => feature.ChangedSince(was.At - Job.Every))
+            .Select(feature => feature.ChangedSince(was.At - Info.Every))
             .OfType<Sql>()
             .Aggregate((Sql)$"", static (all, nodes) => $"{all} union {nodes}");
         var touched =

@@ -68,7 +68,7 @@ public sealed class OfficeService(
     IOrganisationStore organisation,
     IOfficeGuard guard,
     HubCalendar calendar
-) : IFeature, IDueSource, INodeEnds, IDesk
+) : IFeature, IJob, INodeEnds, IDesk
 {
     public const int MinYears = 1;
     public const int MaxYears = 5;
@@ -81,7 +81,7 @@ public sealed class OfficeService(
     /// <summary>Terms that are ended at one turn of the clock; the others wait for the next.</summary>
     private const int EndedAtOnce = 200;
 
-    public Job Job { get; } = new("terms-of-office", "登记任期届满", "Record expired terms of office");
+    public JobInfo Info { get; } = new("terms-of-office", "登记任期届满", "Record expired terms of office");
 
     public Task<Refusal?> Appoint(Actor actor, string node, Appoint request) =>
         commands.Run(actor.Member, request.RequestId, $"{node}/{request.Role}/{request.Member}", now =>
@@ -183,7 +183,7 @@ public sealed class OfficeService(
     /// Rights ended with the term itself. This puts the end on record, once, and tells who held the post and who appoints
     /// to it.
     /// </summary>
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var over = await database.Query<OverRow>(
             $"""

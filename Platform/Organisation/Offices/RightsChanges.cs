@@ -13,14 +13,14 @@ public sealed record ChangedRights(IReadOnlySet<string> Members, bool Anybody, R
 /// Tells whose <see cref="Actor"/> may have changed. Triggers list each change in the transaction that makes it, so no
 /// feature, command or other program has to announce one. Its read does not queue behind pages.
 /// </summary>
-public sealed class RightsChanges(HubDatabase database) : IFeature, IDueSource
+public sealed class RightsChanges(HubDatabase database) : IFeature, IJob
 {
     /// <summary>At least so long after its commit a change stays listed.</summary>
     public static readonly TimeSpan Listed = TimeSpan.FromMinutes(1);
     private const int MaxRead = 1_000;
     private const long ByTheClock = 0;
 
-    public Job Job { get; } = new("rights-cleanup", "清理权限变更通知", "Clear notices of changed rights");
+    public JobInfo Info { get; } = new("rights-cleanup", "清理权限变更通知", "Clear notices of changed rights");
 
     /// <param name="cursor">Null at the first reading.</param>
     public async Task<ChangedRights> Since(RightsCursor? cursor, DateTimeOffset now)
@@ -44,7 +44,7 @@ public sealed class RightsChanges(HubDatabase database) : IFeature, IDueSource
         return new ChangedRights(members, members.Remove("") || isCutOff || !isRecent, new RightsCursor(now, listed));
     }
 
-    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         Sql old = $"noticed_at < {now - Listed}";
         Sql due = $"select subject from rights_change where noticed_at is null or {old} limit 1";

@@ -298,7 +298,7 @@ public sealed class OffsiteTests : IDisposable
         Assert.False(await watch.IsGone(default));
         _bucket.Objects.Clear();
 
-        await watch.Wake(null!, hub.Clock.Now(), default);
+        await watch.Run(null!, hub.Clock.Now(), default);
 
         Assert.True((await hub.Get<DisasterRecovery>().Read(hub.Clock.Now(), default)).NeedsCopy);
         Assert.True(await hub.Get<DailyBackups>().RunIfDue());

@@ -136,7 +136,7 @@ public sealed class WrongClockTests : IDisposable
         await hub.RestartAsync();
         hub.Clock.Advance(9 * Site.Day);
         var bills = new Counter(new("bills", "", ""));
-        using var rounds = new DueRounds(hub.Get<IServiceProvider>(), [hub.Get<ClockGuard>(), bills]);
+        using var rounds = new JobScheduler(hub.Get<IServiceProvider>(), [hub.Get<ClockGuard>(), bills]);
 
         await rounds.RunAsync();
         await hub.WorkAsync();
@@ -146,7 +146,7 @@ public sealed class WrongClockTests : IDisposable
         await hub.HasAsync(pictured);
         // There are no grains here, so the call that writes the meeting off as missed throws.
         var fault = await Record.ExceptionAsync(() =>
-            hub.Get<DueGatherings>().Wake(hub.Get<IGrainFactory>(), hub.Clock.Now(), default)
+            hub.Get<GatheringJob>().Run(hub.Get<IGrainFactory>(), hub.Clock.Now(), default)
         );
         Assert.Equal("No silo runs here.", fault?.Message);
     }
@@ -177,13 +177,13 @@ public sealed class WrongClockTests : IDisposable
         Assert.NotNull(await hub.Get<RetentionJob>().RunIfDue());
     }
 
-    private sealed class Counter(Job job) : IDueSource
+    private sealed class Counter(JobInfo job) : IJob
     {
-        public Job Job => job;
+        public JobInfo Info => job;
 
         public int Turns { get; private set; }
 
-        public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+        public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
             Task.FromResult(Turns++);
     }
 }

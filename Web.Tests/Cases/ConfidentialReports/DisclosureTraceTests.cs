@@ -287,7 +287,7 @@ public sealed class DisclosureTraceTests(TalkativeHub hub) : IClassFixture<Talka
         Assert.DoesNotContain("sealed", (await _reader.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
 
         hub.Clock.Advance(TimeSpan.FromHours(1));
-        await hub.Services.GetRequiredService<DisclosureRounds>().Wake(grains, hub.Clock.GetUtcNow(), default);
+        await hub.Services.GetRequiredService<DisclosureRounds>().Run(grains, hub.Clock.GetUtcNow(), default);
         while ((await page.HearAsync("notice")).GetProperty("kind").GetString() != "desk")
         {
             // More of the probes.

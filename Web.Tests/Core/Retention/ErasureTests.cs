@@ -177,7 +177,7 @@ public sealed class ErasureTests(HubServer hub) : IClassFixture<HubServer>
         await hub.SignAsync(chair, id);
 
         await ErasesAsync(() =>
-            hub.Services.GetRequiredService<MeetingLogs>().Wake(hub.GrainFactory, hub.Clock.Now().AddDays(31), default)
+            hub.Services.GetRequiredService<MeetingLogs>().Run(hub.GrainFactory, hub.Clock.Now().AddDays(31), default)
         );
     }
 

@@ -27,8 +27,8 @@ public sealed class EveryJobTests(HubServer hub) : IClassFixture<HubServer>
 
         // A working day, in the hour of the morning digest.
         clock.Advance(new DateTimeOffset(2026, 7, 8, 7, 35, 0, TimeSpan.FromHours(8)) - clock.GetUtcNow());
-        var sources = services.GetServices<IDueSource>().ToList();
-        using var rounds = new DueRounds(services, sources);
+        var sources = services.GetServices<IJob>().ToList();
+        using var rounds = new JobScheduler(services, sources);
         await DropTablesAsync(database);
 
         for (var round = 0; round < 3; round++)
@@ -41,7 +41,7 @@ public sealed class EveryJobTests(HubServer hub) : IClassFixture<HubServer>
         var lines = await services.GetRequiredService<JobBoard>().Read();
         Assert.Equal(
             ["confidential-reports"],
-            sources.Select(static it => it.Job.Id).Except(lines.Select(static it => it.Id))
+            sources.Select(static it => it.Info.Id).Except(lines.Select(static it => it.Id))
         );
         Assert.Distinct(lines.Select(static it => it.Id).Concat(NodeJobs.All.Select(static it => it.Id)));
         Assert.All(lines, line =>
@@ -59,9 +59,9 @@ public sealed class EveryJobTests(HubServer hub) : IClassFixture<HubServer>
     public void No_job_starts_a_task_that_the_runner_cannot_see()
     {
         var starters =
-            from type in hub.Services.GetServices<IDueSource>().Select(static it => it.GetType())
+            from type in hub.Services.GetServices<IJob>().Select(static it => it.GetType())
             from called in CompiledCode
-                .ReachedFrom(type.GetMethod(nameof(IDueSource.Wake))!, member => IsPartOf(type, member))
+                .ReachedFrom(type.GetMethod(nameof(IJob.Run))!, member => IsPartOf(type, member))
                 .OfType<MethodInfo>()
             where
                 called.Name is "Ignore" or "StartNew" or "ContinueWith" or "CreateTimer"

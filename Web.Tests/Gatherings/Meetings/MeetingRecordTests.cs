@@ -88,7 +88,7 @@ public sealed partial class MeetingRecordTests(HubServer hub) : IClassFixture<Hu
     }
 
     private Task Wake<T>(DateTimeOffset now)
-        where T : IDueSource => hub.Services.GetRequiredService<T>().Wake(hub.GrainFactory, now, default);
+        where T : IJob => hub.Services.GetRequiredService<T>().Run(hub.GrainFactory, now, default);
 
     private async Task<Reply> Send(Person person, HttpMethod method, string path, HttpContent? content = null)
     {

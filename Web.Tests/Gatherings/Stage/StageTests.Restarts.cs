@@ -47,7 +47,7 @@ public sealed partial class StageTests
         var deck = await HalfDrawnDeck(id);
         await hub
             .Services.GetRequiredService<UnfinishedWork>()
-            .Record(maker.Job, deck, new MemoryStream(StageScene.Pdf(pages: 2)));
+            .Record(maker.Info, deck, new MemoryStream(StageScene.Pdf(pages: 2)));
         await hub.Services.RunJobsAsync(maker);
         Assert.False((await Read(Chair, $"{id}/stage", "decks"))[0].GetProperty("ready").GetBoolean());
 
@@ -77,7 +77,7 @@ public sealed partial class StageTests
         return deck;
     }
 
-    private async Task ResumeAfterSilence(IDueSource job, string id)
+    private async Task ResumeAfterSilence(IJob job, string id)
     {
         await hub
             .Services.GetRequiredService<HubDatabase>()

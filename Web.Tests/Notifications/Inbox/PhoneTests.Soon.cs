@@ -38,7 +38,7 @@ public sealed partial class PhoneTests
             hub.Clock.Advance(TimeSpan.FromMinutes(minutes));
             await hub
                 .Services.GetRequiredService<ReadingReminders>()
-                .Wake(hub.GrainFactory, hub.Clock.GetUtcNow(), default);
+                .Run(hub.GrainFactory, hub.Clock.GetUtcNow(), default);
             var before = _provider.Rung.Count;
             return [.. (await RoundAsync()).Skip(before)];
         }
@@ -275,7 +275,7 @@ public sealed partial class PhoneTests
         );
 
         Task RemindAsync() =>
-            hub.Services.GetRequiredService<MeetingReminders>().Wake(hub.GrainFactory, hub.Clock.Now(), default);
+            hub.Services.GetRequiredService<MeetingReminders>().Run(hub.GrainFactory, hub.Clock.Now(), default);
     }
 
     [Fact]

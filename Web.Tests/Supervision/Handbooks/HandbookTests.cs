@@ -148,7 +148,7 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
             .Execute(
                 $"""
                 insert into unfinished_work (id, job, attempts, alive_at)
-                select id, {packer.Job.Id}, 1, alive_at from handbook_job where node = {committee}
+                select id, {packer.Info.Id}, 1, alive_at from handbook_job where node = {committee}
                 """
             );
         Assert.Equal("handbook.no-zip", (await hub.GetAsync(Above, $"{path}.zip")).Rule);

@@ -6,7 +6,7 @@ using Platform.Storage;
 namespace Platform.Core;
 
 /// <summary>Gives each job its turn, and reports how the jobs are doing. No job waits for another, or for the report.</summary>
-public sealed class DueRounds : IDisposable
+public sealed class JobScheduler : IDisposable
 {
     /// <summary>Most jobs finish within this time, so a round uses only a few database connections at once.</summary>
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(20);
@@ -25,23 +25,23 @@ public sealed class DueRounds : IDisposable
     private bool _hasResumed;
 
     /// <param name="node">Names this process, for jobs that each process runs for itself.</param>
-    public DueRounds(IServiceProvider services, IEnumerable<IDueSource> sources, string node = "")
+    public JobScheduler(IServiceProvider services, IEnumerable<IJob> sources, string node = "")
     {
         var logs = services.GetRequiredService<ILoggerFactory>();
         var hold = services.GetRequiredService<RestoreHold>();
         _store = services.GetRequiredService<JobStore>();
         _clock = services.GetRequiredService<TimeProvider>();
-        _log = logs.CreateLogger<DueRounds>();
+        _log = logs.CreateLogger<JobScheduler>();
         _node = node;
         _runners =
         [
             .. sources
-                .OrderBy(static it => it.Job.Priority)
-                .Select(it => new JobRunner(it, hold, _clock, LogOf(it.Job))),
+                .OrderBy(static it => it.Info.Priority)
+                .Select(it => new JobRunner(it, hold, _clock, LogOf(it.Info))),
         ];
 
         // Repeats are counted by logger, so one job's fault does not hide the same fault of another.
-        ILogger LogOf(Job job) => job.IsConfidential ? NullLogger.Instance : logs.CreateLogger($"Grains.Jobs.{job.Id}");
+        ILogger LogOf(JobInfo job) => job.IsConfidential ? NullLogger.Instance : logs.CreateLogger($"Grains.Jobs.{job.Id}");
     }
 
     /// <summary>Ends when every job that is due has been started.</summary>

@@ -6,10 +6,10 @@ using Web.Tests.Support;
 namespace Web.Tests.Core;
 
 [Trait("Database", "Both")]
-public sealed class DueRoundsTests : IAsyncLifetime
+public sealed class JobSchedulerTests : IAsyncLifetime
 {
-    private static readonly Job Sample = new("webhooks", "样例", "Sample");
-    private static readonly Job Other = Sample with { Id = "exams" };
+    private static readonly JobInfo Sample = new("webhooks", "样例", "Sample");
+    private static readonly JobInfo Other = Sample with { Id = "exams" };
 
     private StoredHub _hub = null!;
 
@@ -26,12 +26,12 @@ public sealed class DueRoundsTests : IAsyncLifetime
         using var rounds = Rounds(throwing, hanging, sound);
         while (sound.Turns < 3 || throwing.Turns < 3 || hanging.Turns == 0)
         {
-            _hub.Clock.Advance(Job.Round);
+            _hub.Clock.Advance(JobInfo.Round);
             await rounds.Next(null!, PartStates.AllOn).WaitAsync(Timing.Hang);
             await rounds.Flush();
         }
 
-        _hub.Clock.Advance(Sample.Patience + Job.Round);
+        _hub.Clock.Advance(Sample.Patience + JobInfo.Round);
         await rounds.Next(null!, PartStates.AllOn);
         await rounds.Flush();
 
@@ -62,7 +62,7 @@ public sealed class DueRoundsTests : IAsyncLifetime
     public async Task A_job_that_throws_pauses_ever_longer_unless_it_is_urgent()
     {
         var normal = new Source(Sample, Throw);
-        var urgent = new Source(Other with { Priority = DuePriority.OpensRooms }, Throw);
+        var urgent = new Source(Other with { Priority = JobPriority.OpensRooms }, Throw);
         using var rounds = Rounds(normal, urgent);
 
         await PassAsync(rounds, seconds: 60);
@@ -163,8 +163,8 @@ public sealed class DueRoundsTests : IAsyncLifetime
     [Fact]
     public async Task A_sound_node_does_not_hide_a_failing_one_until_that_is_gone()
     {
-        using var failing = new DueRounds(_hub.AddNode(), [new Source(NodeJobs.Search, Throw)], "a");
-        using var sound = new DueRounds(_hub.AddNode(), [new Source(NodeJobs.Search)], "b");
+        using var failing = new JobScheduler(_hub.AddNode(), [new Source(NodeJobs.Search, Throw)], "a");
+        using var sound = new JobScheduler(_hub.AddNode(), [new Source(NodeJobs.Search)], "b");
 
         await failing.RunAsync();
         await sound.RunAsync();
@@ -187,22 +187,22 @@ public sealed class DueRoundsTests : IAsyncLifetime
         _hub.Clock.Advance(TimeSpan.FromDays(1));
         await PassAsync(rounds, seconds: 130);
 
-        Assert.True(await LineAsync(source.Job) is { State: JobState.Failing, Alarm: true, SucceededAt: null });
+        Assert.True(await LineAsync(source.Info) is { State: JobState.Failing, Alarm: true, SucceededAt: null });
     }
 
     private static Task Throw(CancellationToken stopping) => throw new IOException();
 
-    private DueRounds Rounds(params IDueSource[] sources) => new(_hub.AddNode(), sources);
+    private JobScheduler Rounds(params IJob[] sources) => new(_hub.AddNode(), sources);
 
-    private async Task PassAsync(DueRounds rounds, int seconds)
+    private async Task PassAsync(JobScheduler rounds, int seconds)
     {
-        for (var end = _hub.Clock.Now().AddSeconds(seconds); _hub.Clock.Now() < end; _hub.Clock.Advance(Job.Round))
+        for (var end = _hub.Clock.Now().AddSeconds(seconds); _hub.Clock.Now() < end; _hub.Clock.Advance(JobInfo.Round))
         {
             await rounds.RunAsync();
         }
     }
 
-    private async Task<JobLine> LineAsync(Job job) => (await _hub.Get<JobBoard>().Read()).Single(it => it.Id == job.Id);
+    private async Task<JobLine> LineAsync(JobInfo job) => (await _hub.Get<JobBoard>().Read()).Single(it => it.Id == job.Id);
 
     private async Task<IEnumerable<string>> AlarmsAsync() =>
         (await _hub.Get<JobBoard>().Troubles(_hub.Clock.Now(), default)).Select(static it => it.Key);
@@ -210,9 +210,9 @@ public sealed class DueRoundsTests : IAsyncLifetime
     [PartOf(OptionalPart.Training)]
     private sealed class TrainingSource() : Source(Sample);
 
-    private class Source(Job job, Func<CancellationToken, Task>? work = null) : IDueSource
+    private class Source(JobInfo job, Func<CancellationToken, Task>? work = null) : IJob
     {
-        public Job Job => job;
+        public JobInfo Info => job;
 
         public int Turns { get; private set; }
 
@@ -220,7 +220,7 @@ public sealed class DueRoundsTests : IAsyncLifetime
 
         public Task RecountDeadlines() => Task.FromResult(++Recounts);
 
-        public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+        public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
         {
             Turns++;
             return work?.Invoke(cancellation) ?? Task.CompletedTask;
