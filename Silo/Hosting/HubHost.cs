@@ -73,7 +73,7 @@ internal static class HubHost
         Composition.Map(app, settings);
         if (signIns.Count > 0 && settings.Roles.HasFlag(Roles.Web))
         {
-            new DemoDoor(signIns, meetings).Map(app);
+            new DemoSignInRoutes(signIns, meetings).Map(app);
         }
 
         var hub = await app.Services.GetRequiredService<OwnBackups>().HubId(cancellation);

@@ -48,7 +48,7 @@ internal static class OrleansDashboard
         app.MapGet(Path + "/{**page}", async context =>
             {
                 var refusal = await context
-                    .RequestServices.GetRequiredService<OperatorDoor>()
+                    .RequestServices.GetRequiredService<OperatorAccess>()
                     .AuthorizeAsync(context, context.RequestAborted)
                     ?? (
                         Hidden.Any(hidden => context.Request.Path.StartsWithSegments(hidden)) ? Rulebook.NotFound : null

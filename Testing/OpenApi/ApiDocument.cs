@@ -155,7 +155,7 @@ public static partial class ApiDocument
             operation.Parameters.Add(new OpenApiParameterReference(OwnOrigin.Header, context.Document));
         }
 
-        if (TokenDoors.All.TryGetValue($"{method} /{path}", out var scope))
+        if (TokenAccess.All.TryGetValue($"{method} /{path}", out var scope))
         {
             operation.Security =
             [
@@ -168,7 +168,7 @@ public static partial class ApiDocument
         }
 
         var named = $"{method} /{path.Replace(":int}", "}", StringComparison.Ordinal)}";
-        if (TokenDoors.All.ContainsKey(named) || PublicApi.Documented.Contains(named))
+        if (TokenAccess.All.ContainsKey(named) || PublicApi.Documented.Contains(named))
         {
             operation.AddExtension(PublicApi.Extension, new JsonNodeExtension(true));
         }

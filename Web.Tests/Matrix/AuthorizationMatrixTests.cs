@@ -144,14 +144,14 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
         using var owner = await hub.SignInAsync(Tenant.OfficerAbove);
         using var program = await owner.ProgramAsync("read", "post", "summon");
         program.Token = owner.Token;
-        Assert.Empty(TokenDoors.All.Keys.Except(Table.Rows));
-        Assert.DoesNotContain(TokenDoors.All.Keys, static door =>
+        Assert.Empty(TokenAccess.All.Keys.Except(Table.Rows));
+        Assert.DoesNotContain(TokenAccess.All.Keys, static door =>
             Regex.IsMatch(door, "vot|poll|elect|sign|consult|dues|funds|password|code|session|token|admin")
         );
 
         foreach (var row in Table.Rows.Where(static row => row.Contains(" /api/", StringComparison.Ordinal)))
         {
-            if (!TokenDoors.All.ContainsKey(row))
+            if (!TokenAccess.All.ContainsKey(row))
             {
                 Assert.Equal(
                     (row, "token.scope"),

@@ -40,7 +40,7 @@ public sealed class HubGuard(HubConnections connections, LiveMeter meter, ILogge
 
     private bool IsOpenToCaller(HubInvocationContext call) =>
         connections.Find(call.Context.ConnectionId)?.Scopes is not { } scopes
-        || (TokenDoors.Live.TryGetValue(call.HubMethodName, out var needed) && scopes.Contains(needed));
+        || (TokenAccess.Live.TryGetValue(call.HubMethodName, out var needed) && scopes.Contains(needed));
 
     private void Count(HubInvocationContext invocationContext)
     {

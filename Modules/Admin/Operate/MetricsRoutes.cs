@@ -32,10 +32,10 @@ public static class MetricsRoutes
         WebSettings settings,
         MetricBoard board,
         NodeGauges gauges,
-        OperatorDoor door,
+        OperatorAccess access,
         CancellationToken cancellation
     ) =>
-        Knows(context, settings) || await door.AuthorizeAsync(context, cancellation) is not { } refusal
+        Knows(context, settings) || await access.AuthorizeAsync(context, cancellation) is not { } refusal
             ? await TextAsync(board, gauges)
             : Answers.Refused(refusal);
 

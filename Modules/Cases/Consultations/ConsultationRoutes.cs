@@ -220,13 +220,13 @@ public sealed class ConsultationRoutes : IRoutes
     private static async Task<Answer<ConsultationFigures>> Figures(
         string id,
         HttpContext context,
-        NodeDoor door,
+        NodeAccess access,
         ConsultationQueries consultations,
         IOptions<ConsultationOptions> options,
         TimeProvider clock,
         CancellationToken cancellation
     ) =>
-        await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
+        await access.OpenAsync(id, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
         : Rights.AuthorizeDesk(place.Actor, id) is not null ? RightRefusals.OfficerOnly
         : await consultations.Figures(id, Days, clock.Now(), options.Value.FirstReplyLimit, cancellation);
 

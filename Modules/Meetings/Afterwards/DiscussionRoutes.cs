@@ -57,7 +57,7 @@ public sealed class DiscussionRoutes : IRoutes
 }
 
 public sealed class DiscussionReader(
-    GatheringDoor door,
+    GatheringAccess access,
     Discussions discussions,
     RoundResults rounds,
     OpinionReplies replies,
@@ -72,7 +72,7 @@ public sealed class DiscussionReader(
         var record = (await minutes.NewestSigned(entrance.Id))?.Body.Record;
         var readsUnits = UnitRoutes.Validate(entrance) is null && !entrance.Gathering.Terms.Voided;
         return new DiscussionView(
-            (await door.Briefs([entrance], cancellation))[0],
+            (await access.Briefs([entrance], cancellation))[0],
             readsUnits ? [.. await turnouts.Of(entrance.Id, cancellation)] : [],
             await discussions.Of(charter, entrance.Officer, record?.Discussion),
             await minutes.Quotes(entrance.Id, record),

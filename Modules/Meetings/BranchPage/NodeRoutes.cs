@@ -33,24 +33,24 @@ public sealed class NodeRoutes : IRoutes
     private static async Task<Answer<NodeView>> Read(
         string id,
         HttpContext context,
-        NodeDoor door,
+        NodeAccess access,
         NodeReader nodes,
         CancellationToken cancellation
     ) =>
-        await door.OpenAsync(id, context.User.Member(), cancellation) is { } place
+        await access.OpenAsync(id, context.User.Member(), cancellation) is { } place
             ? await nodes.Read(place, cancellation)
             : Rulebook.NotFound;
 
     private static async Task<Answer<OnlineView>> Online(
         string id,
         HttpContext context,
-        NodeDoor door,
+        NodeAccess access,
         NodeQueries nodes,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
+        if (await access.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
             return Rulebook.NotFound;
         }
@@ -114,7 +114,7 @@ public sealed class NodeRoutes : IRoutes
 }
 
 /// <summary>A member's gatherings, with the own branch.</summary>
-public sealed class OwnGatherings(GatheringDoor gatherings, GatheringQueries queries, NodeDoor door, NodeReader nodes)
+public sealed class OwnGatherings(GatheringAccess gatherings, GatheringQueries queries, NodeAccess access, NodeReader nodes)
     : IWebFeature
 {
     private const int Recent = 10;
@@ -123,7 +123,7 @@ public sealed class OwnGatherings(GatheringDoor gatherings, GatheringQueries que
         Reads.Together(async () =>
         {
             var near = queries.ScopesNear(actor, cancellation);
-            var place = await door.OpenAsync(actor.Branch.Id, actor, cancellation);
+            var place = await access.OpenAsync(actor.Branch.Id, actor, cancellation);
             if (place is null && actor.Branch.Id != OutsideTree.NoBranch)
             {
                 return null;
@@ -155,7 +155,7 @@ public sealed class OwnGatherings(GatheringDoor gatherings, GatheringQueries que
 public sealed class NodeReader(
     NodeQueries nodes,
     NodeCountCache counts,
-    GatheringDoor gatherings,
+    GatheringAccess gatherings,
     IGrainFactory grains,
     TimeProvider clock
 ) : IWebFeature

@@ -13,7 +13,7 @@ public sealed record TrafficPlan(int Viewers, int? Rate, bool Scrolls, int PageS
 public sealed record FilmPlan(string Film, FilmQuality Quality, FilmQuality HallQuality, bool Fits);
 
 /// <summary>Plans a room's pictures before they are sent. The presenter is shown the plan by which a film is then played.</summary>
-public sealed class TrafficPlanner(IRoomTraffic traffic, IGrainFactory grains, FilmDoor door, MediaStore media)
+public sealed class TrafficPlanner(IRoomTraffic traffic, IGrainFactory grains, FilmAccess access, MediaStore media)
     : IWebFeature
 {
     /// <summary>Bytes a second: one voice on its way to one listener, and scrolling text.</summary>
@@ -34,7 +34,7 @@ public sealed class TrafficPlanner(IRoomTraffic traffic, IGrainFactory grains, F
     {
         var (crowd, rates) = await Measure(caller);
         var films = new List<FilmPlan>();
-        foreach (var film in (await door.Visible(caller)).Where(static it => it.Media is not null))
+        foreach (var film in (await access.Visible(caller)).Where(static it => it.Media is not null))
         {
             films.Add(await Plan(film, crowd, rates));
         }

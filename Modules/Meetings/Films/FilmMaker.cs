@@ -14,8 +14,8 @@ namespace Modules.Meetings;
 public sealed class FilmMaker(
     Films films,
     CommandStore commands,
-    FilmDoor door,
-    StageDoor stage,
+    FilmAccess access,
+    StageAccess stage,
     FilmConverter converter,
     MediaStore media,
     UploadAllowance allowance,
@@ -69,7 +69,7 @@ public sealed class FilmMaker(
             return (refusal, null);
         }
 
-        return await door.Find(caller, id) is { } film ? (null, door.ViewOf(caller, film)) : (Rulebook.Conflict, null);
+        return await access.Find(caller, id) is { } film ? (null, access.ViewOf(caller, film)) : (Rulebook.Conflict, null);
     }
 
     private async Task<Refusal?> Take(

@@ -33,8 +33,8 @@ public sealed class FilmRoutes : IRoutes
         api.MapLazyPost("/guest/{id}/stage/film", Cue).AllowAnonymous();
     }
 
-    private static async Task<Answer<FilmsView>> Read(StageCaller? caller, FilmDoor door) =>
-        caller is null ? Rulebook.NotFound : await door.Read(caller);
+    private static async Task<Answer<FilmsView>> Read(StageCaller? caller, FilmAccess access) =>
+        caller is null ? Rulebook.NotFound : await access.Read(caller);
 
     private static async Task<Answer<FilmView>> Upload(
         string? film,
@@ -87,17 +87,17 @@ public sealed class FilmRoutes : IRoutes
     private static async Task<Answer> Remove(
         string film,
         StageCaller? caller,
-        FilmDoor door,
+        FilmAccess access,
         Films films,
         ILiveRooms rooms
     )
     {
-        if (caller is null || await door.Find(caller, film) is not { } found)
+        if (caller is null || await access.Find(caller, film) is not { } found)
         {
             return Rulebook.NotFound;
         }
 
-        if (!FilmDoor.MayRemove(caller, found))
+        if (!FilmAccess.MayRemove(caller, found))
         {
             return StageRefusals.NotYours;
         }
@@ -117,12 +117,12 @@ public sealed class FilmRoutes : IRoutes
     private static async Task<Answer> Cue(
         CueRequest request,
         StageCaller? caller,
-        FilmDoor door,
+        FilmAccess access,
         TrafficPlanner planner,
         ILiveRooms rooms
     )
     {
-        var film = caller is not null && Shape.Id(request.Film) ? await door.Find(caller, request.Film!) : null;
+        var film = caller is not null && Shape.Id(request.Film) ? await access.Find(caller, request.Film!) : null;
         if (caller is null || (film is null && request.Film is not null))
         {
             return Rulebook.NotFound;

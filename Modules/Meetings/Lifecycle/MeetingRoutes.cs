@@ -19,7 +19,7 @@ public sealed class MeetingRoutes : IRoutes
     private static async Task<Answer<PastMeetings>> Past(
         string? before,
         Acting acting,
-        GatheringDoor door,
+        GatheringAccess access,
         Recordings recordings,
         CancellationToken cancellation
     )
@@ -29,7 +29,7 @@ public sealed class MeetingRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        var (items, next) = await door.Past(acting, before, cancellation);
+        var (items, next) = await access.Past(acting, before, cancellation);
         var recorded = await recordings.Among(Array.ConvertAll(items, static it => it.Id));
         return new PastMeetings(
             Array.ConvertAll(items, it => recorded.Contains(it.Id) ? it with { Recorded = true } : it),
@@ -40,7 +40,7 @@ public sealed class MeetingRoutes : IRoutes
     private static async Task<Answer<FoundMinutes[]>> Search(
         FindMinutes request,
         Acting acting,
-        GatheringDoor door,
+        GatheringAccess access,
         MinutesSearch search,
         CancellationToken cancellation
     )
@@ -53,7 +53,7 @@ public sealed class MeetingRoutes : IRoutes
         var words = PlainText.Clean(request.Words).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var found = new List<FoundMinutes>();
         foreach (
-            var entrance in await door.Among(acting, [.. await search.Candidates(acting, words, cancellation)], cancellation)
+            var entrance in await access.Among(acting, [.. await search.Candidates(acting, words, cancellation)], cancellation)
         )
         {
             if (await search.Passage(entrance.Gathering, words) is { } passage)

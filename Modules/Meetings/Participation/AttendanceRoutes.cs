@@ -132,7 +132,7 @@ public sealed record AttendanceRow(
 }
 
 /// <summary>Reads the table for those who keep the organisation's roster.</summary>
-public sealed class AttendanceSheets(NodeDoor door, YearAttendance attendance) : IWebFeature
+public sealed class AttendanceSheets(NodeAccess access, YearAttendance attendance) : IWebFeature
 {
     public async Task<(Refusal? Refusal, AttendanceSheet? Sheet)> Read(
         Actor caller,
@@ -143,7 +143,7 @@ public sealed class AttendanceSheets(NodeDoor door, YearAttendance attendance) :
     )
     {
         if (
-            await door.OpenOnRecordAsync(id, caller, cancellation) is not { Node: var node, Actor: var actor }
+            await access.OpenOnRecordAsync(id, caller, cancellation) is not { Node: var node, Actor: var actor }
             || DataRights.AuthorizeRolls(actor, node.Path) is not null
         )
         {

@@ -6,7 +6,7 @@ namespace Modules.Meetings;
 
 /// <summary>The points that today's meetings still offer, and those for catching up on missed ones.</summary>
 public sealed class MeetingChances(
-    GatheringDoor gatherings,
+    GatheringAccess gatherings,
     CatchUps catchUps,
     IOptions<RoomOptions> options,
     HubCalendar calendar,

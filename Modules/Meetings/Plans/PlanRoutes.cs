@@ -76,7 +76,7 @@ public sealed class PlanRoutes : IRoutes
 
     private static async Task<Answer<MeetingPlanView>> Read(
         Entrance? entrance,
-        GatheringDoor door,
+        GatheringAccess access,
         PlanQueries plans,
         AgendaProposals proposals,
         CancellationToken cancellation
@@ -89,7 +89,7 @@ public sealed class PlanRoutes : IRoutes
 
         var (charter, actor) = (entrance.Gathering.Charter, entrance.Actor);
         return new MeetingPlanView(
-            (await door.Briefs([entrance], cancellation))[0],
+            (await access.Briefs([entrance], cancellation))[0],
             charter.Place,
             entrance.Gathering.Terms.Proceedings.Agenda,
             (await plans.Status(charter.Id)).CancelReason,

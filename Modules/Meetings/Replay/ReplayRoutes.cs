@@ -90,12 +90,12 @@ public sealed class ReplayRoutes : IRoutes
 
     private static async Task<Answer<ReplayView>> Read(
         Entrance? entrance,
-        ReplayDoor door,
+        ReplayAccess access,
         Recordings recordings,
         RecordingCuts cuts
     )
     {
-        var (refusal, timeline) = await door.Open(entrance);
+        var (refusal, timeline) = await access.Open(entrance);
         if (timeline is null)
         {
             return refusal!;
@@ -120,7 +120,7 @@ public sealed class ReplayRoutes : IRoutes
                     }),
             ],
             entrance.Officer,
-            ReplayDoor.IsLecturer(entrance) && names.ContainsKey(me),
+            ReplayAccess.IsLecturer(entrance) && names.ContainsKey(me),
             AuthorizeCut(entrance) is null,
             await cuts.WasCut(entrance.Id)
         );
@@ -128,14 +128,14 @@ public sealed class ReplayRoutes : IRoutes
 
     private static async Task<Answer<ReplaySound>> Sound(
         Entrance? entrance,
-        ReplayDoor door,
+        ReplayAccess access,
         Recordings recordings,
         CatchUps catchUps,
         int from = 0,
         CancellationToken cancellation = default
     )
     {
-        var (refusal, timeline) = from < 0 ? (Rulebook.Invalid, null) : await door.Open(entrance);
+        var (refusal, timeline) = from < 0 ? (Rulebook.Invalid, null) : await access.Open(entrance);
         if (timeline is null)
         {
             return refusal!;
@@ -160,7 +160,7 @@ public sealed class ReplayRoutes : IRoutes
 
     private static async Task<IResult> Screen(
         Entrance? entrance,
-        ReplayDoor door,
+        ReplayAccess access,
         ScreenRecordings screens,
         long at = 0,
         long after = 0,
@@ -169,7 +169,7 @@ public sealed class ReplayRoutes : IRoutes
     {
         var (refusal, _) = at is < 0 or > long.MaxValue - ScreenWindow
             ? (Rulebook.Invalid, null)
-            : await door.Open(entrance);
+            : await access.Open(entrance);
         return refusal is not null
             ? Answers.Refused(refusal)
             : Results.Stream(
@@ -180,14 +180,14 @@ public sealed class ReplayRoutes : IRoutes
 
     private static async Task<IResult> Download(
         Entrance? entrance,
-        ReplayDoor door,
+        ReplayAccess access,
         ReplayFile file,
         CancellationToken cancellation
     )
     {
         var (refusal, timeline) = entrance is { Officer: false }
             ? (RightRefusals.OfficerOnly, null)
-            : await door.Open(entrance);
+            : await access.Open(entrance);
         return refusal is not null
             ? Answers.Refused(refusal)
             : Results.Stream(
@@ -219,7 +219,7 @@ public sealed class ReplayRoutes : IRoutes
 }
 
 /// <summary>A replay is for those who may read the log, once the gathering is over.</summary>
-public sealed class ReplayDoor(Recordings recordings, RecordingCuts cuts, MeetingLogs logs) : IWebFeature
+public sealed class ReplayAccess(Recordings recordings, RecordingCuts cuts, MeetingLogs logs) : IWebFeature
 {
     /// <summary>Where no lecturer was named, the chair gave the talk.</summary>
     public static bool IsLecturer(Entrance entrance) =>

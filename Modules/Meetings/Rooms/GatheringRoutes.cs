@@ -37,7 +37,7 @@ public sealed class GatheringRoutes : IRoutes
 
     private static async Task<Answer<BriefView>> Read(
         Entrance? entrance,
-        GatheringDoor door,
+        GatheringAccess access,
         LogQueries log,
         CancellationToken cancellation
     )
@@ -47,7 +47,7 @@ public sealed class GatheringRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var brief = (await door.Briefs([entrance], cancellation))[0] with
+        var brief = (await access.Briefs([entrance], cancellation))[0] with
         {
             Proceedings = entrance.Gathering.Terms.Proceedings,
         };

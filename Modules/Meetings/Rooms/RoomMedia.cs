@@ -4,7 +4,7 @@ using Platform.Http;
 namespace Modules.Meetings;
 
 /// <summary>Pictures, recordings and files in gatherings.</summary>
-public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs logs, CatchUps catchUps)
+public sealed class RoomMedia(GatheringAccess access, LogQueries log, MeetingLogs logs, CatchUps catchUps)
     : IWebFeature,
         IMediaOwner
 {
@@ -15,7 +15,7 @@ public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs lo
     public bool Owns(MediaPlace place) => place.Gathering is { } id && !RoomId.IsChat(id) && !RoomId.IsStudyItem(id);
 
     public async Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
-        await door.Open(place.Id, member, cancellation) is not { } entrance ? Rulebook.NotFound
+        await access.Open(place.Id, member, cancellation) is not { } entrance ? Rulebook.NotFound
         : entrance.Gathering.Terms.State != GatheringState.Open ? GatheringRefusals.NotOpen
         : await log.IsMuted(place.Id, member, cancellation) ? PostRefusals.Muted
         : null;
@@ -24,7 +24,7 @@ public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs lo
     // Slides, films and the recording have routes of their own.
     public async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) =>
         row.Purpose is not (MediaPurpose.Slide or MediaPurpose.Film or MediaPurpose.Sound or MediaPurpose.Screen)
-        && await door.Open(row.Gathering!, member, cancellation) is { } entrance
+        && await access.Open(row.Gathering!, member, cancellation) is { } entrance
         && await logs.Authorize(entrance.Id, member) is null
         && (
             row.Owner == MediaStore.NoOwner

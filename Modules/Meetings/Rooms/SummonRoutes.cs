@@ -105,7 +105,7 @@ public sealed partial class SummonRoutes : IRoutes
         Acting acting,
         Summoning summoning,
         ProceedingsChecks checks,
-        GatheringDoor door,
+        GatheringAccess access,
         IGrainFactory grains,
         CommandStore commands,
         TimeProvider clock
@@ -155,7 +155,7 @@ public sealed partial class SummonRoutes : IRoutes
         );
         return answer is { Refusal: null, Gathering: { } brief }
             ? Answers.Created(
-                BriefView.Of(brief.Charter, brief.Terms, brief.Counts, await door.OfCaller(brief.Charter, acting))
+                BriefView.Of(brief.Charter, brief.Terms, brief.Counts, await access.OfCaller(brief.Charter, acting))
             )
             : answer.Refusal ?? Rulebook.Unavailable;
     }

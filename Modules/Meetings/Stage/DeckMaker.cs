@@ -10,7 +10,7 @@ namespace Modules.Meetings;
 public sealed class DeckMaker(
     Decks decks,
     CommandStore commands,
-    StageDoor door,
+    StageAccess access,
     SlideConverter converter,
     MeetingPapers papers,
     MediaStore media,
@@ -41,7 +41,7 @@ public sealed class DeckMaker(
         work.Resume(Info, Restart, GiveUp);
 
     public async Task<Refusal?> Validate(StageCaller caller, string? id) =>
-        await door.ValidatePresent(caller)
+        await access.ValidatePresent(caller)
         ?? (
             id is { Length: IdLength } && id.StartsWith(Prefix, StringComparison.Ordinal) && Shape.Id(id)
                 ? null
@@ -139,7 +139,7 @@ public sealed class DeckMaker(
             SentContent.Note(Repeat.Unknown);
         }
 
-        return await door.Find(caller, id) is { } deck ? (null, door.ViewOf(caller, deck)) : (Rulebook.Conflict, null);
+        return await access.Find(caller, id) is { } deck ? (null, access.ViewOf(caller, deck)) : (Rulebook.Conflict, null);
     }
 
     private async Task<Refusal?> Fill(Deck deck, Stream? file, Func<Deck, Task<Refusal?>> fill)

@@ -93,17 +93,17 @@ public sealed class DeckRoutes : IRoutes
     private static async Task<Answer> Remove(
         string deck,
         StageCaller? caller,
-        StageDoor door,
+        StageAccess access,
         Decks decks,
         ILiveRooms rooms
     )
     {
-        if (caller is null || await door.Find(caller, deck) is not { } found)
+        if (caller is null || await access.Find(caller, deck) is not { } found)
         {
             return Rulebook.NotFound;
         }
 
-        if (!StageDoor.MayRemove(caller, found))
+        if (!StageAccess.MayRemove(caller, found))
         {
             return StageRefusals.NotYours;
         }

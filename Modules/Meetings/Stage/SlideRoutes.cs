@@ -27,12 +27,12 @@ public sealed class SlideRoutes : IRoutes
         int page,
         HttpContext context,
         ILiveRooms rooms,
-        StageDoor door,
+        StageAccess access,
         SlideShelf shelf,
         bool large = false
     ) =>
-        page <= StageDoor.LastFetchable(rooms.SeatedIn(id, context.User.Member())?.Stage, deck)
-        || (await StageCaller.BindAsync(context) is { } caller && await door.Find(caller, deck, page) is not null)
+        page <= StageAccess.LastFetchable(rooms.SeatedIn(id, context.User.Member())?.Stage, deck)
+        || (await StageCaller.BindAsync(context) is { } caller && await access.Find(caller, deck, page) is not null)
             ? await shelf.Serve(id, deck, page, large)
             : Answers.Refused(Rulebook.NotFound);
 
@@ -42,14 +42,14 @@ public sealed class SlideRoutes : IRoutes
         StageCaller? caller,
         HttpContext context,
         Throttle throttle,
-        StageDoor door,
+        StageAccess access,
         SlideShelf shelf,
         bool large = false
     ) =>
         // Counted by guest, because a whole hall may share one address.
         !throttle.Allows(caller is null ? Throttle.AddressOf(context) : $"slides {caller.Actor.Member}")
             ? Answers.Refused(Rulebook.TooMany)
-        : caller is null || await door.Find(caller, deck, page) is null ? Answers.Refused(Rulebook.NotFound)
+        : caller is null || await access.Find(caller, deck, page) is null ? Answers.Refused(Rulebook.NotFound)
         : await shelf.Serve(caller.Id, deck, page, large);
 
     private static async Task<IResult> ForScreen(
@@ -63,7 +63,7 @@ public sealed class SlideRoutes : IRoutes
     ) =>
         context.Request.ReadCookie(HallRoutes.Cookie) is { } token
         && await screens.Find(token) is { Gathering: { } id }
-        && page <= StageDoor.LastFetchable((await rooms.Read(id))?.State.Proceedings.Stage, deck)
+        && page <= StageAccess.LastFetchable((await rooms.Read(id))?.State.Proceedings.Stage, deck)
             ? await shelf.Serve(id, deck, page, large)
             : Answers.Refused(Rulebook.NotFound);
 }

@@ -31,10 +31,10 @@ public sealed class StageRoutes : IRoutes
         api.MapLazyPost("/guest/{id}/conference/follow", Follow).AllowAnonymous();
     }
 
-    private static async Task<Answer<StageView>> Read(StageCaller? caller, StageDoor door) =>
-        caller is null ? Rulebook.NotFound : await door.Read(caller);
+    private static async Task<Answer<StageView>> Read(StageCaller? caller, StageAccess access) =>
+        caller is null ? Rulebook.NotFound : await access.Read(caller);
 
-    private static async Task<Answer> Show(ShowRequest request, StageCaller? caller, StageDoor door, ILiveRooms rooms)
+    private static async Task<Answer> Show(ShowRequest request, StageCaller? caller, StageAccess access, ILiveRooms rooms)
     {
         if (caller is null)
         {
@@ -44,7 +44,7 @@ public sealed class StageRoutes : IRoutes
         StagePage? page = null;
         if (request.Deck is { } id)
         {
-            if (await door.Find(caller, id) is not { } deck)
+            if (await access.Find(caller, id) is not { } deck)
             {
                 return Rulebook.NotFound;
             }
@@ -65,7 +65,7 @@ public sealed class StageRoutes : IRoutes
             // Whoever has the floor may bring back what the room has seen of another's deck, and no more of it.
             if (!caller.Leads && deck.Owner != caller.Actor.Member && request.Page > deck.Shown)
             {
-                return await door.ValidatePresent(caller) ?? StageRefusals.NotYours;
+                return await access.ValidatePresent(caller) ?? StageRefusals.NotYours;
             }
 
             page = new StagePage(deck.Id, request.Page, deck.Pages, deck.Shown, caller.Actor.Member)

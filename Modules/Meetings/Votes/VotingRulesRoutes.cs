@@ -55,7 +55,7 @@ public sealed class VotingRulesRoutes : IRoutes
     private static async Task<Answer<NodeVotingView>> Read(
         string id,
         Acting acting,
-        NodeDoor door,
+        NodeAccess access,
         PhonePermissions phones,
         Exclusions exclusions,
         Showing showing,
@@ -65,7 +65,7 @@ public sealed class VotingRulesRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await door.OpenAsync(id, acting.Actor.Member, cancellation) is not { Node: var node })
+        if (await access.OpenAsync(id, acting.Actor.Member, cancellation) is not { Node: var node })
         {
             return Rulebook.NotFound;
         }

@@ -36,23 +36,23 @@ public sealed class CensusRoutes : IRoutes
     private static async Task<Answer<IReadOnlyList<Census>>> OfNode(
         string id,
         Acting acting,
-        NodeDoor door,
+        NodeAccess access,
         CensusService censuses,
         CancellationToken cancellation
     ) =>
-        await door.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
+        await access.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
         : place.Officer ? Answers.Ok(await censuses.OfNode(place.Node.Path, cancellation))
         : RightRefusals.OfficerOnly;
 
     private static async Task<Answer<Census>> Open(
         OpenCensus request,
         HttpContext context,
-        NodeDoor door,
+        NodeAccess access,
         CensusService censuses,
         CancellationToken cancellation
     ) =>
         !Shape.Id(request.Node) ? Rulebook.Invalid
-        : await door.OpenAsync(request.Node, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
+        : await access.OpenAsync(request.Node, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
         : await censuses.Open(place.Actor, place.Node, request) is { } refusal ? refusal
         : Answers.Created((await censuses.Find(request.Id, cancellation))!);
 

@@ -16,14 +16,14 @@ public sealed class OwnMarkRoutes : IRoutes
     private static async Task<Answer<OwnMarkView>> Mark(
         string id,
         Acting acting,
-        GatheringDoor door,
+        GatheringAccess access,
         OwnMarks marks,
         CatchUps catchUps,
         CorrectionService corrections,
         OpenDisputes disputes
     )
     {
-        if (await door.OpenOwnLine(id, acting) is not { } entrance)
+        if (await access.OpenOwnLine(id, acting) is not { } entrance)
         {
             return Rulebook.NotFound;
         }

@@ -55,7 +55,7 @@ public sealed class DevelopmentRoutes : IRoutes
     private static async Task<Answer<DevelopmentBoardView>> Board(
         string id,
         HttpContext context,
-        NodeDoor door,
+        NodeAccess access,
         DevelopmentService development,
         Admissions admissions,
         HubCalendar calendar,
@@ -63,7 +63,7 @@ public sealed class DevelopmentRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
+        if (await access.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
             return Rulebook.NotFound;
         }

@@ -29,13 +29,13 @@ public sealed class OutreachRoutes : IRoutes
                 "/transfers/pocket/grids",
                 (
                     Acting acting,
-                    CoverageDoor door,
+                    CoverageAccess access,
                     FoundAgain found,
                     string? node,
                     string? after,
                     CancellationToken cancellation
                 ) =>
-                    door.List(
+                    access.List(
                         acting,
                         node,
                         async top =>
@@ -63,13 +63,13 @@ public sealed class OutreachRoutes : IRoutes
 
     private static Task<Answer<SoughtMembersView>> Sought(
         Acting acting,
-        CoverageDoor door,
+        CoverageAccess access,
         FoundAgain found,
         string? node,
         string? after,
         CancellationToken cancellation
     ) =>
-        door.List(
+        access.List(
             acting,
             node,
             async top =>
@@ -85,13 +85,13 @@ public sealed class OutreachRoutes : IRoutes
 
     private static Task<Answer<NamesakesView>> Namesakes(
         Acting acting,
-        CoverageDoor door,
+        CoverageAccess access,
         Namesakes namesakes,
         string? node,
         string? after,
         CancellationToken cancellation
     ) =>
-        door.List(
+        access.List(
             acting,
             node,
             async top =>

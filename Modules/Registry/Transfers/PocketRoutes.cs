@@ -24,14 +24,14 @@ public sealed class PocketRoutes : IRoutes
 
     private static async Task<Answer<PocketView>> Read(
         Acting acting,
-        PocketDoor door,
+        PocketAccess access,
         PocketService pockets,
         TimeProvider clock,
         string? node,
         CancellationToken cancellation
     )
     {
-        var (top, refusal) = await door.Open(acting, node, "", cancellation);
+        var (top, refusal) = await access.Open(acting, node, "", cancellation);
         if (top is null)
         {
             return refusal!;
@@ -67,7 +67,7 @@ public sealed class PocketRoutes : IRoutes
 
     private static async Task<Answer<PocketPage>> People(
         Acting acting,
-        PocketDoor door,
+        PocketAccess access,
         PocketService pockets,
         TimeProvider clock,
         string? node,
@@ -86,7 +86,7 @@ public sealed class PocketRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        var (top, refusal) = await door.Open(acting, node, $"{wanted}", cancellation);
+        var (top, refusal) = await access.Open(acting, node, $"{wanted}", cancellation);
         return top is null
             ? refusal!
             : await pockets.People(acting, top.Path, wanted, after, clock.Now(), cancellation: cancellation);
@@ -94,7 +94,7 @@ public sealed class PocketRoutes : IRoutes
 }
 
 /// <summary>Opens the lists of one's own nodes and those below, and puts each look on record.</summary>
-public sealed class PocketDoor(IOrganisationStore organisation, Showing showing) : IWebFeature
+public sealed class PocketAccess(IOrganisationStore organisation, Showing showing) : IWebFeature
 {
     /// <param name="node">Null: the highest on which the officer may act.</param>
     public async Task<(NodeRow? Top, Refusal? Refusal)> Open(

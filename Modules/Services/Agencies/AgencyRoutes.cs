@@ -42,8 +42,8 @@ public sealed class AgencyRoutes : IRoutes
         );
         api.MapLazyPost(
                 "/agency-link/replace",
-                (ReplaceCode request, HttpContext context, AgencyDoor door, AgencyLinks links) =>
-                    door.Act(context, request.Code, async contact =>
+                (ReplaceCode request, HttpContext context, AgencyAccess access, AgencyLinks links) =>
+                    access.Act(context, request.Code, async contact =>
                         CaseCodes.SecretOf(request.Next) is { } secret
                             ? await links.Replace(contact, request.RequestId, CaseCodes.SecretOf(request.Code)!, secret)
                             : Rulebook.Invalid

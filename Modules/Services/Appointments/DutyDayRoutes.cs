@@ -45,42 +45,42 @@ public sealed class DutyDayRoutes : IRoutes
 
         var linked = api.MapGroup("/agency-duty").AllowAnonymous();
         linked
-            .MapLazyPost("/read", (ReadDuty request, AgencyDoor door, RotaQueries duties, HttpContext context) =>
-                door.Read<DutyBoard>(context, request.Code, async contact => await duties.Board(contact))
+            .MapLazyPost("/read", (ReadDuty request, AgencyAccess access, RotaQueries duties, HttpContext context) =>
+                access.Read<DutyBoard>(context, request.Code, async contact => await duties.Board(contact))
             )
             .Shows(Shown.Office);
         linked.MapLazyPost(
             "/visitors",
-            (ReadDuty request, AgencyDoor door, NoShows noShows, Looks looks, HttpContext context) =>
-                door.Read(context, request.Code, contact =>
+            (ReadDuty request, AgencyAccess access, NoShows noShows, Looks looks, HttpContext context) =>
+                access.Read(context, request.Code, contact =>
                     Visitors(DutyCaller.Of(contact), request.Id ?? "", noShows, looks)
                 )
         );
-        linked.MapLazyPost("/add", (ByLink<AddDutyDay> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
-            Act(sent, door, context, (by, _, request) => days.Add(by, request))
+        linked.MapLazyPost("/add", (ByLink<AddDutyDay> sent, AgencyAccess access, DutyDays days, HttpContext context) =>
+            Act(sent, access, context, (by, _, request) => days.Add(by, request))
         );
         linked.MapLazyPost(
             "/cancel",
-            (ByLink<ReasonedRequest> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
-                Act(sent, door, context, days.Cancel)
+            (ByLink<ReasonedRequest> sent, AgencyAccess access, DutyDays days, HttpContext context) =>
+                Act(sent, access, context, days.Cancel)
         );
-        linked.MapLazyPost("/swap", (ByLink<SwapDuty> sent, AgencyDoor door, DutyDays days, HttpContext context) =>
-            Act(sent, door, context, days.Swap)
+        linked.MapLazyPost("/swap", (ByLink<SwapDuty> sent, AgencyAccess access, DutyDays days, HttpContext context) =>
+            Act(sent, access, context, days.Swap)
         );
         linked.MapLazyPost(
             "/no-show",
-            (ByLink<EnterNoShow> sent, AgencyDoor door, NoShows noShows, HttpContext context) =>
-                Act(sent, door, context, noShows.Enter)
+            (ByLink<EnterNoShow> sent, AgencyAccess access, NoShows noShows, HttpContext context) =>
+                Act(sent, access, context, noShows.Enter)
         );
     }
 
     private static Task<Answer> Act<T>(
         ByLink<T> sent,
-        AgencyDoor door,
+        AgencyAccess access,
         HttpContext context,
         Func<DutyCaller, string, T, Task<Refusal?>> act
     ) =>
-        door.Act(context, sent.Code, async contact =>
+        access.Act(context, sent.Code, async contact =>
             sent.Asked is { } requested ? await act(DutyCaller.Of(contact), sent.Id ?? "", requested) : Rulebook.Invalid
         );
 

@@ -76,8 +76,8 @@ public sealed class ServiceRoutes : IRoutes
 
         api.MapLazyPost(
                 "/agency-link/parts",
-                (CaseCode request, HttpContext context, AgencyDoor door, AgencyParts parts) =>
-                    door.Read<AgencyPartsView>(context, request.Code, async contact =>
+                (CaseCode request, HttpContext context, AgencyAccess access, AgencyParts parts) =>
+                    access.Read<AgencyPartsView>(context, request.Code, async contact =>
                         await parts.Of(contact, context.RequestAborted)
                     )
             )
@@ -85,8 +85,8 @@ public sealed class ServiceRoutes : IRoutes
             .AllowAnonymous();
         api.MapLazyPost(
                 "/agency-link/answers",
-                (AnswerByLink request, HttpContext context, AgencyDoor door, AgencyParts parts) =>
-                    door.Act(context, request.Code, async contact =>
+                (AnswerByLink request, HttpContext context, AgencyAccess access, AgencyParts parts) =>
+                    access.Act(context, request.Code, async contact =>
                         request.Part is null ? Rulebook.Invalid : await parts.Answer(contact, request.Part)
                     )
             )

@@ -21,7 +21,7 @@ public sealed class ReplayLessonRoutes : IRoutes
     private static async Task<Answer> Publish(
         ReplayLesson request,
         Entrance? entrance,
-        ReplayDoor door,
+        ReplayAccess access,
         ReplayFile replay,
         LessonService lessons,
         LessonSlides slides,
@@ -30,9 +30,9 @@ public sealed class ReplayLessonRoutes : IRoutes
     )
     {
         var (refusal, timeline) =
-            entrance is not null && !ReplayDoor.IsLecturer(entrance)
+            entrance is not null && !ReplayAccess.IsLecturer(entrance)
                 ? (RecordingRefusals.LecturerOnly, null)
-                : await door.Open(entrance);
+                : await access.Open(entrance);
         if (timeline is null)
         {
             return refusal!;

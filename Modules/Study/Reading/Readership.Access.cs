@@ -51,12 +51,12 @@ public sealed partial class Readership
     /// How somebody comes to an item and what stands below it: as a reader or as an officer. Null: there is nothing for
     /// them.
     /// </summary>
-    internal async ValueTask<ItemDoor?> Enter(Actor actor, string id)
+    internal async ValueTask<ItemAccess?> Enter(Actor actor, string id)
     {
         var officer =
             await shelves.Open(id) is { WithdrawnAt: null, Places: [var place, ..] }
             && StudyRules.AuthorizeOversee(actor, place.Path) is null;
-        return officer || await MayRead(actor, id) ? new ItemDoor((await shelves.Open(id))!.Text, officer) : null;
+        return officer || await MayRead(actor, id) ? new ItemAccess((await shelves.Open(id))!.Text, officer) : null;
     }
 
     /// <summary>Whether it concerns a member, apart from what they follow.</summary>

@@ -372,4 +372,4 @@ public sealed partial class Readership(
 
 /// <param name="Text">What readers see now.</param>
 /// <param name="Officer">They answer for it: for its own organisation, or above.</param>
-internal sealed record ItemDoor(StudyText Text, bool Officer);
+internal sealed record ItemAccess(StudyText Text, bool Officer);

@@ -10,7 +10,7 @@ namespace Modules.Study;
 
 /// <summary>Reads the threads below items and those of the forum, for who may read them.</summary>
 [PartOf(OptionalPart.Study)]
-public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeature, IDesk
+public sealed class Reflections(HubDatabase database, ThreadAccessRules access) : IFeature, IDesk
 {
     private const int MaxRoots = 20;
 
@@ -37,7 +37,7 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
         CancellationToken cancellation = default
     )
     {
-        if (await doors.Enter(actor, item) is not { } door)
+        if (await access.Enter(actor, item) is not { } door)
         {
             return null;
         }
@@ -70,7 +70,7 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
     }
 
     /// <summary>Whether somebody judges what stands below an item; null: for them it is not there.</summary>
-    public async Task<bool?> Officer(Actor actor, string item) => (await doors.Enter(actor, item))?.Officer;
+    public async Task<bool?> Officer(Actor actor, string item) => (await access.Enter(actor, item))?.Officer;
 
     /// <summary>How many there are below each of these items.</summary>
     public async Task<IReadOnlyDictionary<string, long>> Counts(string[] items, CancellationToken cancellation) =>
@@ -109,7 +109,7 @@ public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeat
     /// </summary>
     public async Task<bool> MayHear(Actor actor, string item, string owner, string media, CancellationToken cancellation)
     {
-        if (await doors.Enter(actor, item) is not { } door)
+        if (await access.Enter(actor, item) is not { } door)
         {
             return false;
         }

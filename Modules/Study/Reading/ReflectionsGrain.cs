@@ -16,7 +16,7 @@ namespace Modules.Study;
 internal sealed class ReflectionsGrain(
     IGatheringStore store,
     HubDatabase database,
-    ThreadDoors threads,
+    ThreadAccessRules threads,
     IJournal journal,
     TimeProvider clock,
     IOptions<RoomOptions> options,

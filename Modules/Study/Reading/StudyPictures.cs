@@ -29,6 +29,6 @@ public sealed class StudyPictures(MediaStore media, Readership readers, StudySer
 
     /// <summary>Editors also see the pictures of drafts and of withdrawn items.</summary>
     public async Task<bool> MaySee(Actor actor, string item, string picture, CancellationToken cancellation) =>
-        (await readers.Enter(actor, item) is { } door && Prose.Pictures(door.Text.Body).Any(it => it.Id == picture))
+        (await readers.Enter(actor, item) is { } access && Prose.Pictures(access.Text.Body).Any(it => it.Id == picture))
         || await study.Open(actor, item, cancellation) is not null;
 }

@@ -51,14 +51,14 @@ public sealed class CoverageRoutes : IRoutes
 
     private static async Task<Answer<CoveragePolicyView>> Policy(
         Acting acting,
-        CoverageDoor door,
+        CoverageAccess access,
         CoveragePolicies policies,
         HubCalendar calendar,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
-        var (top, refusal) = await door.Figures(acting, null, cancellation);
+        var (top, refusal) = await access.Figures(acting, null, cancellation);
         return top is null
             ? refusal!
             : new CoveragePolicyView(
@@ -71,11 +71,11 @@ public sealed class CoverageRoutes : IRoutes
     private static async Task<Answer<CoverageTargets>> Targets(
         string id,
         HttpContext context,
-        StatisticsDoor door,
+        StatisticsAccess access,
         CoverageService coverage,
         CancellationToken cancellation
     ) =>
-        await door.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
+        await access.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
         && await coverage.Targets(place.Actor, place.Node, cancellation) is { } targets
             ? targets
             : Rulebook.NotFound;
@@ -83,11 +83,11 @@ public sealed class CoverageRoutes : IRoutes
     private static async Task<Answer<DemonstrationList>> Demonstrations(
         string id,
         HttpContext context,
-        StatisticsDoor door,
+        StatisticsAccess access,
         CoverageService coverage,
         CancellationToken cancellation
     ) =>
-        await door.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
+        await access.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
             ? await coverage.Demonstrations(place.Actor, place.Node, cancellation)
             : Rulebook.NotFound;
 }

@@ -19,13 +19,13 @@ public sealed class GapRoutes : IRoutes
                 "/gaps/branches",
                 (
                     Acting acting,
-                    CoverageDoor door,
+                    CoverageAccess access,
                     GapLists gaps,
                     string? node,
                     string? after,
                     CancellationToken cancellation
                 ) =>
-                    door.List(
+                    access.List(
                         acting,
                         node,
                         async top =>
@@ -45,7 +45,7 @@ public sealed class GapRoutes : IRoutes
 
     private static async Task<Answer<EffectiveCoverageView>> Figures(
         Acting acting,
-        CoverageDoor door,
+        CoverageAccess access,
         EffectiveCoverage coverage,
         GapLists gaps,
         TimeProvider clock,
@@ -53,7 +53,7 @@ public sealed class GapRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var (top, refusal) = await door.Figures(acting, node, cancellation);
+        var (top, refusal) = await access.Figures(acting, node, cancellation);
         if (top is null)
         {
             return refusal!;
@@ -97,7 +97,7 @@ public sealed class GapRoutes : IRoutes
 
     private static async Task<Answer<UnitGapsView>> Units(
         Acting acting,
-        CoverageDoor door,
+        CoverageAccess access,
         GapLists gaps,
         string? node,
         string? list,
@@ -109,7 +109,7 @@ public sealed class GapRoutes : IRoutes
         !EnterpriseRoutes.Choice<UnitList>(list, out var wanted)
         || !EnterpriseRoutes.Choice<UnitKind>(kind, out var only)
             ? Rulebook.Invalid
-            : await door.List(
+            : await access.List(
                 acting,
                 node,
                 async top =>
@@ -129,13 +129,13 @@ public sealed class GapRoutes : IRoutes
 
     private static Task<Answer<MemberGapsView>> Members(
         Acting acting,
-        CoverageDoor door,
+        CoverageAccess access,
         GapLists gaps,
         string? node,
         string? after,
         CancellationToken cancellation
     ) =>
-        door.List(
+        access.List(
             acting,
             node,
             async top =>

@@ -24,11 +24,11 @@ public sealed class DutyRoutes : IRoutes
             async Task<Answer<BranchThisMonth>> (
                 string id,
                 Acting acting,
-                NodeDoor door,
+                NodeAccess access,
                 ThisMonth month,
                 CancellationToken cancellation
             ) =>
-                await door.OpenAsync(id, acting.Actor, cancellation) is { } place && !OutsideTree.IsOutside(place.Node.Path)
+                await access.OpenAsync(id, acting.Actor, cancellation) is { } place && !OutsideTree.IsOutside(place.Node.Path)
                     ? await month.Of(place.Node)
                     : Rulebook.NotFound
         );
@@ -96,7 +96,7 @@ public sealed class DutyRoutes : IRoutes
     private static async Task<Answer<DutyYear>> Year(
         [AsParameters] YearCall on,
         DutyYears years,
-        StatisticsDoor figures,
+        StatisticsAccess figures,
         int? year
     )
     {
@@ -146,7 +146,7 @@ public sealed class DutyRoutes : IRoutes
 }
 
 /// <summary>A call about an organisation of the tree, by an officer of it or of a level above.</summary>
-public sealed record YearCall(string Id, Acting By, NodeDoor Door)
+public sealed record YearCall(string Id, Acting By, NodeAccess Door)
 {
     public async Task<Answer<T>> Read<T>(Func<NodeRow, Task<Answer<T>>> read)
         where T : class

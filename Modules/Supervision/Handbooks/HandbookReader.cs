@@ -16,7 +16,7 @@ public sealed class HandbookReader(
     HandbookGaps gaps,
     ConfirmedYears confirmed,
     LedgerReader ledgers,
-    RecordDoor door,
+    RecordAccess access,
     MinutesReader minutes,
     PrintedPhotos photos,
     YearAttendance attendance,
@@ -215,7 +215,7 @@ public sealed class HandbookReader(
     )
     {
         string[] own = [.. lines.Where(static it => it.IsOwn).Select(static it => it.Id)];
-        var open = (await door.Among(caller, own, cancellation)).ToDictionary(static it => it.Id);
+        var open = (await access.Among(caller, own, cancellation)).ToDictionary(static it => it.Id);
         return Array.ConvertAll(lines, it => new HandbookMeeting(it, open.GetValueOrDefault(it.Id)));
     }
 

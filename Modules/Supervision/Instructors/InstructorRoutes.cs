@@ -18,14 +18,14 @@ public sealed class InstructorRoutes : IRoutes
                 "/instructors/people",
                 (
                     Acting acting,
-                    CoverageDoor door,
+                    CoverageAccess access,
                     TieQueries ties,
                     string? node,
                     bool? missing,
                     string? after,
                     CancellationToken cancellation
                 ) =>
-                    door.List(
+                    access.List(
                         acting,
                         node,
                         async top =>
@@ -49,13 +49,13 @@ public sealed class InstructorRoutes : IRoutes
                 "/instructors/workers",
                 (
                     Acting acting,
-                    CoverageDoor door,
+                    CoverageAccess access,
                     Staffing staffing,
                     string? node,
                     string? after,
                     CancellationToken cancellation
                 ) =>
-                    door.List(
+                    access.List(
                         acting,
                         node,
                         async top =>
@@ -72,21 +72,21 @@ public sealed class InstructorRoutes : IRoutes
             .Shows(Shown.Office, InstructorActions.Look);
         api.MapLazyGet(
                 "/instructors/handovers",
-                (Acting acting, CoverageDoor door, TieQueries ties, string? node, CancellationToken cancellation) =>
-                    door.List(acting, node, top => ties.Handovers(top.Path, cancellation), cancellation)
+                (Acting acting, CoverageAccess access, TieQueries ties, string? node, CancellationToken cancellation) =>
+                    access.List(acting, node, top => ties.Handovers(top.Path, cancellation), cancellation)
             )
             .Shows(Shown.Office, InstructorActions.Look);
         api.MapLazyGet(
                 "/instructors/ties",
                 (
                     Acting acting,
-                    CoverageDoor door,
+                    CoverageAccess access,
                     TieQueries ties,
                     string? node,
                     string? member,
                     CancellationToken cancellation
                 ) =>
-                    door.List(
+                    access.List(
                         acting,
                         node,
                         async _ =>
@@ -114,7 +114,7 @@ public sealed class InstructorRoutes : IRoutes
 
     private static async Task<Answer<StaffingView>> Figures(
         Acting acting,
-        CoverageDoor door,
+        CoverageAccess access,
         Staffing staffing,
         TieQueries ties,
         TimeProvider clock,
@@ -122,7 +122,7 @@ public sealed class InstructorRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var (top, refusal) = await door.Figures(acting, node, cancellation);
+        var (top, refusal) = await access.Figures(acting, node, cancellation);
         if (top is null)
         {
             return refusal!;

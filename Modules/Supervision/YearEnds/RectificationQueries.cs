@@ -47,7 +47,7 @@ public sealed class RectificationQueries(
     HubDatabase database,
     NodeArchive archive,
     Amendments amendments,
-    YearEndDoor door,
+    YearEndAccess access,
     HubCalendar calendar,
     TimeProvider clock
 ) : IFeature, IDesk
@@ -58,7 +58,7 @@ public sealed class RectificationQueries(
 
     /// <summary>Who can be put in charge.</summary>
     public async Task<NamedPerson[]> People(string node) =>
-        await archive.Answering(node) is { } branch ? await door.PartyMembers(branch.Id, clock.Now()) : [];
+        await archive.Answering(node) is { } branch ? await access.PartyMembers(branch.Id, clock.Now()) : [];
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {

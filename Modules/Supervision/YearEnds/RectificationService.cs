@@ -30,7 +30,7 @@ public sealed record FinishRectification(string? RequestId, [Text(500, Lines = t
 public sealed class RectificationService(
     CommandRunner commands,
     RectificationQueries rectifications,
-    YearEndDoor door,
+    YearEndAccess access,
     NodeArchive archive,
     HubCalendar calendar
 ) : IFeature
@@ -42,7 +42,7 @@ public sealed class RectificationService(
     public Task<CommandOutcome> Add(Actor actor, string node, AddRectification request) =>
         commands.RunFor(actor.Member, request.RequestId, $"rectification {node} {request.Year}", async now =>
         {
-            var (refusal, year) = await door.OpenFiles(actor, node, request.Year);
+            var (refusal, year) = await access.OpenFiles(actor, node, request.Year);
             var (id, problem, measure) = (
                 Ids.New("rc-"),
                 Texts.Required(() => request.Problem),

@@ -43,7 +43,7 @@ public sealed record SelfReviewLine(
 );
 
 /// <summary>A self-review is read by its author and by the branch's own secretary, deputies and 组织委员.</summary>
-public sealed class SelfReviewQueries(HubDatabase database, YearEndDoor door, HubCalendar calendar, TimeProvider clock)
+public sealed class SelfReviewQueries(HubDatabase database, YearEndAccess access, HubCalendar calendar, TimeProvider clock)
     : IFeature
 {
     public async Task<OwnSelfReview> Own(Actor actor, int year)
@@ -52,7 +52,7 @@ public sealed class SelfReviewQueries(HubDatabase database, YearEndDoor door, Hu
         var readers = await Readers(review?.Node ?? actor.Branch.Id);
         return new OwnSelfReview(
             year,
-            door.Years,
+            access.Years,
             await MayHandIn(actor),
             review,
             [
@@ -69,7 +69,7 @@ public sealed class SelfReviewQueries(HubDatabase database, YearEndDoor door, Hu
     public async Task<SelfReviewLine[]> Lines(OpenYear year)
     {
         var closed = calendar.At(ClosingYear.LastDay(year.Year), TimeOnly.MinValue);
-        var expected = await door.PartyMembers(
+        var expected = await access.PartyMembers(
             year.Node.Id,
             new[] { closed, year.Node.EndedAt?.AddMilliseconds(-1) ?? clock.Now() }.Min()
         );

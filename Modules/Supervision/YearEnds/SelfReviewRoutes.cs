@@ -42,11 +42,11 @@ public sealed class SelfReviewRoutes : IRoutes
     private static async Task<Answer<OwnSelfReview>> Own(
         int? year,
         Acting acting,
-        YearEndDoor door,
+        YearEndAccess access,
         SelfReviewQueries reviews
     ) =>
-        door.Years.Contains(year ?? door.Years[0])
-            ? await reviews.Own(acting, year ?? door.Years[0])
+        access.Years.Contains(year ?? access.Years[0])
+            ? await reviews.Own(acting, year ?? access.Years[0])
             : YearEndRefusals.Year;
 
     private static async Task<Answer> Upload(

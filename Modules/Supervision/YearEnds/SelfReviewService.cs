@@ -23,14 +23,14 @@ public sealed class SelfReviewService(
     HubDatabase database,
     SelfReviewQueries reviews,
     UnconfirmedAccounts accounts,
-    YearEndDoor door,
+    YearEndAccess access,
     MediaStore media,
     HubCalendar calendar
 ) : IFeature
 {
     public async Task<Refusal?> AuthorizeHandIn(Actor actor, int year) =>
         !await reviews.MayHandIn(actor) ? YearEndRefusals.ReviewAuthor
-        : door.Years.Contains(year) ? await accounts.CheckEarlier(actor.Member, (await reviews.Find(actor.Member, year))?.At)
+        : access.Years.Contains(year) ? await accounts.CheckEarlier(actor.Member, (await reviews.Find(actor.Member, year))?.At)
         : YearEndRefusals.Year;
 
     public Task<Refusal?> Save(Actor actor, SaveSelfReview request) =>
@@ -79,12 +79,12 @@ public sealed class SelfReviewService(
     public Task<CommandOutcome> Remind(Actor actor, string node, RemindOfSelfReviews request) =>
         commands.RunFor(actor.Member, request.RequestId, $"remind self-reviews {node} {request.Year}", async now =>
         {
-            if (await door.OpenFiles(actor, node, request.Year) is ({ } refusal, _))
+            if (await access.OpenFiles(actor, node, request.Year) is ({ } refusal, _))
             {
                 return refusal;
             }
 
-            string[] members = [.. (await door.PartyMembers(node, now)).Select(static it => it.Member)];
+            string[] members = [.. (await access.PartyMembers(node, now)).Select(static it => it.Member)];
             var spared = await database.Query<string>(
                 $"""
                 select member from self_review where member in {members} and year = {request.Year}

@@ -44,17 +44,17 @@ public sealed class YearEndRoutes : IRoutes
         int? year,
         string? after,
         Acting acting,
-        YearEndDoor door,
+        YearEndAccess access,
         YearEndReader reader
     )
     {
-        var (refusal, open) = await door.Open(acting, id, year);
+        var (refusal, open) = await access.Open(acting, id, year);
         return refusal ?? Answers.Ok(await reader.Read(open!, after));
     }
 }
 
 public sealed class YearEndReader(
-    YearEndDoor door,
+    YearEndAccess access,
     YearEndProgress progress,
     SelfReviewQueries reviews,
     HandbookPeople people,
@@ -66,7 +66,7 @@ public sealed class YearEndReader(
 {
     public async Task<YearEndView> Read(OpenYear year, string? after)
     {
-        var view = new YearEndView(year.Node.Id, year.Node.Name, year.Year, door.Years, year.KeepsFiles);
+        var view = new YearEndView(year.Node.Id, year.Node.Name, year.Year, access.Years, year.KeepsFiles);
         if (year.IsBranch)
         {
             return view with { Branch = await Branch(year) };

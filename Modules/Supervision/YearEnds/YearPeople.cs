@@ -36,7 +36,7 @@ public sealed record YearTimeline(
 public sealed class YearPeople(
     CommandRunner commands,
     HubDatabase database,
-    YearEndDoor door,
+    YearEndAccess access,
     HandbookPeople people,
     HandbookChanges changes,
     LedgerQueries ledgers,
@@ -73,8 +73,8 @@ public sealed class YearPeople(
         });
         HandbookChange[] all = [.. await changes.Of(branch, year.Span), .. transfers, .. posts.SelectMany(ChangesOf)];
         return new YearTimeline(
-            await door.PartyMembers(branch.Id, year.Span.Begins(calendar)),
-            await door.PartyMembers(branch.Id, end),
+            await access.PartyMembers(branch.Id, year.Span.Begins(calendar)),
+            await access.PartyMembers(branch.Id, end),
             [.. all.Where(it => year.Span.Holds(it.Day)).OrderBy(static it => it.Day)],
             posts,
             await people.SeenFrom(branch, year.Span)
@@ -89,7 +89,7 @@ public sealed class YearPeople(
             request.RequestId,
             $"year-people {node} {request.Year}",
             async now =>
-                await door.OpenFiles(actor, node, request.Year) is ({ } refused, _)
+                await access.OpenFiles(actor, node, request.Year) is ({ } refused, _)
                     ? refused
                     : (await confirmed.Set(actor, node, request.Year, request.Confirmed, now)).NotifyPage(
                         node,

@@ -68,7 +68,7 @@ public sealed class YearPeopleRoutes : IRoutes
         int? year,
         Acting acting,
         IOrganisationStore organisation,
-        YearEndDoor door,
+        YearEndAccess access,
         YearPeople people,
         PastEntries entries,
         ConfirmedYears confirmed,
@@ -82,7 +82,7 @@ public sealed class YearPeopleRoutes : IRoutes
             id = branch;
         }
 
-        var (refusal, open) = await door.Open(acting, id, year);
+        var (refusal, open) = await access.Open(acting, id, year);
         if (open is not { IsBranch: true })
         {
             return refusal ?? YearEndRefusals.NoBranch;

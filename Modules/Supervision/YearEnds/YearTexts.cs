@@ -30,7 +30,7 @@ public sealed record YearDebrief(string Member, string Name, bool IsOwn, Debrief
 public sealed record YearWriting(DebriefWords[] Summary, YearDebrief[] Debriefs, string Plan, string NextPlan);
 
 /// <summary>The words of a branch's summary, 述职 and plan. The 述职 is the one in the secretary's file.</summary>
-public sealed class YearTexts(CommandRunner commands, HubDatabase database, YearEndDoor door, HubCalendar calendar)
+public sealed class YearTexts(CommandRunner commands, HubDatabase database, YearEndAccess access, HubCalendar calendar)
     : IFeature
 {
     public async Task<YearWriting> Read(OpenYear year)
@@ -56,8 +56,8 @@ public sealed class YearTexts(CommandRunner commands, HubDatabase database, Year
             $"year-text {node} {request.Year} {request.Paper} {request.Part}",
             async now =>
             {
-                var isNextPlan = request.Paper == YearPaper.Plan && !door.Years.Contains(request.Year);
-                var (refusal, year) = await door.OpenFiles(actor, node, isNextPlan ? request.Year - 1 : request.Year);
+                var isNextPlan = request.Paper == YearPaper.Plan && !access.Years.Contains(request.Year);
+                var (refusal, year) = await access.OpenFiles(actor, node, isNextPlan ? request.Year - 1 : request.Year);
                 if ((refusal ?? await ValidateWrite(year!, request)) is { } refused)
                 {
                     return refused;

@@ -26,7 +26,7 @@ public sealed class ClubRoutes : IRoutes
         string id,
         HttpContext context,
         Acting acting,
-        NodeDoor nodes,
+        NodeAccess nodes,
         ClubService clubs,
         IGatheringHistory history,
         TimeProvider clock,

@@ -109,7 +109,7 @@ public sealed class FindRoutes : IRoutes
         {
             null => Rights.IsOfficerOf(actor, hit.Path),
             NodeKind.Virtual or NodeKind.LifeGroup => true,
-            _ => NodeDoor.Opens(actor, hit.Path),
+            _ => NodeAccess.Opens(actor, hit.Path),
         };
 
     private static async Task<Answer<FoundCardView>> Card(
@@ -156,7 +156,7 @@ public sealed class FindRoutes : IRoutes
             node.Region,
             [.. (await LineAsync(node.Path)).SkipLast(1)],
             [.. below.Select(static item => new FoundStepView(item.Id, item.Name, Word(item.Kind)))],
-            NodeDoor.Opens(actor, node.Path),
+            NodeAccess.Opens(actor, node.Path),
             joins && !(here && registered),
             joins && !here && registered
         );

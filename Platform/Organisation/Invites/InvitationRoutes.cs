@@ -24,7 +24,7 @@ public sealed class InvitationRoutes : IRoutes
         string id,
         Acting acting,
         HttpRequest request,
-        NodeDoor door,
+        NodeAccess access,
         InvitationQueries queries,
         IGatheringHistory history,
         ClaimDesk claims,
@@ -35,7 +35,7 @@ public sealed class InvitationRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var (refusal, node) = await OpenAsync(door, id, acting, cancellation);
+        var (refusal, node) = await OpenAsync(access, id, acting, cancellation);
         await links.Learn(acting, request, cancellation);
         return node is null
             ? refusal!
@@ -51,13 +51,13 @@ public sealed class InvitationRoutes : IRoutes
     private static async Task<Answer<InviteesView>> Invitees(
         string id,
         Acting acting,
-        NodeDoor door,
+        NodeAccess access,
         InvitationQueries queries,
         IOrganisationStore organisation,
         CancellationToken cancellation
     )
     {
-        var (refusal, node) = await OpenAsync(door, id, acting, cancellation);
+        var (refusal, node) = await OpenAsync(access, id, acting, cancellation);
         if (refusal is not null)
         {
             return refusal;
@@ -85,12 +85,12 @@ public sealed class InvitationRoutes : IRoutes
         string id,
         SlipsRequest request,
         Acting acting,
-        NodeDoor door,
+        NodeAccess access,
         Slips slips,
         CancellationToken cancellation
     )
     {
-        var (refusal, node) = await OpenAsync(door, id, acting, cancellation);
+        var (refusal, node) = await OpenAsync(access, id, acting, cancellation);
         if (
             node is null
             || request.Members is not { Length: > 0 and <= Slips.AtOnce } members
@@ -111,12 +111,12 @@ public sealed class InvitationRoutes : IRoutes
         string id,
         GroupCodeRequest request,
         Acting acting,
-        NodeDoor door,
+        NodeAccess access,
         GroupCodes codes,
         CancellationToken cancellation
     )
     {
-        var (refusal, node) = await OpenAsync(door, id, acting, cancellation);
+        var (refusal, node) = await OpenAsync(access, id, acting, cancellation);
         return node is null ? refusal! : Answers.Either(await codes.Show(acting, node.Id, request.Renew));
     }
 
@@ -124,22 +124,22 @@ public sealed class InvitationRoutes : IRoutes
         string id,
         DecideClaims request,
         Acting acting,
-        NodeDoor door,
+        NodeAccess access,
         ClaimDesk claims,
         CancellationToken cancellation
     )
     {
-        var (refusal, node) = await OpenAsync(door, id, acting, cancellation);
+        var (refusal, node) = await OpenAsync(access, id, acting, cancellation);
         return Answers.Done(node is null ? refusal : await claims.Decide(acting, node, request));
     }
 
     private static async Task<(Refusal? Refusal, NodeRow? Node)> OpenAsync(
-        NodeDoor door,
+        NodeAccess access,
         string id,
         Actor actor,
         CancellationToken cancellation
     ) =>
-        await door.OpenAsync(id, actor, cancellation) is not { Node: var node } ? (Rulebook.NotFound, null)
+        await access.OpenAsync(id, actor, cancellation) is not { Node: var node } ? (Rulebook.NotFound, null)
         : Rights.AuthorizePersonnel(actor, node.Path) is { } refusal ? (refusal, null)
         : (null, node);
 }

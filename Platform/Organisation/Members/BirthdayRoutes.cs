@@ -16,7 +16,7 @@ public sealed class BirthdayRoutes : IRoutes
                     string id,
                     int? month,
                     Acting acting,
-                    NodeDoor door,
+                    NodeAccess access,
                     BirthdayQueries birthdays,
                     TimeProvider clock,
                     CancellationToken cancellation
@@ -25,7 +25,7 @@ public sealed class BirthdayRoutes : IRoutes
                     var today = new HubCalendar().DateOf(clock.Now());
                     if (
                         month is < 1 or > 12
-                        || await door.OpenAsync(id, acting.Actor.Member, cancellation) is not { } place
+                        || await access.OpenAsync(id, acting.Actor.Member, cancellation) is not { } place
                     )
                     {
                         return month is < 1 or > 12 ? Rulebook.Invalid : Rulebook.NotFound;

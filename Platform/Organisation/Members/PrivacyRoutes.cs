@@ -38,7 +38,7 @@ public sealed class PrivacyRoutes : IRoutes
     private static async Task<Answer<MemberPageView>> Members(
         string id,
         HttpContext context,
-        NodeDoor door,
+        NodeAccess access,
         MemberQueries members,
         Showing showing,
         TimeProvider clock,
@@ -49,7 +49,7 @@ public sealed class PrivacyRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
+        if (await access.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
             return Rulebook.NotFound;
         }

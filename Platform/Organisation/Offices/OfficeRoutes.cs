@@ -32,14 +32,14 @@ public sealed class OfficeRoutes : IRoutes
     private static async Task<Answer<OfficesView>> Read(
         string id,
         Acting acting,
-        NodeDoor door,
+        NodeAccess access,
         Amendments amendments,
         OfficeService offices,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
-        if (await door.OpenOnRecordAsync(id, acting, cancellation) is not { } place)
+        if (await access.OpenOnRecordAsync(id, acting, cancellation) is not { } place)
         {
             return Answers.Refused(Rulebook.NotFound);
         }

@@ -25,13 +25,13 @@ public sealed class VotePolicyRoutes : IRoutes
     private static async Task<Answer<VotePolicyView>> Read(
         string id,
         HttpContext context,
-        NodeDoor door,
+        NodeAccess access,
         VotePolicyService policies,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
-        if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
+        if (await access.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
             return Answers.Refused(Rulebook.NotFound);
         }

@@ -30,7 +30,7 @@ public sealed class ExportRolls(
         if (
             await organisation.Actor(context.User.Member(), cancellation) is not { } actor
             || await organisation.Node(id, cancellation) is not { } node
-            || !NodeDoor.Opens(actor, node.Path)
+            || !NodeAccess.Opens(actor, node.Path)
         )
         {
             return Answers.Refused(Rulebook.NotFound);

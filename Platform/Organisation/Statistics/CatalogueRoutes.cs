@@ -28,11 +28,11 @@ public sealed class CatalogueRoutes : IRoutes
         string id,
         string? period,
         Acting acting,
-        StatisticsDoor door,
+        StatisticsAccess access,
         Catalogue catalogue,
         CancellationToken cancellation
     ) =>
-        await door.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
+        await access.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
         : !place.Officer ? RightRefusals.OfficerOnly
         : Period.Parse(period) is not { } requested ? Rulebook.Invalid
         : await catalogue.Figures(place.Node, requested, cancellation);
@@ -43,11 +43,11 @@ public sealed class CatalogueRoutes : IRoutes
         string? period,
         int? offset,
         Acting acting,
-        StatisticsDoor door,
+        StatisticsAccess access,
         Catalogue catalogue,
         CancellationToken cancellation
     ) =>
-        await door.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
+        await access.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
         : !place.Officer ? RightRefusals.OfficerOnly
         : Period.Parse(period) is not { } requested || catalogue.Find(figure) is not { } definition || offset < 0
             ? Rulebook.Invalid

@@ -48,12 +48,12 @@ public sealed class StatisticsRoutes : IRoutes
         string id,
         string? line,
         HttpContext context,
-        StatisticsDoor door,
+        StatisticsAccess access,
         StatisticsService statistics,
         CancellationToken cancellation
     ) =>
         LineOf(line) is not { } requested ? Rulebook.Invalid
-        : await door.OpenAsync(id, context.User.Member(), requested, cancellation) is { } place
+        : await access.OpenAsync(id, context.User.Member(), requested, cancellation) is { } place
         && await statistics.Figures(place.Actor, place.Node, requested, place.Names, cancellation) is { } figures
             ? figures
         : Rulebook.NotFound;
@@ -64,7 +64,7 @@ public sealed class StatisticsRoutes : IRoutes
         string? relation,
         string? after,
         HttpContext context,
-        StatisticsDoor door,
+        StatisticsAccess access,
         StatisticsService statistics,
         Showing showing,
         CancellationToken cancellation
@@ -79,7 +79,7 @@ public sealed class StatisticsRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        if (await door.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is not { } place)
+        if (await access.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is not { } place)
         {
             return Rulebook.NotFound;
         }
@@ -98,11 +98,11 @@ public sealed class StatisticsRoutes : IRoutes
     private static async Task<Answer<NodeCoverage>> Coverage(
         string id,
         HttpContext context,
-        StatisticsDoor door,
+        StatisticsAccess access,
         StatisticsService statistics,
         CancellationToken cancellation
     ) =>
-        await door.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
+        await access.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
         && await statistics.Coverage(place.Node, cancellation) is { } coverage
             ? coverage
             : Rulebook.NotFound;
@@ -110,25 +110,25 @@ public sealed class StatisticsRoutes : IRoutes
     private static async Task<Answer<RosterGrowth>> Growth(
         string id,
         HttpContext context,
-        StatisticsDoor door,
+        StatisticsAccess access,
         StatisticsService statistics,
         int months = 12,
         CancellationToken cancellation = default
     ) =>
         months is < 1 or > MaxMonths ? Rulebook.Invalid
-        : await door.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
+        : await access.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
             ? await statistics.Growth(place.Node, months, cancellation)
         : Rulebook.NotFound;
 
     private static async Task<Answer<RecountState>> Recount(
         HttpContext context,
-        OperatorDoor door,
+        OperatorAccess access,
         IGrainFactory grains,
         Looks looks,
         CancellationToken cancellation
     ) =>
         (
-            await door.AuthorizeAsync(context, cancellation)
+            await access.AuthorizeAsync(context, cancellation)
             ?? await looks.NoteAsync(context.User.Member(), CountsActions.Recount, "", "")
         )
             is { } refusal
@@ -137,11 +137,11 @@ public sealed class StatisticsRoutes : IRoutes
 
     private static async Task<Answer<RecountState>> Recounted(
         HttpContext context,
-        OperatorDoor door,
+        OperatorAccess access,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        await door.AuthorizeAsync(context, cancellation) is { } refusal
+        await access.AuthorizeAsync(context, cancellation) is { } refusal
             ? refusal
             : await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).Recounted() ?? RecountState.None;
 
@@ -168,7 +168,7 @@ public sealed record StatisticsPlace(NodeRow Node, Actor Actor, bool Officer, bo
 /// Figures of a node are for its members and for the officers of it and above, on either line. Names behind them are for
 /// officers inside whose own subtree the node is, and for nobody on the sector line: there it is figures only.
 /// </summary>
-public sealed class StatisticsDoor(NodeDoor nodes, IOrganisationStore organisation, IGrainFactory grains) : IWebFeature
+public sealed class StatisticsAccess(NodeAccess nodes, IOrganisationStore organisation, IGrainFactory grains) : IWebFeature
 {
     /// <summary>For the figures of a period, which an ended node has too.</summary>
     public async Task<StatisticsPlace?> OpenOnRecordAsync(string node, Actor actor, CancellationToken cancellation) =>

@@ -8,7 +8,7 @@ namespace Platform.Organisation;
 /// Figures as rows of text and whole numbers, the same for every format: who they are of, when, what they mean.
 /// </summary>
 public sealed class StatisticsTable(
-    StatisticsDoor door,
+    StatisticsAccess access,
     StatisticsService statistics,
     IEnumerable<IStatisticsSection> sections,
     Looks looks,
@@ -31,7 +31,7 @@ public sealed class StatisticsTable(
             return Answers.Refused(Rulebook.Invalid);
         }
 
-        if (await door.OpenAsync(id, context.User.Member(), requested, cancellation) is not { } place)
+        if (await access.OpenAsync(id, context.User.Member(), requested, cancellation) is not { } place)
         {
             return Answers.Refused(Rulebook.NotFound);
         }

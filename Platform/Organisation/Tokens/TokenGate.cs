@@ -33,9 +33,9 @@ public sealed class TokenGate(RequestDelegate next, ApiTokens tokens)
             $"{context.Request.Method} {(context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText?.TrimEnd('/')}";
         if (
             token is null
-            || !(TokenDoors.All.TryGetValue(route, out var scope) || TokenDoors.Live.TryGetValue(route, out scope))
+            || !(TokenAccess.All.TryGetValue(route, out var scope) || TokenAccess.Live.TryGetValue(route, out scope))
             || !token.Scopes.Contains(scope)
-            || (token.Member is null && route != TokenDoors.ChatPost)
+            || (token.Member is null && route != TokenAccess.ChatPost)
         )
         {
             await Answers.Write(context, token is null ? TokenRefusals.Unknown : TokenRefusals.Scope);

@@ -111,7 +111,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
 
         await losing.HearAsync(SeatNotice);
         Assert.Equal("request.not-found", await losing.AskAsync("Join", room, null, null));
-        Assert.Null(await Hub.Services.GetRequiredService<GatheringDoor>().Open(room, officer.Id, default));
+        Assert.Null(await Hub.Services.GetRequiredService<GatheringAccess>().Open(room, officer.Id, default));
     }
 
     [Theory]
@@ -197,7 +197,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await EndOfficesAsync(secretary, Hub.Services);
 
         await Hub.SubmitAsync(room, new PassChair(standIn, standIn));
-        var after = await Hub.Services.GetRequiredService<GatheringDoor>().Open(room, Tenant.OfficerAbove.Id, default);
+        var after = await Hub.Services.GetRequiredService<GatheringAccess>().Open(room, Tenant.OfficerAbove.Id, default);
         Assert.Equal(standIn.Member, after!.Gathering.Terms.Proceedings.Chair?.Member);
         Assert.Equal([NamedPerson.Of(chair)], after.Gathering.Terms.Proceedings.FormerChairs);
     }

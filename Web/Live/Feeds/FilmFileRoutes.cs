@@ -28,14 +28,14 @@ public sealed class FilmFileRoutes : IRoutes
         string film,
         StageCaller? caller,
         HttpContext context,
-        FilmDoor door,
+        FilmAccess access,
         FilmFiles files,
         bool sound = false,
         bool small = false,
         bool hall = false
     ) =>
         await files.Serve(
-            caller is null ? null : await door.Find(caller, film),
+            caller is null ? null : await access.Find(caller, film),
             QualityOf(sound, small),
             hall && caller is { MayChair: true },
             context

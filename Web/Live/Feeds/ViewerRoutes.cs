@@ -27,20 +27,20 @@ public sealed class ViewerRoutes : IRoutes
         string? after,
         string? list,
         HttpContext context,
-        FeedDoor door,
+        FeedAccess access,
         FeedRelays relays,
         Throttle throttle
-    ) => Serve(door.ForMember(id, context), after, list, context, relays, throttle);
+    ) => Serve(access.ForMember(id, context), after, list, context, relays, throttle);
 
     private static Task<IResult> ForOfficer(
         string id,
         string? after,
         string? list,
         HttpContext context,
-        FeedDoor door,
+        FeedAccess access,
         FeedRelays relays,
         Throttle throttle
-    ) => Serve(door.ForOfficer(id, context), after, list, context, relays, throttle);
+    ) => Serve(access.ForOfficer(id, context), after, list, context, relays, throttle);
 
     private static Task<IResult> ForGuest(
         GuestCaller? guest,
@@ -49,16 +49,16 @@ public sealed class ViewerRoutes : IRoutes
         HttpContext context,
         FeedRelays relays,
         Throttle throttle
-    ) => Serve(FeedDoor.ForGuest(guest), after, list, context, relays, throttle);
+    ) => Serve(FeedAccess.ForGuest(guest), after, list, context, relays, throttle);
 
     private static async Task<IResult> ForScreen(
         string? after,
         string? list,
         HttpContext context,
-        FeedDoor door,
+        FeedAccess access,
         FeedRelays relays,
         Throttle throttle
-    ) => await Serve(await door.ForScreen(context), after, list, context, relays, throttle);
+    ) => await Serve(await access.ForScreen(context), after, list, context, relays, throttle);
 
     /// <summary>Counted by viewer and apart from their other requests, because a whole hall may share one address.</summary>
     private static async Task<IResult> Serve(

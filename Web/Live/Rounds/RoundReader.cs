@@ -37,7 +37,7 @@ public sealed record OpinionRead(Refusal? Refusal, FoundOpinion? Found = null) :
 /// The beginning of a round's result and each author's own opinion, for a whole room that asks at once. Over HTTP, each
 /// phone would first need a new TLS handshake, which costs several times as much as the answer.
 /// </summary>
-public sealed class RoundReader(GatheringDoor door, RoundResults results, ShownPeople shown) : IWebFeature
+public sealed class RoundReader(GatheringAccess access, RoundResults results, ShownPeople shown) : IWebFeature
 {
     /// <summary>As many as a phone shows before the reader asks for more.</summary>
     private const int Leading = 3;
@@ -60,7 +60,7 @@ public sealed class RoundReader(GatheringDoor door, RoundResults results, ShownP
     });
 
     public async Task<RoundRead> Read(Actor actor, string gathering, int round) =>
-        await door.Among(actor, [gathering], default) is [var entrance]
+        await access.Among(actor, [gathering], default) is [var entrance]
             ? await Shown(
                 entrance.Reader,
                 results.Page(gathering, round, OpinionList.Leading, 0, entrance.Officer, Leading)

@@ -7,7 +7,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>The demo's buttons and its English, and that no other hub has either.</summary>
 [Trait("Category", "Browser")]
-public sealed class DemoDoorTests(DemoHub hub) : IClassFixture<DemoHub>
+public sealed class DemoSignInRoutesTests(DemoHub hub) : IClassFixture<DemoHub>
 {
     [Theory]
     [InlineData("de-DE", "Sign in", "中文", "登录")]

@@ -26,7 +26,7 @@ public sealed record DeckView(
 public sealed record DeckFault(string Rule, string Zh, string En);
 
 /// <summary>Who may add, show and see decks. Pages follow the access rules of the room's log.</summary>
-public sealed class StageDoor(Decks decks, MeetingLogs logs, ILiveRooms rooms, TimeProvider clock) : IWebFeature
+public sealed class StageAccess(Decks decks, MeetingLogs logs, ILiveRooms rooms, TimeProvider clock) : IWebFeature
 {
     public async Task<StageView> Read(StageCaller caller)
     {

@@ -7,12 +7,12 @@ using Platform.Organisation;
 namespace Web.Live;
 
 /// <summary>Who may see a room's live pictures: those who may hear it.</summary>
-public sealed class FeedDoor(
+public sealed class FeedAccess(
     HubConnections connections,
     ILiveRooms rooms,
     SessionCache sessions,
     IRecentActors actors,
-    GatheringDoor gatherings,
+    GatheringAccess gatherings,
     MeetingLogs logs,
     HallScreens screens
 ) : IWebFeature

@@ -6,7 +6,7 @@ namespace Platform.Organisation;
 /// The routes and hub methods that tokens may call. All others are closed to them: a new one cannot let a token vote, sign,
 /// consult, pay or touch an account by oversight.
 /// </summary>
-public static class TokenDoors
+public static class TokenAccess
 {
     public const string ChatPost = "POST /api/chats/{id}/messages";
 

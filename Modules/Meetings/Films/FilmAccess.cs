@@ -20,7 +20,7 @@ public sealed record FilmView(
 );
 
 /// <summary>Who may see which film. They follow the access rules of the room's log, as slides do.</summary>
-public sealed class FilmDoor(Films films, MeetingLogs logs, TimeProvider clock) : IWebFeature
+public sealed class FilmAccess(Films films, MeetingLogs logs, TimeProvider clock) : IWebFeature
 {
     public async Task<FilmsView> Read(StageCaller caller) =>
         new([.. (await Visible(caller)).Select(film => ViewOf(caller, film))], clock.Now());

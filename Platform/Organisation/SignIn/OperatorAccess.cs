@@ -7,7 +7,7 @@ namespace Platform.Organisation;
 /// <summary>
 /// Who may see how the hub itself runs: operators with the system duty, and officers of the root committee.
 /// </summary>
-public sealed class OperatorDoor(IOrganisationStore organisation) : IWebFeature
+public sealed class OperatorAccess(IOrganisationStore organisation) : IWebFeature
 {
     /// <summary>Null: may look. Else the rule that refuses.</summary>
     public async Task<Refusal?> AuthorizeAsync(HttpContext context, CancellationToken cancellation) =>

@@ -12,7 +12,7 @@ internal sealed record DemoEntrance(string? Gathering);
 /// The three buttons of the demo's sign-in page. No other hub maps their route. It signs in with the printed password like
 /// anybody else, so an account whose password was changed stays shut.
 /// </summary>
-internal sealed class DemoDoor(IReadOnlyList<DemoSignIn> signIns, DemoMeetings? meetings)
+internal sealed class DemoSignInRoutes(IReadOnlyList<DemoSignIn> signIns, DemoMeetings? meetings)
 {
     private static readonly Dictionary<string, string> Roles = new()
     {

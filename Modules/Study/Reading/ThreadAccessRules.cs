@@ -12,7 +12,7 @@ internal sealed record ThreadDoor(bool Officer)
 }
 
 /// <summary>A thread stands below a study item, or is a topic of the forum.</summary>
-public sealed class ThreadDoors(Readership readers, Topics topics) : IFeature
+public sealed class ThreadAccessRules(Readership readers, Topics topics) : IFeature
 {
     /// <summary>Null: there is nothing for them.</summary>
     internal async ValueTask<ThreadDoor?> Enter(Actor actor, string id) =>

@@ -7,7 +7,7 @@ public sealed record NodePlace(NodeRow Node, Actor Actor, bool Officer);
 /// Lets the members of a node (those of the nodes below it among them) and its officers and those above see it. For
 /// everyone else it is not there.
 /// </summary>
-public sealed class NodeDoor(IOrganisationStore organisation, NodeArchive archive) : IWebFeature
+public sealed class NodeAccess(IOrganisationStore organisation, NodeArchive archive) : IWebFeature
 {
     public async Task<NodePlace?> OpenAsync(string node, string member, CancellationToken cancellation) =>
         await organisation.Actor(member, cancellation) is { } actor ? await OpenAsync(node, actor, cancellation) : null;

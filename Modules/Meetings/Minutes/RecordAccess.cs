@@ -7,9 +7,9 @@ namespace Modules.Meetings;
 /// <summary>Marks a route that gives no more of a meeting than its record.</summary>
 public sealed record ReadsRecord;
 
-public static class RecordDoorRoutes
+public static class RecordAccessRoutes
 {
-    /// <summary>Opens the route to those whom <see cref="RecordDoor"/> lets in.</summary>
+    /// <summary>Opens the route to those whom <see cref="RecordAccess"/> lets in.</summary>
     public static RouteHandlerBuilder ReadsRecord(this RouteHandlerBuilder route) =>
         route.WithMetadata(new ReadsRecord());
 }
@@ -18,14 +18,14 @@ public static class RecordDoorRoutes
 /// Lets whoever keeps an organisation's ledger read the records in it: a 党务干事 there or above, and the officers who took over
 /// a merged branch. A clerk reads no 生活会, and nothing of the committee that they work for.
 /// </summary>
-public sealed class RecordDoor(
-    GatheringDoor door,
+public sealed class RecordAccess(
+    GatheringAccess access,
     GatheringQueries gatherings,
     IOrganisationStore organisation,
     NodeArchive archive
 ) : IWebFeature
 {
-    /// <param name="usual">What <see cref="GatheringDoor"/> gives the member.</param>
+    /// <param name="usual">What <see cref="GatheringAccess"/> gives the member.</param>
     public async Task<Entrance?> Open(string id, string member, Entrance? usual, CancellationToken cancellation)
     {
         if (
@@ -42,7 +42,7 @@ public sealed class RecordDoor(
     /// <summary>Those of the meetings whose records the member may read.</summary>
     public async Task<Entrance[]> Among(Actor actor, string[] ids, CancellationToken cancellation)
     {
-        var found = (await door.Among(actor, ids, cancellation)).ToDictionary(static it => it.Id);
+        var found = (await access.Among(actor, ids, cancellation)).ToDictionary(static it => it.Id);
         string[] others = [.. ids.Where(it => found.GetValueOrDefault(it) is not { Officer: true })];
         foreach (var meeting in others is [] ? [] : await gatherings.Some(others, cancellation))
         {

@@ -20,7 +20,7 @@ public sealed record OpenYear(NodeOnRecord Place, int Year)
 }
 
 /// <summary>Decides who opens a year's end, and which years there are.</summary>
-public sealed class YearEndDoor(NodeArchive archive, HubDatabase database, HubCalendar calendar, TimeProvider clock)
+public sealed class YearEndAccess(NodeArchive archive, HubDatabase database, HubCalendar calendar, TimeProvider clock)
     : IFeature
 {
     private const int YearsBack = 5;

@@ -19,7 +19,7 @@ public sealed record Entrance(GatheringSummary Gathering, Actor Actor, bool Offi
 {
     public string Id => Gathering.Charter.Id;
 
-    /// <summary>They read the officers' copy of its record, and nothing else. See <see cref="RecordDoor"/>.</summary>
+    /// <summary>They read the officers' copy of its record, and nothing else. See <see cref="RecordAccess"/>.</summary>
     public bool Collects { get; init; }
 
     ListReader IReadsPeople.Reader => Reader;
@@ -36,14 +36,14 @@ public sealed record Entrance(GatheringSummary Gathering, Actor Actor, bool Offi
     {
         var (id, member) = ((string)context.Request.RouteValues["id"]!, context.User.Member());
         var entrance = await context
-            .RequestServices.GetRequiredService<GatheringDoor>()
+            .RequestServices.GetRequiredService<GatheringAccess>()
             .Open(id, member, context.RequestAborted);
         return
             entrance is { Officer: true } or { Actor.Offices: [] }
             || context.GetEndpoint()?.Metadata.GetMetadata<ReadsRecord>() is null
             ? entrance
             : await context
-                .RequestServices.GetRequiredService<RecordDoor>()
+                .RequestServices.GetRequiredService<RecordAccess>()
                 .Open(id, member, entrance, context.RequestAborted);
     }
 }
@@ -55,7 +55,7 @@ public sealed record OwnPlace(bool Expected, Presence Presence, bool Inside);
 /// Lets those whom the roster covers, the officers of the gathering's node and above, and who instructs the node see a
 /// gathering. For everyone else it is not there: the answer is the same as for an id that names nothing.
 /// </summary>
-public sealed class GatheringDoor(
+public sealed class GatheringAccess(
     GatheringQueries gatherings,
     FigureQueries figures,
     IOrganisationStore organisation,
