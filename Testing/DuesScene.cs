@@ -126,7 +126,7 @@ public sealed class DuesScene(IServiceProvider services, ShiftedClock clock)
     public Task<Balances> BalancesAsync(DuesUnit? books = null) => Balances.Read(Database, (books ?? Committee).Id);
 
     public async Task<DuesWorklist> WorklistAsync(Actor officer) =>
-        (await Get<DuesDesk>().Read(officer, officer.Offices[0].Node, null))!.Worklist;
+        (await Get<DuesOverviews>().Read(officer, officer.Offices[0].Node, null))!.Worklist;
 
     /// <summary>Spending that names no upload gets one.</summary>
     public async Task<CommandOutcome> MakeAsync(DuesUnit at, MakeFundEntry entry) =>

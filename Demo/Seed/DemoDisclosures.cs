@@ -53,7 +53,7 @@ internal static class DemoDisclosures
         }
 
         await using var later = Services(database, DemoTime.Ago(clock, days: 2));
-        var (keys, desk) = (later.GetRequiredService<ReaderKeys>(), later.GetRequiredService<DisclosureDesk>());
+        var (keys, desk) = (later.GetRequiredService<ReaderKeys>(), later.GetRequiredService<DisclosureHandling>());
         var reader = (
             await later.GetRequiredService<IOrganisationStore>().Actor(inspectors[0].Id, CancellationToken.None)
         )!;

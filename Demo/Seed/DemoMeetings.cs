@@ -228,7 +228,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             [.. people.Skip(Hands).Take(Hands).Select(static who => new RaiseHand(who, Order: false))]
         );
         await (_plans?.PrepareAsync(services, people[1..]) ?? Task.CompletedTask);
-        await DemoMatters.SubmitAsync(services, [.. people.Where(static who => who.Offices.Length == 0)]);
+        await DemoWorkItems.SubmitAsync(services, [.. people.Where(static who => who.Offices.Length == 0)]);
         await new DemoCases(services).FileAsync(_secretary, [.. people.Where(static who => who.Offices.Length == 0)]);
         await new DemoRequests(services).FileAsync([.. people.Where(static who => who.Offices.Length == 0)]);
         await DemoRecords.SubmitAsync(services, _secretary, people.Last(static who => who.Offices.Length == 0));

@@ -42,7 +42,7 @@ internal sealed class DemoSignInRoutes(IReadOnlyList<DemoSignIn> signIns, DemoMe
         }
 
         var outcome = await context
-            .RequestServices.GetRequiredService<SignInDesk>()
+            .RequestServices.GetRequiredService<SignInService>()
             .TryAsync(
                 context,
                 signIn.Number,

@@ -236,7 +236,7 @@ internal sealed class GatheringGrain(
     public async Task<VoteNames?> VoteNames(Actor actor, string vote) =>
         (await ReadableBy(actor))?.VoteAccess.NamesFor(actor, vote);
 
-    public async Task<ChairDesk?> ChairDesk(Actor actor) =>
+    public async Task<ChairVoteView?> ChairDesk(Actor actor) =>
         KnownTo(actor) is { } room && room.VoteAccess.RunsVotes(actor) ? await Clerk.Desk(room, Now) : null;
 
     public async Task<Room?> Load(Room? discarded, bool takesFence, CancellationToken cancellation)
@@ -312,7 +312,7 @@ internal sealed class GatheringGrain(
 
         if (draft.ChangesDesk)
         {
-            GrainFactory.Known<IDeskGrain>(IDeskGrain.Key).Changed(state.Charter.Node).Ignore();
+            GrainFactory.Known<IWorklistGrain>(IWorklistGrain.Key).Changed(state.Charter.Node).Ignore();
         }
 
         if (!state.IsOpen)

@@ -80,7 +80,7 @@ public interface IGatheringGrain : IRoomGrain
 
     /// <summary>Null for everyone but the chair.</summary>
     [Alias("chair-desk")]
-    Task<ChairDesk?> ChairDesk(Actor actor);
+    Task<ChairVoteView?> ChairDesk(Actor actor);
 
     /// <summary>
     /// Passes <see cref="SoundPackets"/> on to the web nodes if they are of this person's open microphone. It does not

@@ -170,7 +170,7 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task<VoteNames?> VoteNames(Actor actor, string vote) => throw new NotSupportedException();
 
-    public Task<ChairDesk?> ChairDesk(Actor actor) => throw new NotSupportedException();
+    public Task<ChairVoteView?> ChairDesk(Actor actor) => throw new NotSupportedException();
 
     public Task<SplitAnswer> Split(Actor actor, SplitRequest request, bool preview) => throw new NotSupportedException();
 

@@ -107,7 +107,7 @@ public static class WebHosting
         services.AddSingleton<Passwords>();
         services.AddSingleton<PasswordPolicy>();
         services.AddSingleton<SignInThrottle>();
-        services.AddSingleton<SignInDesk>();
+        services.AddSingleton<SignInService>();
         services.AddSingleton<SessionCache>();
         services.AddSingleton<SessionTouch>();
         services.AddSingleton<SessionEnds>();

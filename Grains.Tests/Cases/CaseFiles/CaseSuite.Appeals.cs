@@ -248,7 +248,7 @@ public abstract partial class CaseSuite
             new[] { _secretary, _above, colleague, _top }.Where(it => CorrectionService.Shows(it, line))
         );
         Assert.Equal(RightRefusals.CorrectionAbove, (await RefuseAsync(colleague, again)).Refusal);
-        Assert.Contains(await ((IDesk)corrections).Waits(_top, Now, default), it => it.Id == again);
+        Assert.Contains(await ((IWorklistSource)corrections).GetWorkItems(_top, Now, default), it => it.Id == again);
         IdOf(await RefuseAsync(_top, again));
         Assert.Equal(
             (before, before),

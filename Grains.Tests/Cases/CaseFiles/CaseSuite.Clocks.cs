@@ -109,7 +109,7 @@ public abstract partial class CaseSuite
         foreach (var day in new[] { 8, 9, 10, 12 })
         {
             MoveTo(10, day, 8);
-            if (!Assert.Single(await ((IDesk)_desk).Waits(_secretary, Now, default)).Quiet)
+            if (!Assert.Single(await ((IWorklistSource)_desk).GetWorkItems(_secretary, Now, default)).Quiet)
             {
                 reminded.Add(day);
             }

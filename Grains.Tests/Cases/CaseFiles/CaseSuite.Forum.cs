@@ -73,7 +73,7 @@ public abstract partial class CaseSuite
         Assert.Equal("值班表", Assert.Single((await Topics.List(_deputy, null)).Items).Title);
 
         async Task<bool> WaitsAsync(Actor officer) =>
-            (await ((IDesk)Topics).Waits(officer, Now, default)).Any(it => it.Id == id);
+            (await ((IWorklistSource)Topics).GetWorkItems(officer, Now, default)).Any(it => it.Id == id);
     }
 
     private async Task<Refusal?> JudgeAsync(string topic, RoomCommand command) =>

@@ -309,7 +309,7 @@ public abstract partial class CaseSuite
 
         await AskAsync(people[4]);
         Assert.Equal([new Pool(service, "居住证", "公安", _committee.Id, 5)], await pools.Of(_above));
-        Assert.Equal("公安", Assert.Single(await ((IDesk)pools).Waits(_above, Now, default)).Title);
+        Assert.Equal("公安", Assert.Single(await ((IWorklistSource)pools).GetWorkItems(_above, Now, default)).Title);
         Assert.Equal(5, await AskedByAsync());
         Assert.Equal(Rulebook.NotFound, await pools.Settle(_secretary, service, NewId));
         Assert.Null(await pools.Settle(_above, service, NewId));

@@ -37,7 +37,7 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
         _top = null!,
         _topDeputy = null!;
     private CaseService _cases = null!;
-    private CaseDesk _desk = null!;
+    private CaseLists _desk = null!;
     private CaseClock _clock = null!;
 
     private static string NewId => StudyScene.Request();
@@ -82,7 +82,7 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
             days
         );
         _cases = ActivatorUtilities.CreateInstance<CaseService>(hub.Services, store);
-        _desk = ActivatorUtilities.CreateInstance<CaseDesk>(hub.Services, store);
+        _desk = ActivatorUtilities.CreateInstance<CaseLists>(hub.Services, store);
         var recount = ActivatorUtilities.CreateInstance<CaseRecount>(hub.Services, store, days);
         _clock = ActivatorUtilities.CreateInstance<CaseClock>(hub.Services, store, recount);
     }

@@ -123,7 +123,7 @@ public abstract partial class DisclosureSuite
     {
         var keyless = await OfficerAsync("纪七", _finance, _organs, Role.Discipline);
         await FileAsync();
-        Assert.Equal(MatterKind.Passphrase, Assert.Single(await WaitsAsync(keyless)).Kind);
+        Assert.Equal(WorkItemKind.Passphrase, Assert.Single(await WaitsAsync(keyless)).Kind);
     }
 
     private async Task<Refusal?> DoAsync(

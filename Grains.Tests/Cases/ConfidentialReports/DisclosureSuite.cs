@@ -45,7 +45,7 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
 
     private DisclosureBox Box => Get<DisclosureBox>();
 
-    private DisclosureDesk Desk => Get<DisclosureDesk>();
+    private DisclosureHandling Desk => Get<DisclosureHandling>();
 
     public async Task InitializeAsync()
     {
@@ -541,8 +541,8 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         return (await Desk.Open(reading, id)).Item2!;
     }
 
-    private async Task<IEnumerable<Matter>> WaitsAsync(RosterMember member) =>
-        await Get<DisclosureMatters>().Waits(await ActorAsync(member), _clock.GetUtcNow(), Scene.None);
+    private async Task<IEnumerable<WorkItem>> WaitsAsync(RosterMember member) =>
+        await Get<DisclosureWorklist>().GetWorkItems(await ActorAsync(member), _clock.GetUtcNow(), Scene.None);
 
     private async Task SeesNothingAsync(params RosterMember[] members)
     {

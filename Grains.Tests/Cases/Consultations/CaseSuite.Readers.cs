@@ -188,8 +188,8 @@ public abstract partial class CaseSuite
     /// <summary>This tree keeps no books.</summary>
     private async Task ConfirmAccountAsync(Actor account, Actor actor)
     {
-        Assert.Single(await ((IDesk)Get<DuesDesk>()).Waits(actor, Now, default));
-        var check = (await Get<DuesDesk>().Read(actor, _branch.Id, null))!.Worklist.Requests.Single(it =>
+        Assert.Single(await ((IWorklistSource)Get<DuesOverviews>()).GetWorkItems(actor, Now, default));
+        var check = (await Get<DuesOverviews>().Read(actor, _branch.Id, null))!.Worklist.Requests.Single(it =>
             it.Member == account.Member
         );
         Assert.Equal(Rulebook.NotFound, await Get<DuesRequests>().Decide(_above, check.Id, new(NewId, true)));

@@ -11,7 +11,7 @@ public sealed class PartMarkTests
     [Fact]
     public void What_speaks_for_an_optional_area_stops_with_its_part_unless_it_is_listed_here()
     {
-        var unmarked = new[] { typeof(IDesk), typeof(IJob), typeof(INoticeSource), typeof(INoticeTarget) }
+        var unmarked = new[] { typeof(IWorklistSource), typeof(IJob), typeof(INoticeSource), typeof(INoticeTarget) }
             .SelectMany(static port => HubModules.Types.Where(type => type.IsClass && type.IsAssignableTo(port)))
             .Where(static type => OptionalAreas.Any(area => type.Assembly.GetName().Name == $"Modules.{area}"))
             .Where(static type => type.GetCustomAttribute<PartOfAttribute>() is null)

@@ -30,7 +30,7 @@ public abstract partial class DuesSuite
         Assert.Equal(["11-02 08:30"], await DigestsAsync(Branch.Secretary));
         Assert.Equal(DuesRequestKind.Case, Assert.Single((await _scene.WorklistAsync(Branch.Secretary)).Requests).Kind);
         Assert.Null(
-            await _scene.Get<DuesDesk>().Payers(Committee.Secretary, Branch.Id, PayerFilter.Arrears, null, null, 0)
+            await _scene.Get<DuesOverviews>().Payers(Committee.Secretary, Branch.Id, PayerFilter.Arrears, null, null, 0)
         );
 
         await _scene.CashAsync(member, 50_00, June.AddMonths(1));
@@ -49,7 +49,7 @@ public abstract partial class DuesSuite
         _scene.SetClock("2026-10-02");
         await _scene.CashAsync(paying, 200_00, June.AddMonths(3));
         _scene.SetClock("2026-10-08 08:31");
-        Assert.Equal(1, await hub.StandingAsync(Branch.Finance.Member, DuesDesk.Place));
+        Assert.Equal(1, await hub.StandingAsync(Branch.Finance.Member, DuesOverviews.Place));
 
         await hub.Database.Execute(
             $"insert into contact (channel, address, member) select {Way.Mail}, id, id from member where id in {both}"
@@ -61,7 +61,7 @@ public abstract partial class DuesSuite
         Assert.Equal([owing.Member], phones.Rung);
 
         await _scene.CashAsync(owing, 200_00, June.AddMonths(3));
-        Assert.Equal(0, await hub.StandingAsync(Branch.Finance.Member, DuesDesk.Place));
+        Assert.Equal(0, await hub.StandingAsync(Branch.Finance.Member, DuesOverviews.Place));
     }
 
     [Fact]
@@ -204,7 +204,7 @@ public abstract partial class DuesSuite
         await ChangeAsync(member, Branch.Id, Category.Guest);
         await _scene.OnAsync("2026-07-01");
         Assert.Empty(await DigestsAsync(member));
-        Assert.Equal(0, (await _scene.Get<DuesDesk>().Read(Branch.Secretary, Branch.Id, June))!.Sums[0].Members);
+        Assert.Equal(0, (await _scene.Get<DuesOverviews>().Read(Branch.Secretary, Branch.Id, June))!.Sums[0].Members);
     }
 
     [Fact]
@@ -292,7 +292,7 @@ public abstract partial class DuesSuite
         _scene.Get<DuesRequests>().Decide(actor, request, new(NewId(), grant, "已了解"));
 
     private async Task<IReadOnlyList<PayerLine>> ArrearsAsync() =>
-        (await _scene.Get<DuesDesk>().Payers(Branch.Secretary, Branch.Id, PayerFilter.Arrears, null, null, 0))!.Items;
+        (await _scene.Get<DuesOverviews>().Payers(Branch.Secretary, Branch.Id, PayerFilter.Arrears, null, null, 0))!.Items;
 
     /// <summary>When the phone rings for what came after June.</summary>
     private async Task<IEnumerable<string>> DigestsAsync(Actor of)

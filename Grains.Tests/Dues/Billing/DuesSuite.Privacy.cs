@@ -28,7 +28,7 @@ public abstract partial class DuesSuite
                 var (reader, level) in new[] { (Branch.Secretary, Branch), (leader, Committee), (leader, _scene.Root) }
             )
             {
-                var sum = (await _scene.Get<DuesDesk>().Read(reader, level.Id, June))!.Sums[0];
+                var sum = (await _scene.Get<DuesOverviews>().Read(reader, level.Id, June))!.Sums[0];
                 Assert.Equal((nth + 1, released, true), (sum.Paid, sum.Fen, sum.Batched));
             }
 
@@ -49,7 +49,7 @@ public abstract partial class DuesSuite
             long? month = nth < 4 ? null : (nth + 1) * 50_00;
             foreach (var level in new[] { Committee, _scene.Root })
             {
-                Assert.All((await _scene.Get<DuesDesk>().Read(level.Secretary, level.Id, June))!.Sums, it =>
+                Assert.All((await _scene.Get<DuesOverviews>().Read(level.Secretary, level.Id, June))!.Sums, it =>
                     Assert.Equal((month, false), (it.Fen, it.Batched))
                 );
                 Assert.Equal(2 * month, await BalanceAsync(level.Secretary));
@@ -105,9 +105,9 @@ public abstract partial class DuesSuite
         await _scene.OnAsync("2026-07-02");
         foreach (var filter in Enum.GetValues<PayerFilter>())
         {
-            Assert.Null(await _scene.Get<DuesDesk>().Payers(Committee.Secretary, Branch.Id, filter, June, null, 0));
+            Assert.Null(await _scene.Get<DuesOverviews>().Payers(Committee.Secretary, Branch.Id, filter, June, null, 0));
             Assert.Empty(
-                (await _scene.Get<DuesDesk>().Payers(Committee.Secretary, Committee.Id, filter, June, null, 0))?.Items
+                (await _scene.Get<DuesOverviews>().Payers(Committee.Secretary, Committee.Id, filter, June, null, 0))?.Items
                     ?? []
             );
         }
@@ -146,7 +146,7 @@ public abstract partial class DuesSuite
         await PayersAsync(7, Branch);
         Assert.Equal(
             [(700_00, true), (350_00, false), (350_00, false)],
-            (await _scene.Get<DuesDesk>().Read(_scene.Root.Secretary, _scene.Root.Id, June))!.Sums.Select(static it =>
+            (await _scene.Get<DuesOverviews>().Read(_scene.Root.Secretary, _scene.Root.Id, June))!.Sums.Select(static it =>
                 ((int)it.Fen!, it.Rounded)
             )
         );
@@ -204,7 +204,7 @@ public abstract partial class DuesSuite
         await _scene.OnAsync("2026-12-01");
 
         Assert.Equal([493_21, 493_21], await SumsAsync(Committee, June));
-        Assert.All((await _scene.Get<DuesDesk>().Read(Committee.Secretary, Committee.Id, July))!.Sums, static it =>
+        Assert.All((await _scene.Get<DuesOverviews>().Read(Committee.Secretary, Committee.Id, July))!.Sums, static it =>
             Assert.True(it is { Fen: 500_00, Rounded: true, Batched: false })
         );
         Assert.Equal([450_00, 450_00, 450_00], await SumsAsync(_scene.Root, July));
@@ -298,7 +298,7 @@ public abstract partial class DuesSuite
         );
         Assert.Equal(
             [293_21, 293_21],
-            (await _scene.Get<DuesDesk>().Read(Committee.Finance, Committee.Id, July))!.Sums.Select(static it => it.Fen)
+            (await _scene.Get<DuesOverviews>().Read(Committee.Finance, Committee.Id, July))!.Sums.Select(static it => it.Fen)
         );
     }
 
@@ -417,7 +417,7 @@ public abstract partial class DuesSuite
         Assert.Equal((DuesRefusals.Locked, null), await _scene.Dues.Look(officer, member.Member));
         Assert.Equal(DuesRefusals.Locked, await _scene.Dues.TakeCash(officer, member.Member, new(NewId(), June, 1)));
         Assert.True(await _scene.Funds.Desks(officer) is { Desks: [], Locked: true });
-        Assert.Null(await _scene.Get<DuesDesk>().Read(officer, Committee.Id, June));
+        Assert.Null(await _scene.Get<DuesOverviews>().Read(officer, Committee.Id, June));
         Assert.Null(await _scene.Funds.Vouchers(officer, Committee.Id, June, 0));
         Assert.Null(await _scene.Get<BaseService>().People(officer, Committee.Id));
 
@@ -625,10 +625,10 @@ public abstract partial class DuesSuite
     }
 
     private async Task<IEnumerable<long?>> SumsAsync(DuesUnit level, DateOnly month) =>
-        (await _scene.Get<DuesDesk>().Read(level.Secretary, level.Id, month))!.Sums.Select(static it => it.Fen);
+        (await _scene.Get<DuesOverviews>().Read(level.Secretary, level.Id, month))!.Sums.Select(static it => it.Fen);
 
     private async Task<long?> SumAsync(DateOnly month) =>
-        (await _scene.Get<DuesDesk>().Read(Branch.Secretary, Branch.Id, month))!.Sums[0].Fen;
+        (await _scene.Get<DuesOverviews>().Read(Branch.Secretary, Branch.Id, month))!.Sums[0].Fen;
 
     /// <summary>
     /// The committee's dues. The reader's balances and report have to agree, add up, and say so if they differ from the

@@ -158,7 +158,7 @@ public abstract partial class DuesSuite
         Done(await DecideAsync(Committee.Secretary, relief));
         await _scene.OnAsync("2026-08-10");
         Assert.True(
-            (await _scene.Get<DuesDesk>().Read(Committee.Secretary, Committee.Id, null))!.Granted is [{ Note: "" }]
+            (await _scene.Get<DuesOverviews>().Read(Committee.Secretary, Committee.Id, null))!.Granted is [{ Note: "" }]
         );
 
         Assert.Equal(Rulebook.NotFound, await grants.End(Branch.Secretary, relief, new(NewId(), "已康复")));

@@ -68,7 +68,7 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(["noFinance"], await VariantsAsync());
 
         async Task<IEnumerable<string>> VariantsAsync() =>
-            (await ((IDesk)_scene.Get<DuesDesk>()).Waits(Committee.Secretary, hub.Clock.GetUtcNow(), default))
+            (await ((IWorklistSource)_scene.Get<DuesOverviews>()).GetWorkItems(Committee.Secretary, hub.Clock.GetUtcNow(), default))
                 .Select(static it => it.Variant)
                 .OfType<string>();
     }
@@ -451,12 +451,12 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
         var large = await _scene.UnitAsync(Committee, name: "二支部");
         await PayersAsync(5, large);
         Assert.Equal([300_00, null, 300_00], await SumsAsync());
-        Assert.Null(await _scene.Get<DuesDesk>().Read(Committee.Secretary, large.Id, June));
+        Assert.Null(await _scene.Get<DuesOverviews>().Read(Committee.Secretary, large.Id, June));
         await PayersAsync(2, await _scene.UnitAsync(Committee, name: "五支部"));
         Assert.Equal([500_00, null, 300_00, null], await SumsAsync());
 
         async Task<IEnumerable<long?>> SumsAsync() =>
-            (await _scene.Get<DuesDesk>().Read(leader, Committee.Id, June))!.Sums.Select(static it => it.Fen);
+            (await _scene.Get<DuesOverviews>().Read(leader, Committee.Id, June))!.Sums.Select(static it => it.Fen);
     }
 
     [Fact]

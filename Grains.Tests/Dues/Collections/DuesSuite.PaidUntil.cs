@@ -35,7 +35,7 @@ public abstract partial class DuesSuite
         Done(await PaidUntilAsync(6, [.. await MembersAsync(5)]));
         await _scene.CashAsync(await _scene.MemberAsync());
 
-        var sum = (await _scene.Get<DuesDesk>().Sum(Committee.Secretary, Committee.Id, June))!;
+        var sum = (await _scene.Get<DuesOverviews>().Sum(Committee.Secretary, Committee.Id, June))!;
 
         Assert.Null(sum.Fen);
         Assert.Equal(1, (await _scene.Funds.Payers([Branch.Id], 2026)).Any);

@@ -54,7 +54,7 @@ public abstract partial class ElectionSuite
         Assert.Null(await Elections.Share(Secretary, _id, new SharePortfolios(Request, Posts(Role.Organisation, 1))));
         Assert.Equal(RightRefusals.SuperiorOnly, await ConfirmAsync(Secretary));
         Assert.DoesNotContain(await PostsAsync(), static post => post.Elected);
-        Assert.Equal([MatterKind.Elected], await WaitingAsync<ElectionQueries>(_people.Above));
+        Assert.Equal([WorkItemKind.Elected], await WaitingAsync<ElectionQueries>(_people.Above));
 
         Assert.Single(await Task.WhenAll(ConfirmAsync(_people.Above), ConfirmAsync(_people.Above)), static refusal =>
             refusal is null
@@ -235,7 +235,7 @@ public abstract partial class ElectionSuite
         _meeting = await MeetAsync(GatheringType.BranchMeeting, _members);
         Assert.Equal(ElectionRefusals.NotReady, await OpenAsync(ElectionVotes.Ballot));
 
-        Assert.Equal([MatterKind.Candidates], await WaitingAsync<ElectionQueries>(_people.Above));
+        Assert.Equal([WorkItemKind.Candidates], await WaitingAsync<ElectionQueries>(_people.Above));
         Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 1, false, "再酝酿")));
         Assert.Equal(ElectionNews.Returned, await NewsAsync(Secretary));
         Assert.Null(await ProposeAsync(0, 1, 2, 4));

@@ -57,7 +57,7 @@ public abstract partial class ElectionSuite
         );
         Assert.Equal(ElectionRefusals.Stage, await GradeAsync(Secretary, 4, Grade.Unqualified));
         Assert.Null(await Evaluations.Dispute(_members[4], _id, new GiveReason(Request, "缺席是因为出差")));
-        Assert.Equal([MatterKind.Evaluation], await WaitingAsync<EvaluationQueries>(Secretary));
+        Assert.Equal([WorkItemKind.Evaluation], await WaitingAsync<EvaluationQueries>(Secretary));
         Assert.Null(await GradeAsync(Secretary, 4, Grade.Qualified));
         Assert.Equal(ElectionNews.GradeReviewed, await NewsAsync(_members[4]));
 

@@ -81,8 +81,8 @@ public abstract partial class ElectionSuite(GrainsOverStorage hub)
         return Get<T>().Run(hub.Grains, Now, default);
     }
 
-    private async Task<MatterKind[]> WaitingAsync<T>(Actor officer)
-        where T : IDesk => [.. (await Get<T>().Waits(officer, Now, default)).Select(static it => it.Kind)];
+    private async Task<WorkItemKind[]> WaitingAsync<T>(Actor officer)
+        where T : IWorklistSource => [.. (await Get<T>().GetWorkItems(officer, Now, default)).Select(static it => it.Kind)];
 
     private async Task<ElectionNews?> NewsAsync(Actor member) =>
         (await Get<ElectionNotices>().Of(member.Member, DateTimeOffset.UnixEpoch))

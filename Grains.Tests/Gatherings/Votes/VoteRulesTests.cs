@@ -46,6 +46,6 @@ public sealed class VoteRulesTests
             [new Marks(4, 0, 5), new Marks(ayes, noes, 0)],
             [new WriteIn("m-9", writtenIn)]
         );
-        Assert.Equal(field, PaperDesk.Check(count, present: 10, seats: 1)?.Field);
+        Assert.Equal(field, PaperCountRules.Check(count, present: 10, seats: 1)?.Field);
     }
 }

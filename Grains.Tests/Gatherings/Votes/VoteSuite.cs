@@ -358,7 +358,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         }
 
         Assert.Equal(VoteRefusals.ExclusionConsent, await meeting.Open(topic: Exclusions.Topic));
-        Assert.Single(await ((IDesk)exclusions).Waits(_committee.Chair, hub.Clock.GetUtcNow(), default));
+        Assert.Single(await ((IWorklistSource)exclusions).GetWorkItems(_committee.Chair, hub.Clock.GetUtcNow(), default));
         foreach (var requested in await exclusions.Of(meeting.Node.Id))
         {
             var consent = new DecideExclusion(People.Request(), ExclusionState.Consented);

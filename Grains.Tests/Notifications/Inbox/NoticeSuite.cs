@@ -51,15 +51,15 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
             await observer.HeardNothingAsync();
         }
 
-        var read = Assert.Single(await WaitsAsync(_people.Officer, MatterKind.Census));
+        var read = Assert.Single(await WaitsAsync(_people.Officer, WorkItemKind.Census));
         Assert.Equal((census, "摸排"), (read.Id, read.Title));
         foreach (var outside in new[] { _people.Above, await _people.ActorAsync(stranger.Id), _people.Member })
         {
-            Assert.Empty(await WaitsAsync(outside, MatterKind.Census));
+            Assert.Empty(await WaitsAsync(outside, WorkItemKind.Census));
         }
 
         hub.Clock.Advance(TimeSpan.FromDays(4));
-        Assert.Empty(await WaitsAsync(_people.Officer, MatterKind.Census));
+        Assert.Empty(await WaitsAsync(_people.Officer, WorkItemKind.Census));
     }
 
     [Theory]
@@ -98,9 +98,9 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal((role, _people.Branch.Id), (term.Role, term.Node));
         var (fills, leaves) =
             role == Role.Finance ? (_people.Officer, _people.Member) : (_people.Above, _people.Officer);
-        var vacant = Assert.Single(await WaitsAsync(fills, MatterKind.Term));
+        var vacant = Assert.Single(await WaitsAsync(fills, WorkItemKind.Term));
         Assert.Equal((_people.Branch.Id, term.Until), (vacant.Id, vacant.Due));
-        Assert.Empty(await WaitsAsync(leaves, MatterKind.Term));
+        Assert.Empty(await WaitsAsync(leaves, WorkItemKind.Term));
         await WakeAsync<OfficeService>();
         await own.HeardNothingAsync();
         Assert.Equal(
@@ -142,12 +142,12 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
                 .Single(
                     await WaitsAsync(
                         field == CorrectionField.Category ? _people.Above : _people.Officer,
-                        MatterKind.Correction
+                        WorkItemKind.Correction
                     )
                 )
                 .Id
         );
-        Assert.Empty(await WaitsAsync(_people.Member, MatterKind.Correction));
+        Assert.Empty(await WaitsAsync(_people.Member, WorkItemKind.Correction));
 
         hub.Clock.Advance(TimeSpan.FromDays(30));
         await WakeAsync<CorrectionService>();
@@ -161,7 +161,7 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(
             (await Corrections.Withdraw(_people.Member.Member, id, new WithdrawCorrection(People.Request()))).Refusal
         );
-        Assert.Empty(await WaitsAsync(_people.Above, MatterKind.Correction));
+        Assert.Empty(await WaitsAsync(_people.Above, WorkItemKind.Correction));
     }
 
     [Fact]
@@ -185,12 +185,12 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     /// <summary>What the officer's desk shows of the kind.</summary>
-    private async Task<Matter[]> WaitsAsync(Actor officer, MatterKind kind) =>
+    private async Task<WorkItem[]> WaitsAsync(Actor officer, WorkItemKind kind) =>
         [
             .. (
                 await Task.WhenAll(
-                    hub.Services.GetServices<IDesk>()
-                        .Select(desk => desk.Waits(officer, hub.Clock.GetUtcNow(), default))
+                    hub.Services.GetServices<IWorklistSource>()
+                        .Select(desk => desk.GetWorkItems(officer, hub.Clock.GetUtcNow(), default))
                 )
             )
                 .SelectMany(static it => it)

@@ -158,8 +158,8 @@ public abstract partial class RosterChangeSuite(GrainsOverStorage hub) : IAsyncL
             Outcome(await _room.EditAsync(Secretary, member.Member, Edit(category: Category.Probationary)))
         );
         Assert.Equal(
-            [MatterKind.Roster],
-            (await ((IDesk)Dues.Get<RosterChangeQueries>()).Waits(Above, hub.Clock.GetUtcNow(), default)).Select(
+            [WorkItemKind.Roster],
+            (await ((IWorklistSource)Dues.Get<RosterChangeQueries>()).GetWorkItems(Above, hub.Clock.GetUtcNow(), default)).Select(
                 static it => it.Kind
             )
         );

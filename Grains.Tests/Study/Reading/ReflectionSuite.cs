@@ -167,7 +167,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal([1], await PointsAsync(member, 1));
         Assert.Equal(RightRefusals.OfficerOnly, (await TryAsync(item, new Hide(reader, seq, "无关"))).Refusal);
         await SubmitAsync(item, new Flag(reader, seq, "离题"));
-        Assert.Contains(await WaitsAsync(other), it => it is { Kind: MatterKind.Flags } && it.Id == item);
+        Assert.Contains(await WaitsAsync(other), it => it is { Kind: WorkItemKind.Flags } && it.Id == item);
 
         await SubmitAsync(item, new Hide(one, seq, "离题"));
         Assert.Equal([1, -1], await PointsAsync(member, 2));
@@ -438,14 +438,14 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         }
     }
 
-    private async Task<IEnumerable<Matter>> WaitsAsync(Actor officer)
+    private async Task<IEnumerable<WorkItem>> WaitsAsync(Actor officer)
     {
-        var matters = new List<Matter>();
-        foreach (var desk in hub.Services.GetServices<IDesk>())
+        var items = new List<WorkItem>();
+        foreach (var desk in hub.Services.GetServices<IWorklistSource>())
         {
-            matters.AddRange(await desk.Waits(officer, hub.Clock.GetUtcNow(), default));
+            items.AddRange(await desk.GetWorkItems(officer, hub.Clock.GetUtcNow(), default));
         }
 
-        return matters;
+        return items;
     }
 }

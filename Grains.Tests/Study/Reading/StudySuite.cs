@@ -864,8 +864,8 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private static NodeRow Row(RosterNode node) => new(node.Id, node.Parent, node.Kind, node.Name, node.Path);
 
-    private async Task<Matter[]> WaitsAsync(Actor officer) =>
-        [.. await ((IDesk)hub.Services.GetRequiredService<StudyApprovals>()).Waits(officer, hub.Clock.Now(), default)];
+    private async Task<WorkItem[]> WaitsAsync(Actor officer) =>
+        [.. await ((IWorklistSource)hub.Services.GetRequiredService<StudyApprovals>()).GetWorkItems(officer, hub.Clock.Now(), default)];
 
     private Task<Refusal?> SetReviewersAsync(Actor actor, NodeRow node, int reviewers) =>
         Confirming.EditAsync(was => Study.Policy(actor, node, new SetReviewers(StudyScene.Request(), reviewers, was)));

@@ -39,7 +39,7 @@ public abstract partial class AssessmentSuite
         var audit = (await ReadAsync(finding)).Audit;
         Assert.Equal(AssessmentRefusals.AuditorOnly, await amendments.Withdraw(_secretary, finding, Back));
         Assert.Null(await amendments.Withdraw(_neighbour, finding, Back));
-        Assert.Empty(await DeskAsync(_secretary, MatterKind.Finding));
+        Assert.Empty(await DeskAsync(_secretary, WorkItemKind.Finding));
         Assert.Equal(AssessmentRefusals.FindingParty, await amendments.Reopen(_neighbour, finding, Back));
         Assert.Null(await amendments.Reopen(_above, finding, Back));
         Assert.True(await ReadAsync(finding) is { State: FindingState.Planning, ClosedAt: null });

@@ -30,7 +30,7 @@ public abstract partial class AssessmentSuite
         Assert.Null(await AnnounceAsync(_neighbour, wednesday));
         Assert.Equal(AssessmentRefusals.AuditRunning, await AnnounceAsync(_neighbour, wednesday));
         var audit = Assert.Single(await Get<BranchAuditQueries>().AnnouncedTo(_secretary, Now.AddDays(-1), default));
-        Assert.Equal(audit.Id, Assert.Single(await DeskAsync(_neighbour, MatterKind.BranchAudit)).Id);
+        Assert.Equal(audit.Id, Assert.Single(await DeskAsync(_neighbour, WorkItemKind.BranchAudit)).Id);
         Assert.Equal(
             AssessmentRefusals.AuditEarly,
             await Get<BranchAuditService>().Raise(_neighbour, audit.Id, new RaiseFinding(NewId, true, "太早"))
@@ -47,7 +47,7 @@ public abstract partial class AssessmentSuite
     public async Task A_finding_is_planned_in_10_working_days_and_re_audited_in_20_and_the_branch_never_closes_it()
     {
         var finding = await FindingAsync(major: false);
-        Assert.Equal(EndOf(Today.AddDays(14)), Assert.Single(await DeskAsync(_secretary, MatterKind.Finding)).Due);
+        Assert.Equal(EndOf(Today.AddDays(14)), Assert.Single(await DeskAsync(_secretary, WorkItemKind.Finding)).Due);
         await TakeAsync(finding, (_secretary, Plan), (_neighbour, Return), (_secretary, Plan));
         Assert.Equal(AssessmentRefusals.FindingOwn, await StepAsync(finding, _secretary, Agree));
         await TakeAsync(finding, (_neighbour, Agree));
@@ -56,15 +56,15 @@ public abstract partial class AssessmentSuite
         // The agreed day passes without a word from the branch.
         var agreed = Today.AddDays(14);
         Reach(agreed.AddDays(1));
-        Assert.Empty(await DeskAsync(_secretary, MatterKind.Finding));
-        Assert.Equal(EndOf(agreed.AddDays(28)), Assert.Single(await DeskAsync(_neighbour, MatterKind.Finding)).Due);
+        Assert.Empty(await DeskAsync(_secretary, WorkItemKind.Finding));
+        Assert.Equal(EndOf(agreed.AddDays(28)), Assert.Single(await DeskAsync(_neighbour, WorkItemKind.Finding)).Due);
         Assert.Equal(
             (AssessmentRefusals.FindingOwn, AssessmentRefusals.FindingParty),
             (await StepAsync(finding, _secretary, Pass), await StepAsync(finding, _above, Pass))
         );
         await TakeAsync(finding, (_neighbour, Pass));
         Assert.Equal(FindingState.Closed, (await ReadAsync(finding)).State);
-        Assert.Empty(await DeskAsync(_neighbour, MatterKind.Finding));
+        Assert.Empty(await DeskAsync(_neighbour, WorkItemKind.Finding));
     }
 
     [Fact]
@@ -77,14 +77,14 @@ public abstract partial class AssessmentSuite
             (await Get<BranchAuditQueries>().Read(officer, (await ReadAsync(finding)).Audit))!.Findings
         );
         Assert.Equal((false, 0), (view.IsMine, view.Steps.Length));
-        Assert.Empty(await DeskAsync(officer, MatterKind.Finding));
+        Assert.Empty(await DeskAsync(officer, WorkItemKind.Finding));
         Assert.Equal(
             (AssessmentRefusals.FindingParty, AssessmentRefusals.FindingOwn),
             (await StepAsync(finding, officer, Plan), await StepAsync(finding, officer, Withdraw))
         );
 
         await hub.Database.Execute($"update office set ended_at = {Now} where node = {_branch.Id}");
-        Assert.Single(await DeskAsync(officer, MatterKind.Finding));
+        Assert.Single(await DeskAsync(officer, WorkItemKind.Finding));
         await TakeAsync(finding, (officer, Plan));
     }
 
@@ -96,8 +96,8 @@ public abstract partial class AssessmentSuite
         Reach(Today.AddDays(7));
         await TakeAsync(finding, (_secretary, Dispute));
         Reach(Today.AddDays(21));
-        Assert.Empty(await DeskAsync(_secretary, MatterKind.Finding));
-        Assert.Single(await DeskAsync(_above, MatterKind.Finding));
+        Assert.Empty(await DeskAsync(_secretary, WorkItemKind.Finding));
+        Assert.Single(await DeskAsync(_above, WorkItemKind.Finding));
         await TakeAsync(finding, (_above, Sustain));
         Assert.Equal(due.AddDays(21), (await ReadAsync(finding)).DueAt);
 

@@ -64,7 +64,7 @@ public abstract partial class AssessmentSuite
         );
 
         Reach(Today.AddDays(1));
-        Assert.Equal("debrief", Assert.Single(await DeskAsync(_secretary, MatterKind.SecretaryFile)).Variant);
+        Assert.Equal("debrief", Assert.Single(await DeskAsync(_secretary, WorkItemKind.SecretaryFile)).Variant);
         Assert.Equal(
             SecretaryFileRefusals.FileOwnOnly,
             await Get<SecretaryFileService>().Write(_above, _secretary.Member, words)
@@ -74,7 +74,7 @@ public abstract partial class AssessmentSuite
             ["", words.Text!, ""],
             (await FileAsync(_above, _secretary))!.Debrief!.Select(static it => it.Text)
         );
-        Assert.Empty(await DeskAsync(_secretary, MatterKind.SecretaryFile));
+        Assert.Empty(await DeskAsync(_secretary, WorkItemKind.SecretaryFile));
     }
 
     [Theory]
@@ -89,12 +89,12 @@ public abstract partial class AssessmentSuite
         );
         Assert.Equal(SecretaryFileRefusals.GoalTime, await ProposeAsync(Today.Year));
         Reach(new DateOnly(year, 1, 31));
-        Assert.Equal("propose", Assert.Single(await DeskAsync(holder, MatterKind.SecretaryFile)).Variant);
+        Assert.Equal("propose", Assert.Single(await DeskAsync(holder, WorkItemKind.SecretaryFile)).Variant);
         Assert.Equal(
             [SecretaryFileRefusals.MaxGoals],
             (await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => ProposeAsync(year)))).OfType<Refusal>()
         );
-        Assert.Contains(await DeskAsync(_above, MatterKind.SecretaryFile), static it => it.Variant == "agree");
+        Assert.Contains(await DeskAsync(_above, WorkItemKind.SecretaryFile), static it => it.Variant == "agree");
         Assert.Equal(SecretaryFileRefusals.GoalParty, await StepAsync(holder, GoalStep.Agree));
         Assert.Null(await StepAsync(_above, GoalStep.Agree));
         await ThemeDayAsync();
@@ -137,7 +137,7 @@ public abstract partial class AssessmentSuite
                 new ObjectToFile(NewId, Today.Year, FileFigure.Visits, "少了一次")
             )
         );
-        Assert.Equal(EndOf(Today.AddDays(7)), Assert.Single(await DeskAsync(_above, MatterKind.SecretaryFile)).Due);
+        Assert.Equal(EndOf(Today.AddDays(7)), Assert.Single(await DeskAsync(_above, WorkItemKind.SecretaryFile)).Due);
         var id = Assert.Single((await FileAsync(_above, _secretary))!.Objections).Id;
         Assert.Equal(
             RightRefusals.SuperiorOnly,
@@ -145,7 +145,7 @@ public abstract partial class AssessmentSuite
         );
         Assert.Null(await files.Answer(_above, id, new AnswerObjection(NewId, "已补记")));
         Assert.Equal("已补记", Assert.Single((await FileAsync(_secretary, _secretary))!.Objections).Answer);
-        Assert.Empty(await DeskAsync(_above, MatterKind.SecretaryFile));
+        Assert.Empty(await DeskAsync(_above, WorkItemKind.SecretaryFile));
     }
 
     [Fact]

@@ -16,7 +16,7 @@ public abstract partial class AssessmentSuite
         Assert.Null(await JudgeAsync("产业有特色", 70) ?? await JudgeAsync("群众有口碑", 77));
         Assert.Equal(
             Last.Ends(Calendar).AddDays(45),
-            Assert.Single(await DeskAsync(_above, MatterKind.Assessment)).Due
+            Assert.Single(await DeskAsync(_above, WorkItemKind.Assessment)).Due
         );
         var before = await ScoresAsync(_committee, _above);
         Assert.Equal((2, 1), (before.Waiting, before.Rising));
@@ -26,8 +26,8 @@ public abstract partial class AssessmentSuite
         var own = (await ScoresAsync(_branch, _secretary)).Own!;
         Assert.Equal((710, 5, 3, true), (own.Score.Tenths, own.Stars, own.Earned, own.ProposesAudit));
         Assert.Equal((5, 5), (await StarsAsync(), await Get<StarQueries>().Of(_beside.Id)));
-        Assert.Empty(await DeskAsync(_above, MatterKind.Assessment));
-        Assert.Equal(_branch.Id, Assert.Single(await DeskAsync(_above, MatterKind.AuditProposal)).Id);
+        Assert.Empty(await DeskAsync(_above, WorkItemKind.Assessment));
+        Assert.Equal(_branch.Id, Assert.Single(await DeskAsync(_above, WorkItemKind.AuditProposal)).Id);
 
         await hub.Database.Execute($"update duty set state = 'Done' where node = {_branch.Id}");
         Assert.Equal(710, (await ScoresAsync(_branch, _secretary)).Own!.Score.Tenths);
@@ -36,7 +36,7 @@ public abstract partial class AssessmentSuite
             (await ConfirmAsync(), await JudgeAsync("产业有特色", 90, version: 1))
         );
         Assert.Null(await Get<AssessmentService>().Decline(_above, _branch.Id, new DeclineAudit(NewId)));
-        Assert.Empty(await DeskAsync(_above, MatterKind.AuditProposal));
+        Assert.Empty(await DeskAsync(_above, WorkItemKind.AuditProposal));
     }
 
     [Fact]

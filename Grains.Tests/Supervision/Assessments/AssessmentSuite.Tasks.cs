@@ -54,18 +54,18 @@ public abstract partial class AssessmentSuite
         await BookAsync(Measure("建活动室"), Measure("讲党课", new(ProofKind.Gatherings, "lesson", 1)));
         await ThemeDayAsync();
         Assert.Equal("||", await RemindedAsync(deadline.AddDays(-8)));
-        Assert.Equal("建活动室", Assert.Single(await DeskAsync(_secretary, MatterKind.Task)).Title);
+        Assert.Equal("建活动室", Assert.Single(await DeskAsync(_secretary, WorkItemKind.Task)).Title);
         Assert.Equal("Soon||", await RemindedAsync(deadline.AddDays(-7)));
-        Assert.Equal(EndOf(deadline), Assert.Single(await DeskAsync(_secretary, MatterKind.Task)).Due);
+        Assert.Equal(EndOf(deadline), Assert.Single(await DeskAsync(_secretary, WorkItemKind.Task)).Due);
         Assert.Equal("Soon||", await RemindedAsync(deadline));
         Assert.Equal("Overdue Soon|Overdue|", await RemindedAsync(deadline.AddDays(1)));
-        Assert.True(Assert.Single(await DeskAsync(_above, MatterKind.Task)).Theirs);
+        Assert.True(Assert.Single(await DeskAsync(_above, WorkItemKind.Task)).Theirs);
         Assert.Equal("Overdue Soon|Overdue|", await RemindedAsync(deadline.AddDays(14)));
         Assert.Equal("Overdue Soon|Overdue|Above", await RemindedAsync(deadline.AddDays(15)));
         Assert.Equal(2, await hub.StandingAsync(_secretary.Member, TaskNoticeTarget.Kind));
-        Assert.Single(await DeskAsync(_top, MatterKind.Task));
+        Assert.Single(await DeskAsync(_top, WorkItemKind.Task));
         Assert.Equal("Overdue Soon|Overdue|Above", await RemindedAsync(deadline.AddDays(60)));
-        Assert.Empty(await DeskAsync(_top, MatterKind.Task));
+        Assert.Empty(await DeskAsync(_top, WorkItemKind.Task));
 
         async Task<string> RemindedAsync(DateOnly day)
         {
@@ -110,7 +110,7 @@ public abstract partial class AssessmentSuite
 
         var it = Assert.Single(await MeasuresAsync(book, next));
         Assert.Equal((0, TaskRefusals.OwnAccount), (it.Share, await StepAsync(it, next, MeasureStep.Accept)));
-        Assert.Equal("account", Assert.Single(await DeskAsync(_above, MatterKind.Task)).Variant);
+        Assert.Equal("account", Assert.Single(await DeskAsync(_above, WorkItemKind.Task)).Variant);
         Assert.Null(await StepAsync(it, _above, MeasureStep.Accept));
         Assert.Equal(1_000, (await Get<TaskQueries>().Read(_above, book))!.Progress.Tenths);
     }

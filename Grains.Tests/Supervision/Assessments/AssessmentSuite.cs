@@ -83,17 +83,17 @@ public abstract partial class AssessmentSuite(GrainsOverStorage hub) : IAsyncLif
         return await ActorAsync(next.Id);
     }
 
-    private async Task<Matter[]> DeskAsync(Actor officer, MatterKind kind) =>
+    private async Task<WorkItem[]> DeskAsync(Actor officer, WorkItemKind kind) =>
         [
             .. (
                 await Task.WhenAll(
-                    new IDesk[]
+                    new IWorklistSource[]
                     {
                         Get<AssessmentQueries>(),
                         Get<BranchAuditQueries>(),
                         Get<TaskQueries>(),
                         Get<SecretaryFileService>(),
-                    }.Select(it => it.Waits(officer, Now, default))
+                    }.Select(it => it.GetWorkItems(officer, Now, default))
                 )
             )
                 .SelectMany(static it => it)

@@ -124,12 +124,12 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         );
         Assert.Equal(2, await ties.VisitsBy(instructor.Member, first, it.Today));
         Assert.Equal((2, 3), await it.FigureAsync(CoverageFigures.Visited));
-        Assert.Empty(await Lines(it, instructor, MatterKind.Visit));
+        Assert.Empty(await Lines(it, instructor, WorkItemKind.Visit));
         Assert.Null(await it.VisitAsync(all[0], instructor, withdraw: it.Today));
         hub.Clock.Advance(TimeSpan.FromDays(70));
         Assert.Equal(
             [all[2], all[0]],
-            (await Lines(it, instructor, MatterKind.Visit)).OrderByDescending(id => id == all[2])
+            (await Lines(it, instructor, WorkItemKind.Visit)).OrderByDescending(id => id == all[2])
         );
 
         it.Begin(Cycle.Quarter);
@@ -201,8 +201,8 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
                 .SelectMany(static one => one.OfferedTo)
                 .Select(static one => one.Member)
         );
-        Assert.Equal(2, (await Lines(it, free, MatterKind.Offered)).Length);
-        Assert.Equal(2, (await Lines(it, it.Secretary, MatterKind.Handover)).Length);
+        Assert.Equal(2, (await Lines(it, free, WorkItemKind.Offered)).Length);
+        Assert.Equal(2, (await Lines(it, it.Secretary, WorkItemKind.Handover)).Length);
         Assert.All(await ties.Handovers(it.Root.Path), static one => Assert.NotNull(one.Tie.PostEndedAt));
         Assert.Empty(await ties.OfferedTo(far));
         Assert.Equal(Rulebook.NotFound, await it.VisitAsync(all[0], await it.ActorAsync(leaving.Member)));
@@ -215,9 +215,9 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         Assert.Empty(await ties.Handovers(it.Root.Path));
     }
 
-    private async Task<string[]> Lines(District it, Actor reader, MatterKind kind) =>
+    private async Task<string[]> Lines(District it, Actor reader, WorkItemKind kind) =>
         [
-            .. (await ((IDesk)it.Get<TieQueries>()).Waits(reader, hub.Clock.GetUtcNow(), default))
+            .. (await ((IWorklistSource)it.Get<TieQueries>()).GetWorkItems(reader, hub.Clock.GetUtcNow(), default))
                 .Where(line => line.Kind == kind)
                 .Select(static line => line.Id),
         ];

@@ -227,18 +227,18 @@ public abstract partial class DutySuite
 
         year.Go("2026-12-17 08:30");
         await year.Get<DutyBooks>().Settle(vacant.Id);
-        Assert.Equal(DutyIds.ThemeDay, (await year.Line(year.Secretary, MatterKind.Duty))?.Variant);
-        Assert.Null(await year.Line(await year.Fresh(year.Members[1]), MatterKind.Duty));
-        Assert.Contains(vacant.Id, (await year.Line(year.Above, MatterKind.Duty))?.To, StringComparison.Ordinal);
+        Assert.Equal(DutyIds.ThemeDay, (await year.Line(year.Secretary, WorkItemKind.Duty))?.Variant);
+        Assert.Null(await year.Line(await year.Fresh(year.Members[1]), WorkItemKind.Duty));
+        Assert.Contains(vacant.Id, (await year.Line(year.Above, WorkItemKind.Duty))?.To, StringComparison.Ordinal);
         var proposal = (await years.Propose(YearScene.Row(year.Branch), DutyIds.ThemeDay))!;
         Assert.Equal((YearScene.Moment("2026-12-18 16:00"), 90), (proposal.OpensAt, proposal.Minutes));
         await year.Plan(year.Charter("2026-12-18 16:00", ThemeDay));
-        Assert.Null(await year.Line(year.Secretary, MatterKind.Duty));
+        Assert.Null(await year.Line(year.Secretary, WorkItemKind.Duty));
 
         year.Go("2027-01-14 23:59");
-        Assert.NotNull(await year.Line(year.Secretary, MatterKind.DutyMissed));
+        Assert.NotNull(await year.Line(year.Secretary, WorkItemKind.DutyMissed));
         Assert.Equal((null, DutyRefusals.ReasonGiven), (await Explain(year.Secretary), await Explain(year.Above)));
-        Assert.Null(await year.Line(year.Secretary, MatterKind.DutyMissed));
+        Assert.Null(await year.Line(year.Secretary, WorkItemKind.DutyMissed));
         Assert.True(
             await year.Cell(DutyIds.ThemeDay, "2026-12")
                 is { State: Missed, Reason: MissedReason.Busy, ReasonBy: not null }
@@ -246,12 +246,12 @@ public abstract partial class DutySuite
         var back = new WithdrawMissedReason(People.Request(), DutyIds.ThemeDay, "2026-12", "选错了");
         Assert.Null(await year.Get<DutyAmendments>().Withdraw(year.Secretary, YearScene.Row(year.Branch), back));
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-12") is { State: Missed, Reason: null, ReasonBy: null });
-        Assert.NotNull(await year.Line(year.Secretary, MatterKind.DutyMissed));
+        Assert.NotNull(await year.Line(year.Secretary, WorkItemKind.DutyMissed));
         Assert.Null(await Explain(year.Secretary));
         await year.Get<DutyBooks>().Settle(vacant.Id);
-        Assert.NotNull(await year.Line(year.Above, MatterKind.DutyMissed));
+        Assert.NotNull(await year.Line(year.Above, WorkItemKind.DutyMissed));
         year.Go("2027-01-15 00:01");
-        Assert.Null(await year.Line(year.Above, MatterKind.DutyMissed));
+        Assert.Null(await year.Line(year.Above, WorkItemKind.DutyMissed));
 
         Task<Refusal?> Explain(Actor actor) =>
             years.Explain(

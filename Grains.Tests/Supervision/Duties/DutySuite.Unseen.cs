@@ -20,13 +20,13 @@ public abstract partial class DutySuite
         Assert.Null(await Unseen(year, absent));
 
         await year.Hold("2026-01-16 16:00", ThemeDay, [year.Secretary], excused: [excused]);
-        Assert.Equal(2, (await year.Line(year.Secretary, MatterKind.Absent))?.Count);
+        Assert.Equal(2, (await year.Line(year.Secretary, WorkItemKind.Absent))?.Count);
         year.Go("2026-02-27 23:59");
         Assert.Null(await Unseen(year, absent));
-        Assert.Null(await year.Line(year.Secretary, MatterKind.Absent));
+        Assert.Null(await year.Line(year.Secretary, WorkItemKind.Absent));
         year.Go("2026-02-28 00:00");
         Assert.True(await Unseen(year, absent) is { Missed: 1, IsCase: false });
-        Assert.Equal(2, (await year.Line(year.Secretary, MatterKind.Unseen))?.Count);
+        Assert.Equal(2, (await year.Line(year.Secretary, WorkItemKind.Unseen))?.Count);
 
         await year.Hold("2026-03-20 16:00", ThemeDay, [year.Secretary], excused: [excused]);
         year.Go("2026-05-30 00:00");
@@ -51,16 +51,16 @@ public abstract partial class DutySuite
         var year = await YearScene.Found(hub, "2025-10-10 10:00", registered: 2);
         var newcomer = (await year.Add(YearScene.Node(year.Branch, NodeKind.Group), 1, signedIn: false))[0];
         await year.Hold("2026-01-16 16:00", ThemeDay, year.Members);
-        Assert.Null(await year.Line(year.Secretary, MatterKind.Absent));
+        Assert.Null(await year.Line(year.Secretary, WorkItemKind.Absent));
         await year.Hold("2026-05-15 16:00", ThemeDay, year.Members);
         Assert.Null(await Unseen(year, newcomer));
 
         await year.Get<Platform.Storage.HubDatabase>()
             .Execute($"update credential set must_change = 0 where member = {newcomer.Member}");
-        Assert.Null(await year.Line(year.Secretary, MatterKind.Absent));
+        Assert.Null(await year.Line(year.Secretary, WorkItemKind.Absent));
         await year.Hold("2026-06-12 16:00", ThemeDay, year.Members);
 
-        Assert.Equal(1, (await year.Line(year.Secretary, MatterKind.Absent))?.Count);
+        Assert.Equal(1, (await year.Line(year.Secretary, WorkItemKind.Absent))?.Count);
         Assert.Null(await Unseen(year, newcomer));
         year.Go("2026-08-15 00:00");
         Assert.Equal(1, (await Unseen(year, newcomer))?.Missed);
@@ -81,8 +81,8 @@ public abstract partial class DutySuite
         await trial.TellAsync(charter.OpensAt.AddHours(1), new Close(year.Secretary));
 
         Assert.Equal(1, (await Unseen(year, year.Members[2]))?.Missed);
-        Assert.Null(await year.Line(year.Secretary, MatterKind.Absent));
-        Assert.Null(await year.Line(year.Secretary, MatterKind.Minutes));
+        Assert.Null(await year.Line(year.Secretary, WorkItemKind.Absent));
+        Assert.Null(await year.Line(year.Secretary, WorkItemKind.Minutes));
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public abstract partial class DutySuite
         var (member, service) = (year.Members[1], year.Get<UnseenService>());
         await year.Hold("2026-01-16 16:00", ThemeDay, [year.Secretary]);
         year.Go("2026-03-10 10:00");
-        Assert.NotNull(await year.Line(year.Secretary, MatterKind.Unseen));
+        Assert.NotNull(await year.Line(year.Secretary, WorkItemKind.Unseen));
 
         Assert.Equal(Rulebook.NotFound, await Answer(member, UnseenAnswer.Contacted));
         Assert.Equal(
@@ -100,14 +100,14 @@ public abstract partial class DutySuite
             (await Answer(year.Secretary, UnseenAnswer.Contacted), await Answer(year.Above, UnseenAnswer.Contacted))
         );
         year.Go("2026-04-09 09:59");
-        Assert.Null(await year.Line(year.Secretary, MatterKind.Unseen));
+        Assert.Null(await year.Line(year.Secretary, WorkItemKind.Unseen));
         year.Go("2026-04-09 10:01");
-        Assert.NotNull(await year.Line(year.Secretary, MatterKind.Unseen));
+        Assert.NotNull(await year.Line(year.Secretary, WorkItemKind.Unseen));
         Assert.Null(
             await Answer(year.Secretary, UnseenAnswer.Searching)
                 ?? await service.RequestContact(member, new RequestContact(People.Request()))
         );
-        Assert.Equal("asks", (await year.Line(year.Secretary, MatterKind.Unseen))?.Variant);
+        Assert.Equal("asks", (await year.Line(year.Secretary, WorkItemKind.Unseen))?.Variant);
 
         var before = await Unseen(year, member);
         Assert.Null(await Answer(year.Secretary, UnseenAnswer.Leave, new DateOnly(2026, 12, 31)));
@@ -143,7 +143,7 @@ public abstract partial class DutySuite
         );
         Assert.Equal(
             (true, null),
-            ((await Unseen(year, member))!.Moving, await year.Line(year.Secretary, MatterKind.Unseen))
+            ((await Unseen(year, member))!.Moving, await year.Line(year.Secretary, WorkItemKind.Unseen))
         );
 
         Task<Refusal?> Answer(Actor actor, UnseenAnswer answer, DateOnly? until = null) =>

@@ -286,7 +286,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             (await year.State(DutyIds.ThemeDay, "2026-03"), await year.State(DutyIds.ThemeDay, "2026-04"))
         );
         Assert.Equal((1, 1), (await Notices(year.Secretary), await Notices(year.Above)));
-        Assert.True((await year.Line(year.Above, MatterKind.DutyMissed))?.Theirs);
+        Assert.True((await year.Line(year.Above, WorkItemKind.DutyMissed))?.Theirs);
 
         year.Go("2026-05-06 15:00");
         Assert.Equal(VoteRefusals.LateTime, (await Enter("2026-04-28 23:00")).Refusal);
@@ -296,7 +296,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             (Done, 0, 0),
             (await year.State(DutyIds.ThemeDay, "2026-04"), await Notices(year.Secretary), await Notices(year.Above))
         );
-        Assert.Null(await year.Line(year.Secretary, MatterKind.DutyMissed));
+        Assert.Null(await year.Line(year.Secretary, WorkItemKind.DutyMissed));
         Assert.Equal(
             ["周五前换灯"],
             (await year.Get<MinutesService>().Items((await year.Get<GatheringQueries>().One(id))!)).SelectMany(

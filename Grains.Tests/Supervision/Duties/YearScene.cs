@@ -170,9 +170,9 @@ internal sealed class YearScene(GrainsOverStorage hub)
     public async Task<DutyState> State(string duty, string period, RosterNode? node = null) =>
         (await Cell(duty, period, node)).State;
 
-    public async Task<MatterView?> Line(Actor officer, MatterKind kind)
+    public async Task<WorkItemView?> Line(Actor officer, WorkItemKind kind)
     {
         await Get<DutyBooks>().Settle(Branch.Id);
-        return (await Get<DeskService>().Read(officer)).Matters.SingleOrDefault(it => it.Kind == kind);
+        return (await Get<WorklistService>().Read(officer)).Matters.SingleOrDefault(it => it.Kind == kind);
     }
 }

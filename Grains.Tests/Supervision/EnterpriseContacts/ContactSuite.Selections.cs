@@ -108,7 +108,7 @@ public abstract partial class ContactSuite
         Assert.Null(await Selections.Decide(Committee, _selection, new DecideCandidate(Request, id, true)));
         Assert.Equal(SelectionRefusals.Public, await Selections.End(Committee, _selection, end));
         hub.Clock.Advance(TimeSpan.FromDays(11));
-        Assert.Equal(MatterKind.Selection, Assert.Single(await DeskAsync<SelectionQueries>(Committee)).Kind);
+        Assert.Equal(WorkItemKind.Selection, Assert.Single(await DeskAsync<SelectionQueries>(Committee)).Kind);
         Assert.Equal(SelectionRefusals.Yeses, await Selections.End(Committee, _selection, end));
         Assert.Equal(
             Rulebook.NotFound,

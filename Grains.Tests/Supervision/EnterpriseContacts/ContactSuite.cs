@@ -107,8 +107,8 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
     private T Get<T>()
         where T : notnull => hub.Services.GetRequiredService<T>();
 
-    private async Task<Matter[]> DeskAsync<T>(Actor officer)
-        where T : IDesk => [.. await Get<T>().Waits(officer, hub.Clock.Now(), default)];
+    private async Task<WorkItem[]> DeskAsync<T>(Actor officer)
+        where T : IWorklistSource => [.. await Get<T>().GetWorkItems(officer, hub.Clock.Now(), default)];
 
     private async Task<EnterpriseContact> ContactAsync(string? link = null) => (await Contacts.Holder(link ?? _link))!;
 

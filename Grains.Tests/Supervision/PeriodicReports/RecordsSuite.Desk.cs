@@ -15,19 +15,19 @@ public abstract partial class RecordsSuite
         Assert.Equal(WorklistRefusals.PutOffDays, await PutOffAsync(8));
         Assert.Null(await PutOffAsync(7));
         GoTo(Today.AddDays(6));
-        Assert.Empty(await LinesAsync(_secretary, MatterKind.Form));
-        Assert.Single(await LinesAsync(_people.Officer, MatterKind.Form));
+        Assert.Empty(await LinesAsync(_secretary, WorkItemKind.Form));
+        Assert.Single(await LinesAsync(_people.Officer, WorkItemKind.Form));
         GoTo(Today.AddDays(2));
-        Assert.Single(await LinesAsync(_secretary, MatterKind.Form));
+        Assert.Single(await LinesAsync(_secretary, WorkItemKind.Form));
 
         Assert.Null(await PutOffAsync(7));
         Assert.Equal(
             Calendar.At(deadline.AddDays(1), TimeOnly.MinValue),
-            Assert.Single((await Get<DeskService>().Read(_secretary)).PutOff).Until
+            Assert.Single((await Get<WorklistService>().Read(_secretary)).PutOff).Until
         );
         GoTo(deadline.AddDays(1));
         Assert.Equal(WorklistRefusals.PutOffLate, await PutOffAsync(1));
-        Assert.Single(await LinesAsync(_secretary, MatterKind.Form));
+        Assert.Single(await LinesAsync(_secretary, WorkItemKind.Form));
     }
 
     [Fact]
@@ -36,9 +36,9 @@ public abstract partial class RecordsSuite
         await IssueAsync(Monthly with { Questions = [Room] });
         Assert.Null(await PutOffAsync(3));
         await IssueAsync(Monthly with { Title = "阵地情况", Questions = [Room] });
-        Assert.Equal("阵地情况", Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Title);
+        Assert.Equal("阵地情况", Assert.Single(await LinesAsync(_secretary, WorkItemKind.Form)).Title);
         Assert.Null(await PutOffAsync(0));
-        Assert.Equal(2, Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Count);
+        Assert.Equal(2, Assert.Single(await LinesAsync(_secretary, WorkItemKind.Form)).Count);
     }
 
     [Fact]
@@ -53,12 +53,12 @@ public abstract partial class RecordsSuite
         );
         await IssueAsync(Monthly with { Deadline = Today, Questions = [Room] });
         GoTo(Today.AddDays(1));
-        var lines = await LinesAsync(await _people.ActorAsync(_secretary.Member), MatterKind.Form);
+        var lines = await LinesAsync(await _people.ActorAsync(_secretary.Member), WorkItemKind.Form);
         Assert.Equal(
             new[] { (_people.Branch.Id, 1, 1), (second.Id, 1, 1) }.Order(),
             lines.Select(static it => (it.Node, it.Count, it.Late)).Order()
         );
-        var beside = Assert.Single(await LinesAsync(_people.Officer, MatterKind.Form));
+        var beside = Assert.Single(await LinesAsync(_people.Officer, WorkItemKind.Form));
         Assert.Equal((true, 0, 0), (beside.Theirs, beside.Own, beside.Late));
         Assert.All(lines, static it => Assert.Equal(1, it.Own));
     }
@@ -85,9 +85,9 @@ public abstract partial class RecordsSuite
     {
         var now = hub.Clock.Now();
         var lines = await DeskOfAsync(
-            new(MatterKind.Card, "old", null, now.AddDays(-40), null),
-            new(MatterKind.Task, "late", null, null, now.AddHours(-1)),
-            new(MatterKind.Form, "theirs", null, null, now.AddDays(-50)) { Theirs = true }
+            new(WorkItemKind.Card, "old", null, now.AddDays(-40), null),
+            new(WorkItemKind.Task, "late", null, null, now.AddHours(-1)),
+            new(WorkItemKind.Form, "theirs", null, null, now.AddDays(-50)) { Theirs = true }
         );
         Assert.Equal(["late", "old", "theirs"], lines.Select(static it => it.Id));
     }
@@ -97,32 +97,32 @@ public abstract partial class RecordsSuite
     {
         var now = hub.Clock.Now();
         var lines = await DeskOfAsync(
-            new(MatterKind.Card, "old", null, now.AddDays(-40), null),
-            new(MatterKind.Duty, "far", null, null, now.AddDays(30)),
-            new(MatterKind.Task, "near", null, null, now.AddHours(23)),
-            new(MatterKind.Form, "late", null, null, now.AddHours(-1))
+            new(WorkItemKind.Card, "old", null, now.AddDays(-40), null),
+            new(WorkItemKind.Duty, "far", null, null, now.AddDays(30)),
+            new(WorkItemKind.Task, "near", null, null, now.AddHours(23)),
+            new(WorkItemKind.Form, "late", null, null, now.AddHours(-1))
         );
         Assert.Equal(["late", "near", "old", "far"], lines.Select(static it => it.Id));
     }
 
-    private async Task<MatterView[]> DeskOfAsync(params Matter[] matters) =>
+    private async Task<WorkItemView[]> DeskOfAsync(params WorkItem[] items) =>
         (
-            await new DeskService(
+            await new WorklistService(
                 Get<CommandRunner>(),
                 hub.Database,
-                [new Waiting(matters)],
+                [new Waiting(items)],
                 Get<PartSwitches>(),
                 hub.Clock
             ).Read(_secretary)
         ).Matters;
 
     private Task<Refusal?> PutOffAsync(int days) =>
-        Get<DeskService>()
-            .PutOff(_secretary, new PutOffLine(People.Request(), MatterKind.Form, _people.Branch.Id, days));
+        Get<WorklistService>()
+            .PutOff(_secretary, new PutOffLine(People.Request(), WorkItemKind.Form, _people.Branch.Id, days));
 
-    private sealed class Waiting(Matter[] matters) : IDesk
+    private sealed class Waiting(WorkItem[] items) : IWorklistSource
     {
-        public Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-            Task.FromResult<IEnumerable<Matter>>(matters);
+        public Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+            Task.FromResult<IEnumerable<WorkItem>>(items);
     }
 }

@@ -69,7 +69,7 @@ public abstract partial class RecordsSuite
             await IssueAsync(Monthly with { Questions = [Room] }),
             await IssueAsync(Monthly with { Questions = [Room with { Text = "活动室 够用吗?" }] })
         );
-        Assert.Equal(2, Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Count);
+        Assert.Equal(2, Assert.Single(await LinesAsync(_secretary, WorkItemKind.Form)).Count);
         Assert.Equal(ReportRefusals.AnswerTo(0, QuestionKind.YesNo), await SendAsync(first, "perhaps"));
         Assert.Null(await SendAsync(first, "no"));
         Assert.Equal("no", Assert.Single((await ReportAsync(second)).Questions).Answer);
@@ -194,10 +194,10 @@ public abstract partial class RecordsSuite
             await IssueAsync(Monthly with { Deadline = deadline, Questions = [Room] })
         );
         GoTo(deadline.AddDays(-3));
-        Assert.Equal(1, Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Count);
+        Assert.Equal(1, Assert.Single(await LinesAsync(_secretary, WorkItemKind.Form)).Count);
         GoTo(deadline.AddDays(-2));
         await Get<FormClock>().Turn();
-        Assert.Equal(2, Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Count);
+        Assert.Equal(2, Assert.Single(await LinesAsync(_secretary, WorkItemKind.Form)).Count);
         Assert.Null((await ReportAsync(form)).SentAt);
 
         GoTo(deadline.AddDays(1));
@@ -205,10 +205,10 @@ public abstract partial class RecordsSuite
         var sums = (await Get<FormService>().Read(_people.Above, form, 0))!;
         Assert.Equal((154, 154, 50, true), (sums.Sent, sums.Branches, sums.Lines.Length, sums.More));
         Assert.Equal((true, null), ((await ReportAsync(form)).SentAt.HasValue, (await ReportAsync(form)).SentBy));
-        var late = Assert.Single(await LinesAsync(_secretary, MatterKind.Form));
+        var late = Assert.Single(await LinesAsync(_secretary, WorkItemKind.Form));
         Assert.Equal(($"/org/forms/{asking}/{_people.Branch.Id}", 1), (late.To, late.Late));
         Assert.Null(await Get<FormService>().Withdraw(_people.Above, asking, new WithdrawForm(People.Request())));
-        Assert.Empty(await LinesAsync(_secretary, MatterKind.Form));
+        Assert.Empty(await LinesAsync(_secretary, WorkItemKind.Form));
     }
 
     [Fact]
@@ -272,7 +272,7 @@ public abstract partial class RecordsSuite
             var changes = new Changes();
             ((INodeEnds)Get<FormService>()).Moves(changes, _people.Branch.Path, to);
             Assert.Null(await Get<CommandRunner>().Run(changes));
-            Assert.Equal(owed, (await LinesAsync(_secretary, MatterKind.Form)).Length);
+            Assert.Equal(owed, (await LinesAsync(_secretary, WorkItemKind.Form)).Length);
         }
     }
 

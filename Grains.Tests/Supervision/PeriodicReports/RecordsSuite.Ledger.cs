@@ -13,10 +13,10 @@ public abstract partial class RecordsSuite
     {
         await EnterAsync("分拣提速");
         var days = KnownCalendar.With(HubCalendar.Usual.DateOf(Get<WorkingDays>().EndOf(Now, 1)).AddDays(-1));
-        await ActivatorUtilities.CreateInstance<DeskDeadlines>(hub.Services, days).RecountDeadlines();
+        await ActivatorUtilities.CreateInstance<WorklistDeadlines>(hub.Services, days).RecountDeadlines();
         Assert.Equal(
             Get<WorkingDays>().EndOf(Now, 6),
-            Assert.Single(await LinesAsync(_secretary, MatterKind.Result)).Due
+            Assert.Single(await LinesAsync(_secretary, WorkItemKind.Result)).Due
         );
     }
 
@@ -24,7 +24,7 @@ public abstract partial class RecordsSuite
     public async Task A_result_waits_five_working_days_for_the_secretary_and_earns_no_points()
     {
         var (id, results) = (await EnterAsync("分拣提速"), Get<ResultService>());
-        var line = Assert.Single(await LinesAsync(_secretary, MatterKind.Result));
+        var line = Assert.Single(await LinesAsync(_secretary, WorkItemKind.Result));
         Assert.Equal(("分拣提速", Get<WorkingDays>().EndOf(Now, 5)), (line.Title, line.Due));
         var confirm = new DecideResult(People.Request(), ResultState.Confirmed, null);
         Assert.Equal(ResultRefusals.Secretary, await results.Decide(_people.Officer, id, confirm));
@@ -37,7 +37,7 @@ public abstract partial class RecordsSuite
             ResultRefusals.Decided,
             await results.Decide(await HolderAsync(_people.Branch, Role.Deputy), id, confirm)
         );
-        Assert.Empty(await LinesAsync(_secretary, MatterKind.Result));
+        Assert.Empty(await LinesAsync(_secretary, WorkItemKind.Result));
         Assert.Equal(
             0,
             await hub.Database.First<int>(

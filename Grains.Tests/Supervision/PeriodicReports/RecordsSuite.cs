@@ -132,8 +132,8 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
         return await _people.ActorAsync(holder.Id);
     }
 
-    private async Task<MatterView[]> LinesAsync(Actor officer, MatterKind kind) =>
-        Array.FindAll((await Get<DeskService>().Read(officer)).Matters, it => it.Kind == kind);
+    private async Task<WorkItemView[]> LinesAsync(Actor officer, WorkItemKind kind) =>
+        Array.FindAll((await Get<WorklistService>().Read(officer)).Matters, it => it.Kind == kind);
 
     /// <summary>An hour on that day, signed. Of the branch's three people, the secretary and the member came.</summary>
     private async Task<string> HoldAsync(GatheringType type, DateOnly day, string? decision = null)

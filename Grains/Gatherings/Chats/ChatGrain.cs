@@ -54,7 +54,7 @@ internal sealed class ChatGrain(
 
     public async Task<Refusal?> Judge(Actor actor, long seq, bool stands, string reason)
     {
-        if (Turn.State is not { } chat || await chats.Above(actor, Id, seq) is not [var matter, ..])
+        if (Turn.State is not { } chat || await chats.Above(actor, Id, seq) is not [var item, ..])
         {
             return Turn.Missing;
         }
@@ -65,7 +65,7 @@ internal sealed class ChatGrain(
             {
                 var moderation = room.Conversation.Moderation;
                 var answer =
-                    matter.Appeal is not null ? moderation.Decide(new DecideAppeal(actor, seq, stands, reason), draft)
+                    item.Appeal is not null ? moderation.Decide(new DecideAppeal(actor, seq, stands, reason), draft)
                     : stands ? moderation.Dismiss(new DismissFlags(actor, seq), draft)
                     : moderation.Hide(new Hide(actor, seq, reason), draft);
                 return answer.Refusal;

@@ -30,7 +30,7 @@ public sealed record ChatFile(
 /// and its author appeals.
 /// </summary>
 /// <param name="Appeal">What the author says against the hiding; null: it was flagged.</param>
-public sealed record ChatMatter(
+public sealed record ChatWorkItem(
     string Chat,
     string NodeName,
     long Seq,
@@ -51,7 +51,7 @@ public sealed record ChatMatter(
 /// <summary>
 /// Reads chats: for their members, and of one message for who decides about it. For everybody else they are not there.
 /// </summary>
-public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFeature, IDesk, IMemberChats
+public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFeature, IWorklistSource, IMemberChats
 {
     private static readonly string[] Leading = Array.ConvertAll(Rights.ModeratorRoles, static role => role.ToString());
 
@@ -397,21 +397,21 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     /// What the officer decides about as the organisation in charge, each with that one message alone. The root has nobody above it,
     /// so its own officers decide about its chat.
     /// </summary>
-    public async Task<ChatMatter[]> Above(
+    public async Task<ChatWorkItem[]> Above(
         Actor officer,
         string? only = null,
         long seq = 0,
         CancellationToken cancellation = default
     )
     {
-        var nodes = DeskScope.NodesOf(officer, Rights.AuthorizeOfficer);
+        var nodes = OfficerScope.NodesOf(officer, Rights.AuthorizeOfficer);
         if (nodes.Length == 0)
         {
             return [];
         }
 
         Sql which = only is null ? $"" : (Sql)$"and w.gathering = {only} and w.seq = {seq}";
-        var rows = await database.Query<MatterRow>(
+        var rows = await database.Query<WorkItemRow>(
             $"""
             select w.gathering as chat, n.name as node_name, w.seq, w.reason, w.appeal, w.at, w.kept_body, w.kept_edit
             from (
@@ -427,7 +427,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             where (w.flagged = 0 or exists (select 1 from office o where o.node = n.id and o.member = m.author
                 and o.role in {Leading} and {LedSince}))
                 and m.author <> {officer.Member} and (
-                    (v.node is null and (n.parent is null or not (n.id in {nodes})) and n.id in ({DeskScope.Near(
+                    (v.node is null and (n.parent is null or not (n.id in {nodes})) and n.id in ({OfficerScope.Near(
                 nodes
             )}))
                     or v.county in {nodes}
@@ -437,7 +437,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             """,
             cancellation
         );
-        var matters = new List<ChatMatter>();
+        var items = new List<ChatWorkItem>();
         foreach (var of in rows.GroupBy(static row => (row.Chat, row.Seq)))
         {
             // A report is about the words that stood there when it was made.
@@ -451,8 +451,8 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             }
 
             var first = of.First();
-            matters.Add(
-                new ChatMatter(
+            items.Add(
+                new ChatWorkItem(
                     first.Chat,
                     first.NodeName,
                     first.Seq,
@@ -471,12 +471,12 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             );
         }
 
-        return [.. matters];
+        return [.. items];
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await Above(officer, cancellation: cancellation)).Select(static it => new Matter(
-            MatterKind.Chat,
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        (await Above(officer, cancellation: cancellation)).Select(static it => new WorkItem(
+            WorkItemKind.Chat,
             it.Chat,
             it.NodeName,
             it.At,
@@ -493,7 +493,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         $"exists (select 1 from office o where o.node = {node} and o.member = m.author and o.role in {Leading} and {LedSince})";
 
     [method: ExplicitConstructor]
-    private sealed record MatterRow(
+    private sealed record WorkItemRow(
         string Chat,
         string NodeName,
         long Seq,

@@ -185,7 +185,7 @@ public sealed class Exclusions(
     {
         var waiting = await database.Query<Exclusion>(
             $"""
-            {Select} where e.state = 'Asked' and e.node in ({DeskScope.Near(DeskScope.NodesOf(officer))})
+            {Select} where e.state = 'Asked' and e.node in ({OfficerScope.Near(OfficerScope.NodesOf(officer))})
             order by e.asked_at limit {MaxListed}
             """,
             cancellation
@@ -201,7 +201,7 @@ public sealed class Exclusions(
             join place in places on it.Node equals place.Id
             select new OpenRequest(
                 ApprovalOf(it, place),
-                new Matter(MatterKind.Exclusion, place.Id, place.Name, it.AskedAt, null)
+                new WorkItem(WorkItemKind.Exclusion, place.Id, place.Name, it.AskedAt, null)
             );
     }
 

@@ -48,7 +48,7 @@ internal sealed class VoteClerk(
         };
     }
 
-    public async Task<ChairDesk> Desk(Room room, DateTimeOffset now) =>
+    public async Task<ChairVoteView> Desk(Room room, DateTimeOffset now) =>
         new(
             await Offers(MeetingOf(room, now)),
             await Methods(room, now),

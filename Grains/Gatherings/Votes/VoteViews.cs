@@ -47,7 +47,7 @@ public sealed record AnnouncedVote(
 /// <param name="OnSite">The people who can be scrutineers.</param>
 /// <param name="Hands">The most hands that can be entered for the open vote.</param>
 [GenerateSerializer, Immutable, Alias("chair-desk")]
-public sealed record ChairDesk(
+public sealed record ChairVoteView(
     [property: Id(0)] VoteOffer[] Offers,
     [property: Id(1)] VoteMethod[] Methods,
     [property: Id(2)] Candidate[] OnSite,

@@ -96,12 +96,12 @@ public sealed class Voting(Room room, Draft draft)
             return new VoteAnswer(VoteRefusals.PaperWriteIns, "writeIns");
         }
 
-        if (PaperDesk.Check(count, box.Rolls.Came.Count, box.Seats) is { } wrong)
+        if (PaperCountRules.Check(count, box.Rolls.Came.Count, box.Seats) is { } wrong)
         {
             return wrong;
         }
 
-        if (PaperDesk.IsVoid(count))
+        if (PaperCountRules.IsVoid(count))
         {
             Audit(box, actor.Member, VoteActions.Count);
             return Void(

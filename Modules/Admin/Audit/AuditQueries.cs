@@ -214,7 +214,7 @@ public sealed class AuditQueries(HubDatabase database, IEnumerable<IAuditSource>
                 and not (a.action >= 'privacy.' and a.action < 'privacy/')
                 and not (a.action >= 'case.' and a.action < 'case/' and exists (
                     select 1 from case_file c
-                    where c.id = {CaseOfLine} and ({CaseDesk.Involves(reader)} or not {IsAtPostOf(reader)})))
+                    where c.id = {CaseOfLine} and ({CaseLists.Involves(reader)} or not {IsAtPostOf(reader)})))
                 and not (a.action >= 'correction.' and a.action < 'correction/' and a.subject = a.place and exists (
                     select 1 from correction c where c.id = substr(a.detail, 1, 34)
                         and replace(c.barred, {reader.Member}, '') <> c.barred))

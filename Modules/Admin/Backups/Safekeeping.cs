@@ -18,7 +18,7 @@ public sealed class Safekeeping(
     DailyBackups backups,
     ClockGuard guard,
     HeldDeletions deletions
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     public async Task<SafekeepingView> Read(DateTimeOffset now, CancellationToken cancellation) =>
         new(await keys.IsSaved(cancellation), await guard.Doubt(now, cancellation), await deletions.Read(cancellation));
@@ -28,7 +28,7 @@ public sealed class Safekeeping(
         Rights.AuthorizePolicy(actor)
         ?? (await IdentityLock.IsOn(database, actor.Member) ? AccountRefusals.Unconfirmed : null);
 
-    public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         if (Rights.AuthorizePolicy(officer) is not null)
         {
@@ -36,17 +36,17 @@ public sealed class Safekeeping(
         }
 
         var view = await Read(now, cancellation);
-        var matters = new List<Matter>();
+        var items = new List<WorkItem>();
         if (!view.KeyIsSaved && !backups.IsDemo)
         {
-            matters.Add(new Matter(MatterKind.BackupKey, "key", Title: null, Since: null, Due: null));
+            items.Add(new WorkItem(WorkItemKind.BackupKey, "key", Title: null, Since: null, Due: null));
         }
 
         if (view.ClockDoubt is not null || view.Held.Count > 0)
         {
-            matters.Add(new Matter(MatterKind.Deletions, "deletions", Title: null, Since: null, Due: null));
+            items.Add(new WorkItem(WorkItemKind.Deletions, "deletions", Title: null, Since: null, Due: null));
         }
 
-        return matters;
+        return items;
     }
 }

@@ -18,16 +18,16 @@ public sealed class CertificateRoutes : IRoutes
     {
         var system = api.MapAdmin(Duty.System);
         MapShared(system);
-        system.MapLazyDelete("/certificate", static (HttpContext context, Operating caller, CertificateDesk desk) =>
-            desk.Withdraw(context, caller.Operator.Id)
+        system.MapLazyDelete("/certificate", static (HttpContext context, Operating caller, CertificateService service) =>
+            service.Withdraw(context, caller.Operator.Id)
         );
         MapShared(SetupRoutes.MapLinked(api));
     }
 
     private static void MapShared(RouteGroupBuilder group)
     {
-        group.MapLazyGet("/certificate", static (HttpRequest request, CertificateDesk desk) =>
-            Answers.Ok(desk.State(request))
+        group.MapLazyGet("/certificate", static (HttpRequest request, CertificateService service) =>
+            Answers.Ok(service.State(request))
         );
         group.MapLazyPost("/certificate/check", Check).WithMetadata(Upload);
         group.MapLazyPost("/certificate", Install).WithMetadata(Upload);
@@ -36,15 +36,15 @@ public sealed class CertificateRoutes : IRoutes
     private static Answer<CertificateFacts> Check(
         CertificateUpload upload,
         HttpRequest request,
-        CertificateDesk desk
-    ) => desk.Check(request, upload);
+        CertificateService service
+    ) => service.Check(request, upload);
 
     private static Task<Answer<HttpsState>> Install(
         CertificateUpload upload,
         HttpContext context,
-        CertificateDesk desk
+        CertificateService service
     ) =>
-        desk.Install(
+        service.Install(
             context.Request,
             upload,
             context.Features.Get<Operating>()?.Operator.Id ?? UploadedCertificates.Server

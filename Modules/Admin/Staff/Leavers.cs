@@ -28,7 +28,7 @@ public sealed class Leavers(
     CommandRunner commands,
     IOrganisationStore organisation,
     TransferService transfers
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     /// <summary>Those for whom no transfer is under way, the longest gone first.</summary>
     /// <param name="kept">Those whose relation is to stay, instead of those who wait for a decision.</param>
@@ -42,22 +42,22 @@ public sealed class Leavers(
                 and m.node = l.node and m.relation = 'Registered'
                 and m.category in ('Full', 'Probationary', 'Disciplined')
                 and not exists (select 1 from transfer_member t where t.member = m.id and t.running = 1)
-                and m.node in ({DeskScope.Near(DeskScope.NodesOf(officer))})
+                and m.node in ({OfficerScope.Near(OfficerScope.NodesOf(officer))})
             order by l.left_at, m.name, m.id limit {Paging.Max}
             """,
             cancellation
         );
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await Of(officer, kept: false, cancellation)).Select(static it => new Matter(
-            MatterKind.Leaver,
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        (await Of(officer, kept: false, cancellation)).Select(static it => new WorkItem(
+            WorkItemKind.Leaver,
             it.Member,
             null,
             it.LeftAt,
             null
         )
         {
-            Name = new MatterName(it.Name, it.Member),
+            Name = new WorkItemName(it.Name, it.Member),
         });
 
     public async Task<Refusal?> Transfer(Actor actor, string member, BeginTransfer request) =>

@@ -32,7 +32,7 @@ public sealed class PausedOfficers(
     CommandRunner commands,
     IOrganisationStore organisation,
     TimeProvider clock
-) : IFeature, IDesk, IWatch
+) : IFeature, IWorklistSource, IWatch
 {
     /// <summary>The reader's own pause, those on their committees, and those that they decide.</summary>
     public async Task<DepartedOfficer[]> Of(Actor reader) =>
@@ -61,12 +61,12 @@ public sealed class PausedOfficers(
             : it.Above is not [] ? DirectoryRefusals.Decider
             : Store(it, request, now));
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         (await Near(officer))
             .Where(it => it.Row.DecidedAt is null && it.WaitsFor(officer))
-            .Select(static it => new Matter(MatterKind.PausedOfficer, it.Row.Member, null, it.Row.LeftAt, null)
+            .Select(static it => new WorkItem(WorkItemKind.PausedOfficer, it.Row.Member, null, it.Row.LeftAt, null)
             {
-                Name = new MatterName(it.Officer.Name, it.Row.Member),
+                Name = new WorkItemName(it.Officer.Name, it.Row.Member),
             });
 
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation) =>

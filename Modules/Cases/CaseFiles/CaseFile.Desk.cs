@@ -119,7 +119,7 @@ public sealed partial class CaseFile
             .At(node)
             .Any(it => it.Member == member && Terms.Roles.Contains(it.Role) && !it.IsPaused && !IsInvolved(it));
 
-    /// <summary>As <see cref="CaseDesk.Involves"/> says it in SQL.</summary>
+    /// <summary>As <see cref="CaseLists.Involves"/> says it in SQL.</summary>
     private bool IsInvolved(CaseOfficer officer) =>
         _parties.Exists(it => it.Member == officer.Member) || Names(officer);
 

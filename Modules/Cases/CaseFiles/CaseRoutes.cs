@@ -13,7 +13,7 @@ public sealed class CaseRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/me/cases", async (Acting acting, CaseDesk desk, CancellationToken cancellation) =>
+        api.MapLazyGet("/me/cases", async (Acting acting, CaseLists desk, CancellationToken cancellation) =>
                 Answers.Ok(
                     new OwnCasesView([.. (await desk.Of(acting, threads: false, cancellation)).Select(CaseSummary.Of)])
                 )
@@ -21,7 +21,7 @@ public sealed class CaseRoutes : IRoutes
             .Shows(Shown.Request);
         api.MapLazyGet(
                 "/cases",
-                async (Acting acting, CaseDesk desk, string? after, CancellationToken cancellation, bool done = false) =>
+                async (Acting acting, CaseLists desk, string? after, CancellationToken cancellation, bool done = false) =>
                     Answers.Ok(await desk.List(acting, done, after, cancellation))
             )
             .Shows(Shown.Request);

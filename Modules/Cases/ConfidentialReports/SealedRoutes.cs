@@ -34,30 +34,30 @@ public sealed class SealedRoutes : IRoutes
         });
 
         var open = desk.MapGroup("").AddEndpointFilter(UnlockedOnly);
-        open.MapLazyPost("/list", static async (HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/list", static async (HttpContext context, DisclosureHandling reports) =>
                 Answers.Ok(await reports.List(By(context)))
             )
             .Shows(Shown.Office);
-        open.MapLazyPost("/open", static async (RequestSealed request, HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/open", static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
             Answers.Either(await reports.Open(By(context), request.Id ?? ""))
         );
-        open.MapLazyPost("/picture", static async (RequestSealed request, HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/picture", static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
             Answers.Either(await reports.Picture(By(context), request.Id ?? "", request.About))
         );
-        open.MapLazyPost("/look", static async (RequestSealed request, HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/look", static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
             Answers.Either(await reports.Look(By(context), request.Id ?? "", request.About))
         );
-        open.MapLazyPost("/step", static async (SealedStep request, HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/step", static async (SealedStep request, HttpContext context, DisclosureHandling reports) =>
             Answers.Done(
                 request.Step is null ? Rulebook.Invalid : await reports.Do(By(context), request.Id ?? "", request.Step)
             )
         );
-        open.MapLazyPost("/take-over", static async (RequestSealed request, HttpContext context, DisclosureDesk reports) =>
+        open.MapLazyPost("/take-over", static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
             Answers.Done(await reports.TakeOver(By(context), request.Id ?? ""))
         );
         open.MapLazyPost(
             "/hand-over",
-            static async (HandOverSealed request, HttpContext context, DisclosureDesk reports) =>
+            static async (HandOverSealed request, HttpContext context, DisclosureHandling reports) =>
             {
                 await reports.HandOver(By(context), request.Member);
                 return Answers.Done(null);
@@ -128,7 +128,7 @@ public sealed class SealedRoutes : IRoutes
         Passphrase request,
         HttpContext context,
         ReaderKeys keys,
-        DisclosureDesk reports
+        DisclosureHandling reports
     )
     {
         var session = context.User.Session();

@@ -47,7 +47,7 @@ public sealed record ConsultationFigures(
 /// Loads and founds consultations, and reads them for their parties; everything else goes through the grain and the
 /// journal.
 /// </summary>
-public sealed class ConsultationQueries(HubDatabase database, IOptions<ConsultationOptions> options) : IFeature, IDesk
+public sealed class ConsultationQueries(HubDatabase database, IOptions<ConsultationOptions> options) : IFeature, IWorklistSource
 {
     /// <summary>Consultations of one list.</summary>
     private const int Max = 200;
@@ -81,8 +81,8 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     /// </summary>
     public async Task<long> LateBelow(Actor officer, DateTimeOffset now, CancellationToken cancellation = default) =>
         (
-            await DeskScope.Read(
-                DeskScope.PathsOf(officer, static (actor, path) => Rights.AuthorizeDesk(actor, path.Split('/')[^2])),
+            await OfficerScope.Read(
+                OfficerScope.PathsOf(officer, static (actor, path) => Rights.AuthorizeDesk(actor, path.Split('/')[^2])),
                 path =>
                     database.Query<long>(
                         $"""
@@ -290,13 +290,13 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     public static string[] DesksOf(Actor officer) =>
         [.. officer.Offices.Select(static o => o.Node).Distinct().Where(node => Rights.AuthorizeDesk(officer, node) is null)];
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         (await OfDesk(DesksOf(officer), officer.Member, closed: false, cancellation))
             .Where(it =>
                 it is { WaitingSince: not null, Moved: false } && (it.Officer ?? officer.Member) == officer.Member
             )
-            .Select(it => new Matter(
-                MatterKind.Consultation,
+            .Select(it => new WorkItem(
+                WorkItemKind.Consultation,
                 it.Id,
                 it.Subject,
                 it.WaitingSince,

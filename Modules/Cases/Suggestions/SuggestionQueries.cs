@@ -95,7 +95,7 @@ public sealed class SuggestionQueries(
             !file.Row.IsRunning || file.AuthorizeHandle() is not null
                 ? []
                 : await Read(
-                    $"c.node = {file.Row.Node} and c.filer <> '' and c.deadline is not null and c.filed_at <= {file.Row.FiledAt} and c.id <> {id} and not {CaseDesk.Involves(actor)}",
+                    $"c.node = {file.Row.Node} and c.filer <> '' and c.deadline is not null and c.filed_at <= {file.Row.FiledAt} and c.id <> {id} and not {CaseLists.Involves(actor)}",
                     cancellation
                 );
         return new SuggestionView(

@@ -316,8 +316,8 @@ public sealed class Billing(
         ];
         var changes = DuesAccounts.Ring(
             told.OfType<FundOfficer>().Select(static it => it.Member),
-            DuesDesk.Place,
-            $"{DuesDesk.Place}/{account.ThisMonth:O}",
+            DuesOverviews.Place,
+            $"{DuesOverviews.Place}/{account.ThisMonth:O}",
             Urgency.Digest,
             account.Now
         );

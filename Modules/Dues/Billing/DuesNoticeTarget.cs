@@ -7,13 +7,13 @@ namespace Modules.Dues;
 public sealed class DuesNoticeTarget : IFeature, INoticeTarget
 {
     public IEnumerable<NoticeCondition> Conditions =>
-        [new(DuesAccounts.Place, DuesAreOwed), new(DuesDesk.Place, ArrearsRemain)];
+        [new(DuesAccounts.Place, DuesAreOwed), new(DuesOverviews.Place, ArrearsRemain)];
 
     public string? Link(string place, string line, Urgency urgency) =>
         place switch
         {
             DuesAccounts.Place => DuesAccounts.Path,
-            DuesDesk.Place => DuesDesk.Path,
+            DuesOverviews.Place => DuesOverviews.Path,
             _ => null,
         };
 

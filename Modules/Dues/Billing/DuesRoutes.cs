@@ -55,7 +55,7 @@ public sealed class DuesRoutes : IRoutes
             )
             .AllowAnonymous();
 
-        api.MapLazyGet("/nodes/{id}/dues", async (string id, DateOnly? month, Acting acting, DuesDesk desk) =>
+        api.MapLazyGet("/nodes/{id}/dues", async (string id, DateOnly? month, Acting acting, DuesOverviews desk) =>
                 Answers.Found(await desk.Read(acting, id, month))
             )
             .Shows(Shown.Dues);
@@ -113,7 +113,7 @@ public sealed class DuesRoutes : IRoutes
         string? name,
         int? page,
         Acting acting,
-        DuesDesk desk
+        DuesOverviews desk
     ) =>
         Enum.TryParse<PayerFilter>(only ?? nameof(PayerFilter.Arrears), ignoreCase: true, out var filter)
         && Enum.IsDefined(filter)

@@ -128,7 +128,7 @@ public sealed class FundQueries(
     Closing closing,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     private const int TransitDays = 30;
 
@@ -346,19 +346,19 @@ public sealed class FundQueries(
         );
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var (rights, matters) = (await directory.RightsOf(officer), new List<Matter>());
+        var (rights, items) = (await directory.RightsOf(officer), new List<WorkItem>());
         foreach (var node in rights.Desks.Where(_ => rights.Map.FirstMonth is not null))
         {
             var waiting = await database.Query<FundEntry>(
                 $"select * from fund_entry where state in ('Pending', 'InTransit') and {Concerns(rights, node.Id)} limit {Paging.Max}",
                 cancellation
             );
-            matters.AddRange(
+            items.AddRange(
                 waiting
                     .Where(it => it.WaitsFor(rights))
-                    .Select(it => new Matter(MatterKind.Funds, node.Id, null, it.At, it.SentAt?.AddDays(TransitDays)))
+                    .Select(it => new WorkItem(WorkItemKind.Funds, node.Id, null, it.At, it.SentAt?.AddDays(TransitDays)))
             );
             var year = Today.Year - 1;
             if (
@@ -375,9 +375,9 @@ public sealed class FundQueries(
                     is { } closedAt
             )
             {
-                matters.Add(
-                    new Matter(
-                        MatterKind.FundReport,
+                items.Add(
+                    new WorkItem(
+                        WorkItemKind.FundReport,
                         node.Id,
                         null,
                         closedAt,
@@ -387,7 +387,7 @@ public sealed class FundQueries(
             }
         }
 
-        return matters.Distinct();
+        return items.Distinct();
     }
 
     internal Task<FundEntry?> Entry(string? id) =>

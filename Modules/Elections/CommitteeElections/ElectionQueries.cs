@@ -63,7 +63,7 @@ public sealed class ElectionQueries(
     HubCalendar calendar,
     TimeProvider clock,
     ISelectedCandidates selected
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     private const int MaxNames = 100;
 
@@ -155,12 +155,12 @@ public sealed class ElectionQueries(
         );
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var matters = new List<Matter>();
+        var items = new List<WorkItem>();
         foreach (
             var election in await store.Where(
-                $"stage in ('Proposed', 'Elected') and node in ({DeskScope.Near(DeskScope.NodesOf(officer))}) order by since limit {Paging.Max}"
+                $"stage in ('Proposed', 'Elected') and node in ({OfficerScope.Near(OfficerScope.NodesOf(officer))}) order by since limit {Paging.Max}"
             )
         )
         {
@@ -169,12 +169,12 @@ public sealed class ElectionQueries(
                 && ElectionRules.ValidateAbove(unit, election) is null
             )
             {
-                var kind = election.Stage == ElectionStage.Proposed ? MatterKind.Candidates : MatterKind.Elected;
-                matters.Add(new Matter(kind, election.Id, unit.Node.Name, election.Since, null));
+                var kind = election.Stage == ElectionStage.Proposed ? WorkItemKind.Candidates : WorkItemKind.Elected;
+                items.Add(new WorkItem(kind, election.Id, unit.Node.Name, election.Since, null));
             }
         }
 
-        return matters;
+        return items;
     }
 
     internal Task<int> FullMembers(NodeRow node) =>

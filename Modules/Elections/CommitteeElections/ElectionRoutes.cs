@@ -12,12 +12,12 @@ namespace Modules.Elections;
 [OpenToUnconfirmed]
 public sealed class ElectionRoutes : IRoutes
 {
-    private static readonly MatterKind[] FromBelow =
+    private static readonly WorkItemKind[] FromBelow =
     [
-        MatterKind.Candidates,
-        MatterKind.Elected,
-        MatterKind.Admission,
-        MatterKind.Exclusion,
+        WorkItemKind.Candidates,
+        WorkItemKind.Elected,
+        WorkItemKind.Admission,
+        WorkItemKind.Exclusion,
     ];
 
     public void Map(IEndpointRouteBuilder api)
@@ -92,16 +92,16 @@ public sealed class ElectionRoutes : IRoutes
     /// <summary>
     /// The consents, admissions and results that wait for the caller as the level above, oldest first.
     /// </summary>
-    private static async Task<Answer<Matter[]>> Waiting(
+    private static async Task<Answer<WorkItem[]>> Waiting(
         Acting acting,
-        IEnumerable<IDesk> desks,
+        IEnumerable<IWorklistSource> desks,
         PartSwitches parts,
         TimeProvider clock,
         CancellationToken cancellation
     )
     {
         var waiting = await Task.WhenAll(
-            desks.Where((await parts.Read(cancellation)).Runs).Select(desk => desk.Waits(acting, clock.Now(), cancellation))
+            desks.Where((await parts.Read(cancellation)).Runs).Select(desk => desk.GetWorkItems(acting, clock.Now(), cancellation))
         );
         return waiting
             .SelectMany(static it => it)

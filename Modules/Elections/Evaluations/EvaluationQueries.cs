@@ -103,7 +103,7 @@ public sealed class EvaluationQueries(
     NamesakeHints namesakes,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     public async Task<EvaluationsView?> List(Actor actor, string node)
     {
@@ -209,7 +209,7 @@ public sealed class EvaluationQueries(
     /// <summary>
     /// Grades to set and disputes to answer. One that nobody on the committee may decide waits for the level above.
     /// </summary>
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         string[] own =
         [
@@ -222,7 +222,7 @@ public sealed class EvaluationQueries(
             from node n join evaluation e on e.node = n.id join evaluation_grade g on g.evaluation = e.id
             where n.dissolved_at is null and g.member <> {Flow.Grade.Barred(officer)} and (e.stage = 'Grading'
                 or (g.dispute is not null and g.answered_at is null))
-                and (n.id in {own} or (n.id in ({DeskScope.Near(DeskScope.NodesOf(officer))}) and (g.reason is null
+                and (n.id in {own} or (n.id in ({OfficerScope.Near(OfficerScope.NodesOf(officer))}) and (g.reason is null
                     or g.dispute is not null) and not exists (
                     select 1 from office o where o.node = n.id and o.member <> g.member and o.role in {committee}
                         and o.ended_at is null)))
@@ -230,7 +230,7 @@ public sealed class EvaluationQueries(
             """,
             cancellation
         );
-        return waiting.Select(static it => new Matter(MatterKind.Evaluation, it.Id, it.Name, it.Since, null));
+        return waiting.Select(static it => new WorkItem(WorkItemKind.Evaluation, it.Id, it.Name, it.Since, null));
     }
 
     /// <summary>Null for a stranger. A member who has left the branch can still read and dispute their grade.</summary>

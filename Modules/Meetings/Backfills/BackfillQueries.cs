@@ -164,19 +164,19 @@ public sealed class BackfillQueries(
         CancellationToken cancellation
     )
     {
-        var nodes = DeskScope.NodesOf(officer);
+        var nodes = OfficerScope.NodesOf(officer);
         if (nodes.Length == 0)
         {
             return [];
         }
 
         var waiting = await database.Query<BatchRow>(
-            $"{Select} where b.state = 'Waiting' and b.node in ({DeskScope.Near(nodes)}) order by b.at limit {Paging.Max}",
+            $"{Select} where b.state = 'Waiting' and b.node in ({OfficerScope.Near(nodes)}) order by b.at limit {Paging.Max}",
             cancellation
         );
         return waiting.Select(static it => new OpenRequest(
             it.Approval,
-            new Matter(MatterKind.Backfill, it.Id, it.NodeName, it.At, null)
+            new WorkItem(WorkItemKind.Backfill, it.Id, it.NodeName, it.At, null)
         ));
     }
 

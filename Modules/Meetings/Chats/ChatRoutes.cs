@@ -26,9 +26,9 @@ public sealed class ChatRoutes : IRoutes
             .Shows(Shown.Speech);
         api.MapLazyGet(
                 "/chats/matters",
-                async Task<Answer<ChatMattersView>> (Acting acting, ChatQueries chats, CancellationToken cancellation) =>
-                    new ChatMattersView(
-                        Array.ConvertAll(await chats.Above(acting, cancellation: cancellation), ChatMatterView.Of)
+                async Task<Answer<ChatWorkItemsView>> (Acting acting, ChatQueries chats, CancellationToken cancellation) =>
+                    new ChatWorkItemsView(
+                        Array.ConvertAll(await chats.Above(acting, cancellation: cancellation), ChatWorkItemView.Of)
                     )
             )
             .Shows(Shown.Speech);
@@ -182,9 +182,9 @@ public sealed record ChatFilesView(ChatFile[] Files, long Bytes, long Most);
 public sealed record ChatFlagsView(FlaggedMessage[] Flags);
 
 /// <summary>Messages of chats below that the officer decides about; nothing else of those chats is told.</summary>
-public sealed record ChatMattersView(ChatMatterView[] Matters);
+public sealed record ChatWorkItemsView(ChatWorkItemView[] Matters);
 
-public sealed record ChatMatterView(
+public sealed record ChatWorkItemView(
     string Chat,
     string NodeName,
     long Seq,
@@ -201,7 +201,7 @@ public sealed record ChatMatterView(
     /// <summary>Its author has removed it since. It is shown as it was reported.</summary>
     public bool? IsRemoved { get; init; }
 
-    public static ChatMatterView Of(ChatMatter it) =>
+    public static ChatWorkItemView Of(ChatWorkItem it) =>
         new(
             it.Chat,
             it.NodeName,

@@ -38,7 +38,7 @@ public sealed class AgendaProposals(
     PlanQueries plans,
     PlanService service,
     IGrainFactory grains
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     public Task<Refusal?> Propose(Actor actor, GatheringSummary meeting, ProposeItem request) =>
         commands.Run(actor.Member, request.RequestId, $"propose {meeting.Charter.Id}", async now =>
@@ -115,12 +115,12 @@ public sealed class AgendaProposals(
     public Task<IReadOnlyList<AgendaProposal>> Answered(string member, DateTimeOffset since) =>
         Read($"p.member = {member} and p.decided_at > {since}");
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         string[] paths = [.. officer.Offices.Select(static office => office.Path)];
         Sql own = $"select id from gathering where node_path in {paths} and state <> 'Cancelled'";
         var open = await Read($"p.state = 'Open' and p.gathering in ({own})");
-        var matters = new List<Matter>();
+        var items = new List<WorkItem>();
         foreach (var proposal in open.DistinctBy(static it => it.Gathering))
         {
             if (
@@ -128,16 +128,16 @@ public sealed class AgendaProposals(
                 && PlanRules.MayArrange(charter, officer)
             )
             {
-                matters.Add(
-                    new Matter(MatterKind.Proposal, charter.Id, charter.Topic, proposal.At, charter.OpensAt)
+                items.Add(
+                    new WorkItem(WorkItemKind.Proposal, charter.Id, charter.Topic, proposal.At, charter.OpensAt)
                     {
-                        Name = new MatterName(proposal.Name, proposal.Member, proposal.Title),
+                        Name = new WorkItemName(proposal.Name, proposal.Member, proposal.Title),
                     }
                 );
             }
         }
 
-        return matters;
+        return items;
     }
 
     private Task<Refusal?> Decline(Actor actor, AgendaProposal proposal, DecideProposal request) =>

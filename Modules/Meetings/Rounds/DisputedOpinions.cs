@@ -7,9 +7,9 @@ using Platform.Storage.Queries;
 namespace Modules.Meetings;
 
 /// <summary>A disputed hiding waits for the gathering's other officers and for the level above.</summary>
-public sealed class DisputedOpinions(HubDatabase database) : IFeature, IDesk
+public sealed class DisputedOpinions(HubDatabase database) : IFeature, IWorklistSource
 {
-    public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var gatherings = await database.Query<Row>(
             $"""
@@ -18,14 +18,14 @@ public sealed class DisputedOpinions(HubDatabase database) : IFeature, IDesk
             where o.dispute is not null and o.upheld_why is null and o.hidden_by <> {Flow.OpinionDispute.Barred(
                 officer
             )}
-                and g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AuthorizeOfficer))})
+                and g.node in ({OfficerScope.Near(OfficerScope.NodesOf(officer, Rights.AuthorizeOfficer))})
             group by g.id, g.type, g.topic, g.node_path, g.summoner order by since, g.id limit {Paging.Max}
             """,
             cancellation
         );
         return gatherings
             .Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer))
-            .Select(static it => new Matter(MatterKind.Opinion, it.Id, it.Topic, it.Since, Due: null)
+            .Select(static it => new WorkItem(WorkItemKind.Opinion, it.Id, it.Topic, it.Since, Due: null)
             {
                 To = $"{PromiseNotices.PathOf(it.Id)}?hidden",
             });

@@ -6,18 +6,18 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>What past rounds need from their officers: a new owner for a promise, or an amendment of a signed order.</summary>
-public sealed class RoundFollowUps(HubDatabase database, MinutesService minutes, SignedOrders orders) : IFeature, IDesk
+public sealed class RoundFollowUps(HubDatabase database, MinutesService minutes, SignedOrders orders) : IFeature, IWorklistSource
 {
-    public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        if (DeskScope.NodesOf(officer, Rights.AuthorizeOfficer) is not [_, ..] nodes)
+        if (OfficerScope.NodesOf(officer, Rights.AuthorizeOfficer) is not [_, ..] nodes)
         {
             return [];
         }
 
         // Once a meeting's log is erased, its replies cannot be changed and its order cannot be worked out.
         // With `|| ''`, the few open promises and unranked opinions are read first, and not every meeting.
-        Sql isNear = $"g.voided = 0 and g.log_erased_at is null and g.node || '' in ({DeskScope.Answered(nodes)})";
+        Sql isNear = $"g.voided = 0 and g.log_erased_at is null and g.node || '' in ({OfficerScope.Answered(nodes)})";
         var rows = await database.Query<Row>(
             $"""
             select g.id, g.type, g.topic, g.node_path as path, g.summoner, 'PromiseOwner' as kind
@@ -30,21 +30,21 @@ public sealed class RoundFollowUps(HubDatabase database, MinutesService minutes,
             """,
             cancellation
         );
-        var matters = new List<Matter>();
+        var items = new List<WorkItem>();
         foreach (var row in rows.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer)))
         {
-            var matter = new Matter(row.Kind, row.Id, row.Topic, Since: null, Due: null);
-            if (row.Kind == MatterKind.PromiseOwner)
+            var item = new WorkItem(row.Kind, row.Id, row.Topic, Since: null, Due: null);
+            if (row.Kind == WorkItemKind.PromiseOwner)
             {
-                matters.Add(matter with { To = PromiseNotices.PathOf(row.Id) });
+                items.Add(item with { To = PromiseNotices.PathOf(row.Id) });
             }
             else if (await minutes.NewestSigned(row.Id) is { } signed && await orders.IsWrong(row.Id, signed))
             {
-                matters.Add(matter with { To = $"/minutes/{row.Id}" });
+                items.Add(item with { To = $"/minutes/{row.Id}" });
             }
         }
 
-        return matters;
+        return items;
     }
 
     [method: ExplicitConstructor]
@@ -54,6 +54,6 @@ public sealed class RoundFollowUps(HubDatabase database, MinutesService minutes,
         string Topic,
         string Path,
         string Summoner,
-        MatterKind Kind
+        WorkItemKind Kind
     );
 }

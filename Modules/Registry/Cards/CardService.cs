@@ -304,7 +304,7 @@ public sealed class CardService(
             .Where(static card => card.State == CardState.Requested)
             .Select(static card => new OpenRequest(
                 ApprovalOf(card),
-                new Matter(MatterKind.Card, card.Id, card.MemberName, card.AskedAt, null)
+                new WorkItem(WorkItemKind.Card, card.Id, card.MemberName, card.AskedAt, null)
             ));
 
     /// <summary>Month by month from the card's beginning to its end or to now, the latest first.</summary>

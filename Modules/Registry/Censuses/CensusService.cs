@@ -122,7 +122,7 @@ public sealed class CensusService(
     IOrganisationStore organisation,
     IGrainFactory grains,
     TimeProvider clock
-) : IFeature, IDesk, IDisposable
+) : IFeature, IWorklistSource, IDisposable
 {
     public const int MaxApply = 200;
     internal const string Kind = "census";
@@ -388,7 +388,7 @@ public sealed class CensusService(
         ];
 
     /// <summary>A census of the officer's node or of one above it asks the node's members too.</summary>
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         string[] line =
         [
@@ -405,8 +405,8 @@ public sealed class CensusService(
                 """,
                 cancellation
             )
-        ).Select(static it => new Matter(
-            MatterKind.Census,
+        ).Select(static it => new WorkItem(
+            WorkItemKind.Census,
             it.Id,
             it.Title,
             it.OpenedAt.Moment(),

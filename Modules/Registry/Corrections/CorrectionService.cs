@@ -23,7 +23,7 @@ public sealed class CorrectionService(
     HubCalendar calendar,
     IEnumerable<ICorrectable> figures,
     WorkingDays workingDays
-) : IFeature, IJob, IDesk, IDeskDeadlines
+) : IFeature, IJob, IWorklistSource, IWorklistDeadlines
 {
     internal const int MaxReason = 500;
     internal const string Notice = "correction";
@@ -93,7 +93,7 @@ public sealed class CorrectionService(
                     );
             });
 
-    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+    Task IWorklistDeadlines.Recount(WorkingDays calendar) =>
         new StoredDeadline($"correction", $"due_at", $"filed_at", $"state = 'Open'").Recount(
             database,
             calendar,
@@ -187,7 +187,7 @@ public sealed class CorrectionService(
             );
             string[] barred = [.. before.Select(static it => it.Barred), .. deciders.Keys, .. enteredBy];
             var decidedIn = deciders
-                .Values.SelectMany(static it => DeskScope.NodesOf(it))
+                .Values.SelectMany(static it => OfficerScope.NodesOf(it))
                 .Intersect(NodePaths.Upwards(actor.Path))
                 .MinBy(it => Array.IndexOf(NodePaths.Upwards(actor.Path), it));
             var desk = before.Count > 0 ? await Above(decidedIn ?? actor.Node) : null;
@@ -458,21 +458,21 @@ public sealed class CorrectionService(
             );
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         (
             await Query(
                 $"""
                 where c.state = 'Open'
                     and coalesce(d.id,
-                    m.node) in ({DeskScope.Near(DeskScope.NodesOf(officer))})
+                    m.node) in ({OfficerScope.Near(OfficerScope.NodesOf(officer))})
                 order by c.due_at, c.id limit {Paging.Max}
                 """,
                 cancellation
             )
         )
             .Where(one => Validate(officer, one).LeavesOpen())
-            .Select(static one => new Matter(
-                MatterKind.Correction,
+            .Select(static one => new WorkItem(
+                WorkItemKind.Correction,
                 one.Id,
                 null,
                 one.FiledAt.Moment(),
@@ -484,7 +484,7 @@ public sealed class CorrectionService(
                     one.Field == CorrectionField.Phone ? "phone"
                     : one.About.Length > 0 ? "dispute"
                     : null,
-                Name = new MatterName(
+                Name = new WorkItemName(
                     one.Member ?? "",
                     one.MemberId,
                     one.Field == CorrectionField.Phone ? one.Wanted : null

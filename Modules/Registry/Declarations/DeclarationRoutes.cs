@@ -99,14 +99,14 @@ public sealed class DeclarationRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (DeskScope.PathsOf(acting) is not { Length: > 0 } paths)
+        if (OfficerScope.PathsOf(acting) is not { Length: > 0 } paths)
         {
             return RightRefusals.PersonnelOnly;
         }
 
         showing.LookAt([acting.Actor.Node]);
 
-        var lines = await DeskScope.Read(paths, path => declarations.Waiting(path, cancellation));
+        var lines = await OfficerScope.Read(paths, path => declarations.Waiting(path, cancellation));
         return new DeclarationListView([
             .. lines.OrderBy(static line => line.At).ThenBy(static line => line.Id, StringComparer.Ordinal),
         ]);

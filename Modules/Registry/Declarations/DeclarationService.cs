@@ -117,7 +117,7 @@ public sealed class DeclarationService(
     IOptions<TransferOptions> steps,
     WorkingDays workingDays,
     TimeProvider clock
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     /// <summary>Declarations without a session that may wait at one desk: a flood fills no more than this.</summary>
     private const int MaxWaiting = 2_000;
@@ -290,9 +290,9 @@ public sealed class DeclarationService(
             ),
         ];
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var lines = await Waiting(DeskScope.Near(DeskScope.NodesOf(officer)), cancellation);
+        var lines = await Waiting(OfficerScope.Near(OfficerScope.NodesOf(officer)), cancellation);
         var desks =
             lines.Count == 0
                 ? []
@@ -302,8 +302,8 @@ public sealed class DeclarationService(
                         cancellation
                     )
                 ).ToDictionary();
-        return lines.Select(line => new Matter(
-            MatterKind.Declaration,
+        return lines.Select(line => new WorkItem(
+            WorkItemKind.Declaration,
             line.Id,
             null,
             line.At.Moment(),
@@ -311,7 +311,7 @@ public sealed class DeclarationService(
         )
         {
             At = desks.GetValueOrDefault(line.Id),
-            Name = new MatterName(line.Name, null),
+            Name = new WorkItemName(line.Name, null),
         });
     }
 

@@ -109,7 +109,7 @@ public sealed class AdmissionReviews(
         CancellationToken cancellation
     )
     {
-        if (DeskScope.NodesOf(officer) is not [_, ..] nodes)
+        if (OfficerScope.NodesOf(officer) is not [_, ..] nodes)
         {
             return [];
         }
@@ -124,7 +124,7 @@ public sealed class AdmissionReviews(
             $"""
             select m.id, m.name, n.kind, n.path, d.since from node n cross join member m
             left join development d on d.member = m.id and d.stage = m.category
-            where n.id in ({DeskScope.Near(nodes)}) and m.node = n.id and m.category = 'Candidate'
+            where n.id in ({OfficerScope.Near(nodes)}) and m.node = n.id and m.category = 'Candidate'
                 and not exists (select 1 from admission_review r where r.member = m.id and r.reviewed_on is not null)
             order by d.since, m.id limit {Paging.Max}
             """,
@@ -135,15 +135,15 @@ public sealed class AdmissionReviews(
             {
                 Officer = actor => DataRights.AuthorizeStanding(actor, it.Kind, it.Path),
             },
-            new Matter(
-                MatterKind.Review,
+            new WorkItem(
+                WorkItemKind.Review,
                 it.Member,
                 null,
                 it.Since is { } day ? calendar.At(day, TimeOnly.MinValue) : null,
                 null
             )
             {
-                Name = new MatterName(it.Name, it.Member),
+                Name = new WorkItemName(it.Name, it.Member),
             }
         ));
     }

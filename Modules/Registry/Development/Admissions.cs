@@ -57,7 +57,7 @@ public sealed class Admissions(
     OfficeService offices,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDesk, IFlowDeciders
+) : IFeature, IWorklistSource, IFlowDeciders
 {
     /// <summary>发展党员工作细则 (2014) gives three months, and six in a special case.</summary>
     public const int MonthsToApprove = 3;
@@ -137,18 +137,18 @@ public sealed class Admissions(
         );
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var matters = new List<Matter>();
+        var items = new List<WorkItem>();
         foreach (
             var office in officer
                 .Offices.Where(office => Rights.AuthorizePersonnel(officer, office.Path) is null)
                 .DistinctBy(static office => office.Node)
         )
         {
-            matters.AddRange(
-                (await WaitingFor(office.Node, office.Path, calendar.DateOf(now))).Select(one => new Matter(
-                    MatterKind.Admission,
+            items.AddRange(
+                (await WaitingFor(office.Node, office.Path, calendar.DateOf(now))).Select(one => new WorkItem(
+                    WorkItemKind.Admission,
                     one.Member,
                     one.NodeName,
                     one.At,
@@ -157,7 +157,7 @@ public sealed class Admissions(
             );
         }
 
-        return matters;
+        return items;
     }
 
     /// <summary>

@@ -53,11 +53,11 @@ public sealed class AwaitedPeople(
     {
         var now = clock.Now();
         var due = new Dictionary<string, DateOnly?>();
-        foreach (var desk in new IDesk[] { reviews, admissions })
+        foreach (var desk in new IWorklistSource[] { reviews, admissions })
         {
-            foreach (var matter in await desk.Waits(officer, now, default))
+            foreach (var item in await desk.GetWorkItems(officer, now, default))
             {
-                due[matter.Id] = matter.Due is { } last ? calendar.DateOf(last) : null;
+                due[item.Id] = item.Due is { } last ? calendar.DateOf(last) : null;
             }
         }
 

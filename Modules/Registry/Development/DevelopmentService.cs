@@ -171,7 +171,7 @@ public sealed class DevelopmentService(
     Admissions admissions,
     MeetingPolicies policies,
     HubCalendar calendar
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     /// <summary>People whom one board shows.</summary>
     public const int MaxBoard = 500;
@@ -365,7 +365,7 @@ public sealed class DevelopmentService(
         );
 
     // A cross join begins with those who are due, not with everybody in the subtree.
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         (
             await database.Query<DueRow>(
                 $"""
@@ -373,15 +373,15 @@ public sealed class DevelopmentService(
                 where m.id = d.member and m.category = d.stage
                     and d.due <= {calendar.DateOf(now).AddDays(DaysAhead)} and m.id <> {officer.Member}
                     and not {AwaitsApproval(calendar.DateOf(now))}
-                    and m.node in ({DeskScope.Near(DeskScope.NodesOf(officer))})
+                    and m.node in ({OfficerScope.Near(OfficerScope.NodesOf(officer))})
                 order by d.due, d.member limit {MaxBoard}
                 """,
                 cancellation
             )
         )
             .Concat(await ImportedProbations(officer, now, cancellation))
-            .Select(row => new Matter(
-                MatterKind.Development,
+            .Select(row => new WorkItem(
+                WorkItemKind.Development,
                 row.Member,
                 null,
                 null,
@@ -396,7 +396,7 @@ public sealed class DevelopmentService(
                     Category.Activist => "activist",
                     _ => "candidate",
                 },
-                Name = new MatterName(row.Name, row.Member),
+                Name = new WorkItemName(row.Name, row.Member),
             });
 
     /// <summary>
@@ -444,7 +444,7 @@ public sealed class DevelopmentService(
                 select m.id as member, coalesce(m.confirmed_on, m.joined_on) as due, m.node, m.name, m.category,
                     case when m.confirmed_on is null then 0 else 1 end as is_stated
                 from member m
-                where m.node in ({DeskScope.Near(DeskScope.NodesOf(officer))}) and m.category = 'Probationary'
+                where m.node in ({OfficerScope.Near(OfficerScope.NodesOf(officer))}) and m.category = 'Probationary'
                     and (m.confirmed_on <= {calendar.DateOf(now).AddDays(DaysAhead)}
                         or (m.confirmed_on is null and m.joined_on <= {calendar.DateOf(now).AddDays(DaysAhead).AddYears(
                     -1

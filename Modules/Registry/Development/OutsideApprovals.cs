@@ -35,7 +35,7 @@ public sealed class OutsideApprovals(
 {
     /// <summary>Null unless it is a 党委 whose own files the reader keeps.</summary>
     public async Task<AuthorityView?> Authority(Actor actor, string node) =>
-        DeskScope.NodesOf(actor).Contains(node) && await organisation.Node(node, default) is { Kind: NodeKind.Committee }
+        OfficerScope.NodesOf(actor).Contains(node) && await organisation.Node(node, default) is { Kind: NodeKind.Committee }
             ? new AuthorityView(
                 await database.First<bool?>($"select approves from admission_authority where node = {node}")
             )

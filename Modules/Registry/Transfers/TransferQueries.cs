@@ -20,7 +20,7 @@ public sealed record OutreachLine(DateTimeOffset At, OutreachWay Way, string Not
 /// <summary>What is read of transfers, for decisions, lists and pages.</summary>
 public sealed class TransferQueries(HubDatabase database, IOrganisationStore organisation, TimeProvider clock)
     : IFeature,
-        IDesk
+        IWorklistSource
 {
     public Task<Transfer?> Find(string id, CancellationToken cancellation = default) =>
         database.First<Transfer>(Select($"where t.id = {id}"), cancellation);
@@ -68,9 +68,9 @@ public sealed class TransferQueries(HubDatabase database, IOrganisationStore org
             )
         );
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await Waiting(officer, TransferRights.NodesOf(officer), cancellation)).Select(static it => new Matter(
-            MatterKind.Transfer,
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        (await Waiting(officer, TransferRights.NodesOf(officer), cancellation)).Select(static it => new WorkItem(
+            WorkItemKind.Transfer,
             it.Id,
             it.Member is null ? it.SourceName : it.MemberName,
             it.Since,

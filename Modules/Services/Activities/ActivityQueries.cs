@@ -91,7 +91,7 @@ public sealed class ActivityQueries(
     ActivityAmendments waysBack,
     Amendments amendments,
     TimeProvider clock
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     private const int LineShown = 5;
     private static readonly TimeSpan New = TimeSpan.FromDays(180);
@@ -217,7 +217,7 @@ public sealed class ActivityQueries(
             and state = 'Active' and registered_at > {now - New}
             """;
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var units = Hosts.UnitsOf(officer);
         Sql unmarked = $"""
@@ -249,7 +249,7 @@ public sealed class ActivityQueries(
             """,
             cancellation
         );
-        return rows.Select(static it => new Matter(MatterKind.Activity, it.Id, it.Title, it.At, it.Due)
+        return rows.Select(static it => new WorkItem(WorkItemKind.Activity, it.Id, it.Title, it.At, it.Due)
         {
             Variant = it.Variant,
             To = $"/activities/all/{it.Id}",

@@ -61,7 +61,7 @@ public sealed record ProjectView(
 
 /// <summary>Projects are shown to everybody in the organisation that offers them.</summary>
 [PartOf(OptionalPart.Activities)]
-public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments amendments) : IFeature, IDesk
+public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments amendments) : IFeature, IWorklistSource
 {
     public async Task<ProjectsView> List(Actor actor) =>
         new(
@@ -165,7 +165,7 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
         && await database.First<string>($"select media from project_picture where media = {picture} and project = {id}")
             is not null;
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         Hosts.UnitsOf(officer) is not { Length: > 0 } units
             ? []
             : (
@@ -174,7 +174,7 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
                     (p.state in ('Asked', 'Overdue') and p.unit in {units}) or (p.state = 'Overdue' and (p.node in {units} or u.parent in {units}))
                     """
                 )
-            ).Select(it => new Matter(MatterKind.Project, it.Id, it.Title, null, it.DueAt)
+            ).Select(it => new WorkItem(WorkItemKind.Project, it.Id, it.Title, null, it.DueAt)
             {
                 Variant = it.IsHeldBy(officer) ? "report" : "decide",
                 To = $"/activities/projects/{it.Id}",

@@ -13,7 +13,7 @@ public sealed record Pool(string Service, string ServiceName, string AgencyName,
 [PartOf(OptionalPart.Services)]
 public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock)
     : IFeature,
-        IDesk
+        IWorklistSource
 {
     /// <summary>Different people within <see cref="Days"/> calendar days, today included.</summary>
     public const int From = 5;
@@ -47,11 +47,11 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
                     .NotifyWorklist(pool.Node)
         );
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         AgencyDirectory.KeptBy(officer) is []
             ? []
-            : (await Of(officer, cancellation)).Select(static it => new Matter(
-                MatterKind.Pool,
+            : (await Of(officer, cancellation)).Select(static it => new WorkItem(
+                WorkItemKind.Pool,
                 it.Service,
                 it.AgencyName,
                 null,

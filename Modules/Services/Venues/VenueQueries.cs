@@ -186,7 +186,7 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
             : (await Bookings($"b.held_until is not null and b.held_until > {now} and v.node in {units}")).Select(
                 static it => new OpenRequest(
                     it.Approval,
-                    new Matter(MatterKind.Venue, it.Id, it.VenueName, it.At, it.HeldUntil)
+                    new WorkItem(WorkItemKind.Venue, it.Id, it.VenueName, it.At, it.HeldUntil)
                     {
                         To = $"/activities/venues/{it.Venue}",
                     }

@@ -161,17 +161,17 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
             ? []
             : (await Read(WaitsAt(officer))).Select(static it => new OpenRequest(
                 Stints.ApprovalOf(it),
-                new Matter(MatterKind.Stint, it.Id, null, it.ReportedAt, null)
+                new WorkItem(WorkItemKind.Stint, it.Id, null, it.ReportedAt, null)
                 {
                     To = "/org/volunteering",
-                    Name = new MatterName(it.Name, it.Member),
+                    Name = new WorkItemName(it.Name, it.Member),
                 }
             ));
 
     private static Sql Desk => Flow.Stint.DeskOf($"s.host", $"s.member");
 
     private static Sql WaitsAt(Actor officer) =>
-        $"s.state = 'Reported' and s.host in ({DeskScope.Near(Hosts.UnitsOf(officer))}) and {Desk} in {Hosts.UnitsOf(officer)}";
+        $"s.state = 'Reported' and s.host in ({OfficerScope.Near(Hosts.UnitsOf(officer))}) and {Desk} in {Hosts.UnitsOf(officer)}";
 
     internal async Task<Stint?> One(string id) => await Read($"s.id = {id}") is [var stint] ? stint : null;
 

@@ -11,7 +11,7 @@ namespace Modules.Study;
 /// with the rules of a room.
 /// </summary>
 [PartOf(OptionalPart.Study)]
-public sealed class Topics(CommandRunner commands, HubDatabase database, WorkingDays days) : IFeature, IDesk, INodeEnds
+public sealed class Topics(CommandRunner commands, HubDatabase database, WorkingDays days) : IFeature, IWorklistSource, INodeEnds
 {
     private const int MaxDaily = 5;
 
@@ -98,9 +98,9 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
             ? new ThreadDoor(officer) { Path = path }
             : null;
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var own = DeskScope.NodesOf(officer, Rights.AuthorizeOfficer);
+        var own = OfficerScope.NodesOf(officer, Rights.AuthorizeOfficer);
         // A late appeal waits for the level above alone.
         Sql isTurn =
             $"(a.escalated = 0 or exists (select 1 from forum_topic x join node n on n.id = x.node where x.id = a.gathering and (n.parent in {own} or not (n.id in {own}))))";
@@ -111,13 +111,13 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
                     $"""
                     select t.id, t.title, w.at, case when exists (select 1 from appeal a where a.gathering = t.id
                         and a.restored is null and a.escalated = 1) then null else t.node end as node
-                    from ({GatheringDesk.Judged(officer, isTurn)}) w
-                    join forum_topic t on t.id = w.gathering where t.node in ({DeskScope.Near(own)})
+                    from ({GatheringWorklist.Judged(officer, isTurn)}) w
+                    join forum_topic t on t.id = w.gathering where t.node in ({OfficerScope.Near(own)})
                     order by w.at, t.id limit {Paging.Max}
                     """,
                     cancellation
                 )
-            ).Select(it => new Matter(MatterKind.Flags, it.Id, it.Title, it.At, days.EndOf(it.At, LateAppeals.Days))
+            ).Select(it => new WorkItem(WorkItemKind.Flags, it.Id, it.Title, it.At, days.EndOf(it.At, LateAppeals.Days))
             {
                 At = it.Node,
                 To = $"/services/forum/{it.Id}",

@@ -9,7 +9,7 @@ namespace Modules.Study;
 [PartOf(OptionalPart.Study)]
 public sealed class LessonQueries(HubDatabase database, Readership readers, ChatQueries chats)
     : IFeature,
-        IDesk,
+        IWorklistSource,
         IPlayableLessons
 {
     private const int Few = 5;
@@ -139,9 +139,9 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
         return [.. shares.DistinctBy(static share => share.Lesson).Take(Few)];
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await ForOfficer(officer, waiting: true, null, cancellation)).Items.Select(static it => new Matter(
-            MatterKind.Lesson,
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        (await ForOfficer(officer, waiting: true, null, cancellation)).Items.Select(static it => new WorkItem(
+            WorkItemKind.Lesson,
             it.Id,
             it.Title,
             it.At,

@@ -34,7 +34,7 @@ public sealed record OnPlatform(string? RequestId, ContentPlatform? Platform);
 [PartOf(OptionalPart.Study)]
 public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, StudyService study, IPlatformPort port)
     : IFeature,
-        IDesk
+        IWorklistSource
 {
     public async Task<PlatformsView?> Of(Actor actor, string id, CancellationToken cancellation = default) =>
         await study.Open(actor, id, cancellation) is not { } item
@@ -74,7 +74,7 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
                 );
         });
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         string[] own =
         [
@@ -92,7 +92,7 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
                     """,
                     cancellation
                 )
-            ).Select(static it => new Matter(MatterKind.Platform, it.Id, it.Title, it.Since, null));
+            ).Select(static it => new WorkItem(WorkItemKind.Platform, it.Id, it.Title, it.Since, null));
     }
 
     /// <summary>Committed with every correction and withdrawal, so that no restart can lose one.</summary>

@@ -10,7 +10,7 @@ namespace Modules.Study;
 
 /// <summary>Reads the threads below items and those of the forum, for who may read them.</summary>
 [PartOf(OptionalPart.Study)]
-public sealed class Reflections(HubDatabase database, ThreadAccessRules access) : IFeature, IDesk
+public sealed class Reflections(HubDatabase database, ThreadAccessRules access) : IFeature, IWorklistSource
 {
     private const int MaxRoots = 20;
 
@@ -125,7 +125,7 @@ public sealed class Reflections(HubDatabase database, ThreadAccessRules access) 
         return gone.All(fate => door.Officer && fate == Gone.Hidden.ToString());
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         string[] own =
         [
@@ -139,7 +139,7 @@ public sealed class Reflections(HubDatabase database, ThreadAccessRules access) 
             : (
                 await database.Query<(string Id, string Title, DateTimeOffset At)>(
                     $"""
-                    select i.id, t.title, w.at from ({GatheringDesk.Judged(officer)}) w
+                    select i.id, t.title, w.at from ({GatheringWorklist.Judged(officer)}) w
                     join study_item i on i.id = w.gathering join study_text t on t.item = i.id and t.version = i.version
                         join node n on n.id = i.node
                     where i.withdrawn_at is null and (i.node in {own} or n.parent in {own})
@@ -147,7 +147,7 @@ public sealed class Reflections(HubDatabase database, ThreadAccessRules access) 
                     """,
                     cancellation
                 )
-            ).Select(static it => new Matter(MatterKind.Flags, it.Id, it.Title, it.At, null));
+            ).Select(static it => new WorkItem(WorkItemKind.Flags, it.Id, it.Title, it.At, null));
     }
 
     /// <summary>The first page of a long thread is read once for all who open it before it grows.</summary>

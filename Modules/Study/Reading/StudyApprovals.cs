@@ -51,16 +51,16 @@ public sealed class StudyApprovals(StudyService study) : IFeature, IApprovals
 
         return requests;
 
-        static Matter LineOf(WorkingItem item) =>
+        static WorkItem LineOf(WorkingItem item) =>
             new(
-                MatterKind.Study,
+                WorkItemKind.Study,
                 item.Id,
                 item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body),
                 item.UrgentAt ?? item.EditedAt,
                 item.UrgentAt + StudyRules.SignWithin ?? item.DueAt
             )
             {
-                Name = item.MemberName is { Length: > 0 } author ? new MatterName(author, item.Member) : null,
+                Name = item.MemberName is { Length: > 0 } author ? new WorkItemName(author, item.Member) : null,
             };
     }
 }

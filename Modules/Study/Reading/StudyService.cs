@@ -114,7 +114,7 @@ public sealed class StudyService(
     Shelves shelves,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, INodeEnds, IDeskDeadlines
+) : IFeature, INodeEnds, IWorklistDeadlines
 {
     internal const string Notice = "study";
     private const int MaxStudios = 50;
@@ -516,7 +516,7 @@ public sealed class StudyService(
         database.Query<WorkingItem>(Select(which), cancellation);
 
     // Only until the first edit is it known when an article was sent in.
-    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+    Task IWorklistDeadlines.Recount(WorkingDays calendar) =>
         new StoredDeadline($"study_item", $"due_at", $"edited_at", $"stage = 'Review' and revision = 1").Recount(
             database,
             calendar,

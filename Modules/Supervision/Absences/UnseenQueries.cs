@@ -74,7 +74,7 @@ public sealed record MissedGathering(string Id, string Topic, DateTimeOffset At)
 /// <summary>
 /// Reads who was not seen and who was absent last time. The desk shows no names, because a look at them is on record.
 /// </summary>
-public sealed class UnseenQueries(HubDatabase database) : IFeature, IDesk
+public sealed class UnseenQueries(HubDatabase database) : IFeature, IWorklistSource
 {
     /// <summary>So long the absentees of a gathering are brought to mind, unless there is another one.</summary>
     private static readonly TimeSpan Recent = TimeSpan.FromDays(7);
@@ -140,7 +140,7 @@ public sealed class UnseenQueries(HubDatabase database) : IFeature, IDesk
             """
         );
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         string[] nodes =
         [
@@ -150,22 +150,22 @@ public sealed class UnseenQueries(HubDatabase database) : IFeature, IDesk
             ? []
             : (await Read($"u.node in {nodes} and u.member <> {officer.Member}", now, RoomLimits.RosterPage))
                 .Where(static it => !it.IsQuiet)
-                .Select(static it => new Matter(MatterKind.Unseen, it.Member, null, it.LineAt, null)
+                .Select(static it => new WorkItem(WorkItemKind.Unseen, it.Member, null, it.LineAt, null)
                 {
                     Variant =
                         it.Answer == UnseenAnswer.ContactMe ? "asks"
                         : it.IsCase ? "case"
                         : null,
                     To = $"/org/unseen/{it.Node}",
-                    Name = new MatterName(it.Name, it.Member),
+                    Name = new WorkItemName(it.Name, it.Member),
                 })
                 .Concat(
                     (await Absent(nodes, now))
                         .Where(it => it.Member != officer.Member)
-                        .Select(static it => new Matter(MatterKind.Absent, it.Member, null, it.At, null)
+                        .Select(static it => new WorkItem(WorkItemKind.Absent, it.Member, null, it.At, null)
                         {
                             To = $"/org/unseen/{it.Node}",
-                            Name = new MatterName(it.Name, it.Member),
+                            Name = new WorkItemName(it.Name, it.Member),
                         })
                 );
     }

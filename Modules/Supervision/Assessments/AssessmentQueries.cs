@@ -85,7 +85,7 @@ public sealed class AssessmentQueries(
     Amendments amendments,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     private const int ConfirmDays = 45;
 
@@ -169,24 +169,24 @@ public sealed class AssessmentQueries(
         return new SectorView(
             period.Id,
             clock.Now(),
-            IsOpen(period) && DeskScope.NodesOf(actor).Contains(sector),
+            IsOpen(period) && OfficerScope.NodesOf(actor).Contains(sector),
             named.Count,
             [.. scores]
         );
     }
 
     /// <summary>The last half-year to confirm, and the audits that lower scores propose.</summary>
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var last = schemes.Running.Previous;
-        var matters = new List<Matter>();
-        foreach (var office in DeskScope.NodesOf(officer))
+        var items = new List<WorkItem>();
+        foreach (var office in OfficerScope.NodesOf(officer))
         {
             var rows = await database.Query<(string Id, string Name, long? ConfirmedAt)>(
                 $"""
                 select n.id, n.name, a.confirmed_at from node n left join assessment a on a.node = n.id
                     and a.period = {last.Id}
-                where n.id in ({DeskScope.Near([office])}) and n.id <> {office} and {Oversight.IsAssessed}
+                where n.id in ({OfficerScope.Near([office])}) and n.id <> {office} and {Oversight.IsAssessed}
                     and n.created_at <= {last.Begins(calendar)}
                     and (a.node is null or a.proposes_audit = 1)
                 order by n.name, n.id
@@ -195,9 +195,9 @@ public sealed class AssessmentQueries(
             );
             if (rows.Any(static it => it.ConfirmedAt is null))
             {
-                matters.Add(
-                    new Matter(
-                        MatterKind.Assessment,
+                items.Add(
+                    new WorkItem(
+                        WorkItemKind.Assessment,
                         office,
                         (await oversight.Node(office))?.Name,
                         last.Ends(calendar),
@@ -206,10 +206,10 @@ public sealed class AssessmentQueries(
                 );
             }
 
-            matters.AddRange(
+            items.AddRange(
                 rows.Where(static it => it.ConfirmedAt is not null)
-                    .Select(static it => new Matter(
-                        MatterKind.AuditProposal,
+                    .Select(static it => new WorkItem(
+                        WorkItemKind.AuditProposal,
                         it.Id,
                         it.Name,
                         it.ConfirmedAt!.Value.Moment(),
@@ -218,7 +218,7 @@ public sealed class AssessmentQueries(
             );
         }
 
-        return matters;
+        return items;
     }
 
     /// <summary>Judgements are taken while the half-year runs, and in the one after it.</summary>
@@ -239,7 +239,7 @@ public sealed class AssessmentQueries(
                         (select count(*) from finding f where f.node = n.id and f.closed_at is null) as open_findings
                     from node n left join assessment a on a.node = n.id and a.period = {period.Id}
                         left join member m on m.id = a.confirmed_by
-                    where n.id in ({DeskScope.Near([node])}) and {Oversight.IsAssessed} order by n.name, n.id
+                    where n.id in ({OfficerScope.Near([node])}) and {Oversight.IsAssessed} order by n.name, n.id
                     """,
                     cancellation
                 )

@@ -166,7 +166,7 @@ public sealed class AssessmentService(
     private async Task<Refusal?> AuthorizeJudge(Actor actor, NodeRow node, string sector, Scheme scheme) =>
         (
             sector != Schemes.Territorial
-                ? DeskScope.NodesOf(actor).Contains(sector)
+                ? OfficerScope.NodesOf(actor).Contains(sector)
                 && (await queries.Named(sector, scheme)).Any(it => it.Id == node.Id)
                     ? null
                     : Rulebook.NotFound

@@ -90,7 +90,7 @@ public sealed class BranchAuditQueries(
     WorkingDays workingDays,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     private const int NoticeDays = 3;
     private const int ApartMonths = 12;
@@ -113,7 +113,7 @@ public sealed class BranchAuditQueries(
     {
         var place = node is null ? null : await oversight.Open(actor, node);
         Sql own =
-            $"(a.auditor = {actor.Member} or a.node in ({DeskScope.Near(DeskScope.NodesOf(actor, Oversight.AuthorizeReads))}))";
+            $"(a.auditor = {actor.Member} or a.node in ({OfficerScope.Near(OfficerScope.NodesOf(actor, Oversight.AuthorizeReads))}))";
         return node is not null && place is null
             ? null
             : await database.Query<BranchAudit>(
@@ -289,13 +289,13 @@ public sealed class BranchAuditQueries(
     internal static bool IsAbove(AuditSides sides) =>
         sides.HasFlag(AuditSides.Above) && !sides.HasFlag(AuditSides.Inside);
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var audits = (
             await database.Query<BranchAudit>(
                 $"""
                 select * from ({Select(
-                    $"(a.auditor = {officer.Member} or a.node in ({DeskScope.Near(DeskScope.NodesOf(officer))}))"
+                    $"(a.auditor = {officer.Member} or a.node in ({OfficerScope.Near(OfficerScope.NodesOf(officer))}))"
                 )}) audits
                 where open_findings > 0 or (reported_at is null and cancelled_at is null)
                     order by day limit {Paging.Max}
@@ -307,8 +307,8 @@ public sealed class BranchAuditQueries(
             audits.Count == 0 ? [] : await Findings($"audit in {audits.Keys.ToArray()} and closed_at is null", now);
         return audits
             .Values.Where(it => it.IsRunning && IsAuditor(SidesOf(officer, it)) && IsOfficer(officer))
-            .Select(it => new Matter(
-                MatterKind.BranchAudit,
+            .Select(it => new WorkItem(
+                WorkItemKind.BranchAudit,
                 it.Id,
                 it.NodeName,
                 null,
@@ -320,8 +320,8 @@ public sealed class BranchAuditQueries(
                         IsTurnOf(officer, audits[it.Audit], it, now)
                         && (it is not { State: FindingState.Doing, DisputedAt: null } || it.DueAt <= now + Ahead)
                     )
-                    .Select(it => new Matter(
-                        MatterKind.Finding,
+                    .Select(it => new WorkItem(
+                        WorkItemKind.Finding,
                         it.Audit,
                         audits[it.Audit].NodeName,
                         it.DisputedAt ?? it.Since,
@@ -370,7 +370,7 @@ public sealed class BranchAuditQueries(
     /// <summary>The officers <c>m</c> below the highest post from which the actor decides about the node.</summary>
     private static Sql Officers(Actor actor, NodeRow node)
     {
-        var path = DeskScope.PathsOf(actor).First(it => node.Path.StartsWith(it, StringComparison.Ordinal));
+        var path = OfficerScope.PathsOf(actor).First(it => node.Path.StartsWith(it, StringComparison.Ordinal));
         string[] roles = [.. Oversight.CommitteeRoles, nameof(Role.Instructor)];
         return $"""
             from node p join office o on o.node = p.id join member m on m.id = o.member

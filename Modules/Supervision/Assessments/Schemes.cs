@@ -134,7 +134,7 @@ public sealed class Schemes(
 
     private static Refusal? Validate(Actor actor, NodeRow? office) =>
         office is null ? Rights.AuthorizePolicy(actor)
-        : DeskScope.NodesOf(actor).Contains(office.Id) ? null
+        : OfficerScope.NodesOf(actor).Contains(office.Id) ? null
         : RightRefusals.PersonnelOnly;
 
     private async Task<Refusal?> ValidateNamed(string sector, string[] named) =>

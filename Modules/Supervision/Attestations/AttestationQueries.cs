@@ -17,7 +17,7 @@ public sealed class AttestationQueries(
     EffectiveCoverage coverage,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     internal static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
@@ -86,9 +86,9 @@ public sealed class AttestationQueries(
         );
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var matters = new List<Matter>();
+        var items = new List<WorkItem>();
         foreach (
             var ofNode in (
                 await Where(
@@ -99,18 +99,18 @@ public sealed class AttestationQueries(
         )
         {
             var secretaries = await parties.Secretaries(ofNode.Key, now);
-            matters.AddRange(
+            items.AddRange(
                 ofNode
                     .Where(it =>
                         it.Holds
                         && secretaries.Contains(officer.Member)
                         && it.Missing(secretaries).Contains(AttestationParty.Secretary)
                     )
-                    .Select(static it => new Matter(MatterKind.Attestation, it.Id, it.EnterpriseName, it.At, null))
+                    .Select(static it => new WorkItem(WorkItemKind.Attestation, it.Id, it.EnterpriseName, it.At, null))
             );
         }
 
-        return matters;
+        return items;
     }
 
     /// <summary>What waits or is valid first, then the latest.</summary>

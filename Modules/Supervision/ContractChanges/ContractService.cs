@@ -16,7 +16,7 @@ public sealed class ContractService(
     Parties parties,
     Amendments amendments,
     WorkingDays workingDays
-) : IFeature, IDesk, INodeEnds, IDeskDeadlines
+) : IFeature, IWorklistSource, INodeEnds, IWorklistDeadlines
 {
     /// <summary>Unanswered filings of one sender.</summary>
     private const int MaxOpen = 5;
@@ -157,7 +157,7 @@ public sealed class ContractService(
             ).Select(static it => it.Filing),
         ];
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         (
             await parties.NearestFor(
                 officer,
@@ -165,12 +165,12 @@ public sealed class ContractService(
                 static it => (it.Path, it.Member),
                 now
             )
-        ).Select(static it => new Matter(MatterKind.Contract, it.Id, it.NodeName, it.At, it.DueAt));
+        ).Select(static it => new WorkItem(WorkItemKind.Contract, it.Id, it.NodeName, it.At, it.DueAt));
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
         changes.May($"update contract_filing set node = {into} where node = {node}");
 
-    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+    Task IWorklistDeadlines.Recount(WorkingDays calendar) =>
         new StoredDeadline($"contract_filing", $"due_at", $"at", $"state = 'Open'").Recount(
             database,
             calendar,

@@ -36,7 +36,7 @@ public sealed class AttestationRoutes : IRoutes
                 Acting acting,
                 AttestationQueries attestations
             ) =>
-                DeskScope.PathsOf(acting).Length == 0
+                OfficerScope.PathsOf(acting).Length == 0
                     ? RightRefusals.PersonnelOnly
                     : await attestations.Of(acting, enterprise, skip ?? 0)
         );

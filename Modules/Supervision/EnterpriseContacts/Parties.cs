@@ -15,7 +15,7 @@ public sealed class Parties(OfficeService offices, Responsible responsible) : IF
 
     /// <summary>For a node <c>n</c>: the officer keeps its files.</summary>
     internal static Sql Kept(Actor actor) =>
-        DeskScope
+        OfficerScope
             .PathsOf(actor)
             .Aggregate((Sql)$"1 = 0", static (others, path) =>
                 $"{others} or (n.path >= {path} and n.path < {Paths.End(path)})"

@@ -47,7 +47,7 @@ public sealed class TieQueries(
     DistrictTotals districts,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IFigures, IDesk, ITallies
+) : IFeature, IFigures, IWorklistSource, ITallies
 {
     /// <summary>Visits that are still owed stand on the desk in the last days of their period.</summary>
     private const int VisitsShownDays = 30;
@@ -219,26 +219,26 @@ public sealed class TieQueries(
             cancellation
         );
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var round = await Round(officer.Path, cancellation);
         var ends = round.Ends(calendar);
         var owed = ends > now.AddDays(VisitsShownDays) ? [] : await OfMember(officer.Member, cancellation);
         var offered = await OfferedTo(officer, cancellation);
-        var kept = await Orphans($"t.node in ({DeskScope.Near(DeskScope.NodesOf(officer))})", cancellation);
+        var kept = await Orphans($"t.node in ({OfficerScope.Near(OfficerScope.NodesOf(officer))})", cancellation);
         return
         [
             .. owed.Where(it => !(it.OwnVisit >= round.First))
-                .Select(it => new Matter(MatterKind.Visit, it.Enterprise, it.EnterpriseName, null, ends)),
-            .. offered.Select(static it => new Matter(
-                MatterKind.Offered,
+                .Select(it => new WorkItem(WorkItemKind.Visit, it.Enterprise, it.EnterpriseName, null, ends)),
+            .. offered.Select(static it => new WorkItem(
+                WorkItemKind.Offered,
                 it.Tie.Id,
                 it.Tie.EnterpriseName,
                 it.Tie.PostEndedAt,
                 null
             )),
             .. kept.ExceptBy(offered.Select(static it => it.Tie.Id), static it => it.Id)
-                .Select(static it => new Matter(MatterKind.Handover, it.Id, it.EnterpriseName, it.PostEndedAt, null)),
+                .Select(static it => new WorkItem(WorkItemKind.Handover, it.Id, it.EnterpriseName, it.PostEndedAt, null)),
         ];
     }
 

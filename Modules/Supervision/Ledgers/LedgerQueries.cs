@@ -17,7 +17,7 @@ public sealed class LedgerQueries(
     GatheringQueries gatherings,
     MinutesService minutes,
     Backfills backfills,
-    DuesDesk dues,
+    DuesOverviews dues,
     ResultService results,
     DistrictTotals districts,
     BranchAuditQueries audits,

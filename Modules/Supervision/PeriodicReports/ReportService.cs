@@ -15,7 +15,7 @@ public sealed class ReportService(
     Catalogue catalogue,
     Amendments amendments,
     TimeProvider clock
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     public async Task<ReportView?> Read(Actor actor, string id, string branch)
     {
@@ -168,9 +168,9 @@ public sealed class ReportService(
                     .Then(note.By(actor, request.Reason, now));
         });
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var own = DeskScope.NodesOf(officer);
+        var own = OfficerScope.NodesOf(officer);
         var waiting =
             own.Length == 0
                 ? []
@@ -186,7 +186,7 @@ public sealed class ReportService(
                     select f.id, r.node, f.title, f.due_at, case when {ReportBook.Asks} then 1 else 0 end,
                         case when r.node in ({Responsible.Nodes(officer, now)}) then 1 else 0 end
                     from report r join report_form f on f.id = r.form
-                    where r.sent_at is null and f.shown_at <= {now} and r.node in ({DeskScope.Answered(own)})
+                    where r.sent_at is null and f.shown_at <= {now} and r.node in ({OfficerScope.Answered(own)})
                     order by f.due_at, r.node limit {Paging.Max}
                     """,
                     cancellation
@@ -194,7 +194,7 @@ public sealed class ReportService(
         // What sends itself is nobody's fault in the moments after its deadline.
         return waiting
             .Where(it => it.Asks || it.Due > now)
-            .Select(static it => new Matter(MatterKind.Form, $"{it.Form}/{it.Node}", it.Title, null, it.Due)
+            .Select(static it => new WorkItem(WorkItemKind.Form, $"{it.Form}/{it.Node}", it.Title, null, it.Due)
             {
                 Theirs = !it.Acts,
                 Variant = it.Asks ? "asks" : null,
@@ -253,6 +253,6 @@ public sealed class ReportService(
 
     private async Task<bool> Speaks(Actor actor, string branch) =>
         await database.First<int>(
-            $"select count(*) from node where id = {branch} and id in ({DeskScope.Answered(DeskScope.NodesOf(actor))})"
+            $"select count(*) from node where id = {branch} and id in ({OfficerScope.Answered(OfficerScope.NodesOf(actor))})"
         ) > 0;
 }

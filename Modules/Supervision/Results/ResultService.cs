@@ -72,7 +72,7 @@ public sealed class ResultService(
     IOrganisationStore organisation,
     HubCalendar calendar,
     WorkingDays workingDays
-) : IFeature, IDesk, INodeEnds, IDeskDeadlines
+) : IFeature, IWorklistSource, INodeEnds, IWorklistDeadlines
 {
     public const string Notice = "result";
     internal const int ConfirmDays = 5;
@@ -181,7 +181,7 @@ public sealed class ResultService(
         Read(
             node.EndedAt is null
                 ? (Sql)
-                    $"r.node in ({DeskScope.Answered([node.Id])}) and (r.node = {node.Id} or (r.state = {ResultState.Waiting} and {Decides(actor)}))"
+                    $"r.node in ({OfficerScope.Answered([node.Id])}) and (r.node = {node.Id} or (r.state = {ResultState.Waiting} and {Decides(actor)}))"
                 : (Sql)$"{IsOf(node.Id)} and r.state <> {ResultState.Waiting}",
             offset
         );
@@ -219,8 +219,8 @@ public sealed class ResultService(
                 )
             );
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        DeskScope.NodesOf(officer) is []
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        OfficerScope.NodesOf(officer) is []
             ? []
             : (
                 await database.Query<(
@@ -239,7 +239,7 @@ public sealed class ResultService(
                     """,
                     cancellation
                 )
-            ).Select(static it => new Matter(MatterKind.Result, it.Id, it.Title, it.At, it.Due)
+            ).Select(static it => new WorkItem(WorkItemKind.Result, it.Id, it.Title, it.At, it.Due)
             {
                 Theirs = !it.Acts,
                 To = $"/org/results?node={it.Node}",
@@ -253,14 +253,14 @@ public sealed class ResultService(
             $"update result set node = coalesce((select parent from node where id = {node}), node) where node = {node} and state = {ResultState.Waiting}"
         );
 
-    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+    Task IWorklistDeadlines.Recount(WorkingDays calendar) =>
         new StoredDeadline($"result", $"due_at", $"at", $"state = 'Waiting'").Recount(database, calendar, ConfirmDays);
 
     private static Sql IsOf(string node) => $"(r.node = {node} or r.merged_from = {node})";
 
     /// <summary>The secretary or a deputy; the level above where there is neither.</summary>
     private static Sql Decides(Actor actor) =>
-        $"r.node in ({DeskScope.Answered([.. actor.Offices.Where(static it => it.Role is Role.Secretary or Role.Deputy).Select(static it => it.Node).Intersect(DeskScope.NodesOf(actor))])})";
+        $"r.node in ({OfficerScope.Answered([.. actor.Offices.Where(static it => it.Role is Role.Secretary or Role.Deputy).Select(static it => it.Node).Intersect(OfficerScope.NodesOf(actor))])})";
 
     private static Sql EnteredByOrNaming(string member) =>
         $"r.id in (select id from result where entered_by = {member} union select result from result_person where member = {member})";

@@ -52,12 +52,12 @@ public sealed class FileTerms(HubDatabase database, TimeProvider clock) : IFeatu
     /// </summary>
     public async Task<FileTerm[]> List(Actor actor, string name, int from, CancellationToken cancellation)
     {
-        var below = DeskScope
+        var below = OfficerScope
             .PathsOf(actor)
             .Aggregate((Sql)$"1 = 0", static (any, path) =>
                 $"{any} or (n.path >= {path} and n.path < {Paths.End(path)})"
             );
-        Sql near = $"o.node in ({DeskScope.Near(DeskScope.NodesOf(actor))})";
+        Sql near = $"o.node in ({OfficerScope.Near(OfficerScope.NodesOf(actor))})";
         var since = clock.Now().AddYears(-2);
         return
         [

@@ -16,7 +16,7 @@ public sealed class SecretaryFileService(
     WorkingDays workingDays,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDesk, IDeskDeadlines
+) : IFeature, IWorklistSource, IWorklistDeadlines
 {
     internal const int AnswerDays = 5;
 
@@ -119,9 +119,9 @@ public sealed class SecretaryFileService(
         };
 
     /// <summary>Goals to agree or mark, objections to answer, and in December the reader's own debrief.</summary>
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var (near, today) = (DeskScope.Near(DeskScope.NodesOf(officer)), calendar.DateOf(now));
+        var (near, today) = (OfficerScope.Near(OfficerScope.NodesOf(officer)), calendar.DateOf(now));
         Sql unmarked =
             $"select id from goal where mark is null and node in ({near}) union select id from goal where member = {officer.Member} and mark is null";
         var open = await goals.Where($"g.id in ({unmarked})");
@@ -138,7 +138,7 @@ public sealed class SecretaryFileService(
                 it.Member == officer.Member || it.IsUnder(officer)
             ),
         ];
-        var matters = new List<Matter>();
+        var items = new List<WorkItem>();
         foreach (var goal in open)
         {
             if (
@@ -146,7 +146,7 @@ public sealed class SecretaryFileService(
                 && goals.Validate(officer, goal, term, goal.AgreedBy is null ? GoalStep.Agree : GoalStep.Mark) is null
             )
             {
-                matters.Add(
+                items.Add(
                     goal.AgreedBy is null
                         ? Line(term, goal.Year, "agree", goal.At, null)
                         : Line(term, goal.Year, "mark", null, FirstOf(goal.Year + 1, 1))
@@ -161,7 +161,7 @@ public sealed class SecretaryFileService(
                 && ApprovalOf(term, await EnteredBy(it)).Admits(officer)
             )
             {
-                matters.Add(Line(term, it.Year, "objection", it.At, it.DueAt));
+                items.Add(Line(term, it.Year, "objection", it.At, it.DueAt));
             }
         }
 
@@ -180,7 +180,7 @@ public sealed class SecretaryFileService(
             ) == 0
         )
         {
-            matters.Add(Line(own, today.Year, "debrief", null, FirstOf(today.Year + 1, 1)));
+            items.Add(Line(own, today.Year, "debrief", null, FirstOf(today.Year + 1, 1)));
         }
 
         if (
@@ -190,23 +190,23 @@ public sealed class SecretaryFileService(
             && (await goals.Where($"g.member = {own.Member} and g.year = {today.Year}")).Count == 0
         )
         {
-            matters.Add(Line(own, today.Year, "propose", null, FirstOf(today.Year, 2)));
+            items.Add(Line(own, today.Year, "propose", null, FirstOf(today.Year, 2)));
         }
 
-        return matters.DistinctBy(static it => (it.Id, it.Variant));
+        return items.DistinctBy(static it => (it.Id, it.Variant));
     }
 
     // The title names the organisation, because a look at the person's file is put on record.
 
-    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+    Task IWorklistDeadlines.Recount(WorkingDays calendar) =>
         new StoredDeadline($"file_objection", $"due_at", $"at", $"answered_at is null").Recount(
             database,
             calendar,
             AnswerDays
         );
 
-    private static Matter Line(FileTerm term, int year, string variant, DateTimeOffset? since, DateTimeOffset? due) =>
-        new(MatterKind.SecretaryFile, $"{term.Member}/{year}/{variant}", term.NodeName, since, due)
+    private static WorkItem Line(FileTerm term, int year, string variant, DateTimeOffset? since, DateTimeOffset? due) =>
+        new(WorkItemKind.SecretaryFile, $"{term.Member}/{year}/{variant}", term.NodeName, since, due)
         {
             Variant = variant,
             To = $"/org/files/{term.Member}?year={year}",

@@ -33,7 +33,7 @@ public sealed class Candidates(
         commands.Run(actor.Member, request.RequestId, $"recommend {id} {request.Member}", async now =>
         {
             var member = request.Member is null ? null : await organisation.Actor(request.Member, default);
-            return DeskScope.NodesOf(actor).Length == 0 ? RightRefusals.PersonnelOnly
+            return OfficerScope.NodesOf(actor).Length == 0 ? RightRefusals.PersonnelOnly
                 : request.Member is not null && (member is null || Rights.AuthorizePersonnel(actor, member.Path) is not null)
                     ? Rulebook.NotFound
                 : Approval.Bars(actor, request.Member) ? SelectionRefusals.Self

@@ -14,7 +14,7 @@ public sealed class SelectionQueries(
     SelectionReopening reopening,
     Amendments amendments,
     TimeProvider clock
-) : IFeature, IDesk, IDeskDeadlines, ISelectedCandidates
+) : IFeature, IWorklistSource, IWorklistDeadlines, ISelectedCandidates
 {
     private static Sql Examined =>
         $"exists (select 1 from selection_score c where c.application = a.id and c.part = 'Second')";
@@ -145,7 +145,7 @@ public sealed class SelectionQueries(
             """
         );
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         Sql others =
             $"({Parties.Kept(officer)}) and not exists (select 1 from selection_application own where own.selection = s.id and own.member = {officer.Member})";
@@ -173,18 +173,18 @@ public sealed class SelectionQueries(
         return
         [
             .. (await parties.NearestFor(officer, running, static it => (it.Path, null), now)).Select(
-                static it => new Matter(MatterKind.Selection, it.Id, it.Title, it.EndedAt ?? it.ClosesAt, null)
+                static it => new WorkItem(WorkItemKind.Selection, it.Id, it.Title, it.EndedAt ?? it.ClosesAt, null)
                 {
                     Variant = it.State == SelectionState.Chosen ? "chosen" : null,
                 }
             ),
             .. (await parties.NearestFor(officer, disputes, static it => (it.Path, it.GivenBy), now)).Select(
-                static it => new Matter(MatterKind.ScoreDispute, it.Id, it.Title, it.At, it.DueAt)
+                static it => new WorkItem(WorkItemKind.ScoreDispute, it.Id, it.Title, it.At, it.DueAt)
             ),
         ];
     }
 
-    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+    Task IWorklistDeadlines.Recount(WorkingDays calendar) =>
         new StoredDeadline($"selection_dispute", $"due_at", $"at", $"answered_at is null")
         {
             Key = $"application || part",

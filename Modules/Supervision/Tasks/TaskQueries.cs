@@ -12,7 +12,7 @@ public sealed class TaskQueries(
     Amendments amendments,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     public const int SoonDays = 7;
 
@@ -24,7 +24,7 @@ public sealed class TaskQueries(
     /// </summary>
     public Task<IReadOnlyList<TaskBook>> List(Actor actor, int from, CancellationToken cancellation = default)
     {
-        var (near, posts) = (DeskScope.Near(DeskScope.NodesOf(actor, Oversight.AuthorizeReads)), PostsOf(actor));
+        var (near, posts) = (OfficerScope.Near(OfficerScope.NodesOf(actor, Oversight.AuthorizeReads)), PostsOf(actor));
         return database.Query<TaskBook>(
             $"""
             {Books} where b.node in ({near}) or b.id in (
@@ -166,9 +166,9 @@ public sealed class TaskQueries(
     /// <summary>
     /// The reader's own measures that are new, returned or due soon, accounts to accept, and what is overdue with others.
     /// </summary>
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var near = DeskScope.Near(DeskScope.NodesOf(officer));
+        var near = OfficerScope.Near(OfficerScope.NodesOf(officer));
         Sql told =
             $"select measure from task_reminder where member = {officer.Member} and kind = {TaskReminder.Above} and at > {now.AddDays(-ShownAboveDays)}";
         Sql waiting = $"""
@@ -201,19 +201,19 @@ public sealed class TaskQueries(
             .Where(static it => it.Second.Share < TaskProgress.Whole)
             .Select(static it => it.First.Matter!);
 
-        Matter? MatterOf(Measure it) =>
+        WorkItem? MatterOf(Measure it) =>
             it.State == MeasureState.HandedIn
                 ? TaskRules.Validate(officer, it, MeasureStep.Accept, held).LeavesOpen()
-                    ? new Matter(MatterKind.Task, it.Book, it.Title, it.HandedInAt, null) { Variant = "account" }
+                    ? new WorkItem(WorkItemKind.Task, it.Book, it.Title, it.HandedInAt, null) { Variant = "account" }
                     : null
                 : held.Holds(officer, it.Path, it.Role)
-                    ? new Matter(MatterKind.Task, it.Book, it.Title, null, DueOf(it))
+                    ? new WorkItem(WorkItemKind.Task, it.Book, it.Title, null, DueOf(it))
                     : DueOf(it) <= now
                     && (
                         held.Holds(officer, it.BookPath, it.BookRole)
                         || (above.Contains(it.Id) && Oversight.Reads(officer, it.Path))
                     )
-                        ? new Matter(MatterKind.Task, it.Book, it.Title, null, DueOf(it))
+                        ? new WorkItem(WorkItemKind.Task, it.Book, it.Title, null, DueOf(it))
                         {
                             Variant = "theirs",
                             Theirs = true,

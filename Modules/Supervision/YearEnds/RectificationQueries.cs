@@ -50,7 +50,7 @@ public sealed class RectificationQueries(
     YearEndAccess access,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     public Task<Rectification[]> Of(OpenYear year) => Where($"r.node = {year.Node.Id} and r.year = {year.Year}");
 
@@ -60,9 +60,9 @@ public sealed class RectificationQueries(
     public async Task<NamedPerson[]> People(string node) =>
         await archive.Answering(node) is { } branch ? await access.PartyMembers(branch.Id, clock.Now()) : [];
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var kept = await DeskScope.Read<Rectification>(DeskScope.NodesOf(officer), async node =>
+        var kept = await OfficerScope.Read<Rectification>(OfficerScope.NodesOf(officer), async node =>
             await Where($"r.node in ({TreeAsItWas.WithPredecessors(node)}) and r.state = 'Open'")
         );
         var own = await Where($"r.member = {officer.Member} and r.state = 'Open'");
@@ -70,8 +70,8 @@ public sealed class RectificationQueries(
             .Concat(own.Where(static it => !it.HasLeft).Select(it => MatterOf(it, "/me/year-end")))
             .DistinctBy(static it => it.Id);
 
-        Matter MatterOf(Rectification it, string page) =>
-            new(MatterKind.Rectification, it.Id, it.Problem, null, calendar.At(it.Due, new TimeOnly(23, 59, 59)))
+        WorkItem MatterOf(Rectification it, string page) =>
+            new(WorkItemKind.Rectification, it.Id, it.Problem, null, calendar.At(it.Due, new TimeOnly(23, 59, 59)))
             {
                 Theirs = it.Member != officer.Member && !it.HasLeft,
                 Variant = it.HasLeft ? "left" : null,

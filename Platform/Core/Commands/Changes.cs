@@ -103,7 +103,7 @@ public sealed class Changes
     /// <summary>Tells the node's officers and the level above that a line of their desk is new or finished.</summary>
     public Changes NotifyWorklist(string node)
     {
-        _notices.Add(grains => grains.Known<IDeskGrain>(IDeskGrain.Key).Changed(node).Ignore());
+        _notices.Add(grains => grains.Known<IWorklistGrain>(IWorklistGrain.Key).Changed(node).Ignore());
         return this;
     }
 

@@ -20,7 +20,7 @@ public enum WayOn
 
 /// <summary>Who decides a flow: the nearest holders of these posts, other than the asker.</summary>
 /// <param name="Line">Their line in 待办. Null where they work in a room or a page of their own.</param>
-public sealed record FlowRule(MatterKind? Line, Role[] Posts)
+public sealed record FlowRule(WorkItemKind? Line, Role[] Posts)
 {
     /// <summary>The search begins above the organisation. The root stands in for the level above it.</summary>
     public bool IsForLevelAbove { get; init; }
@@ -39,46 +39,46 @@ public static class Flows
     public static FlowRule Rule(this Flow flow) =>
         flow switch
         {
-            Flow.Review => Above(MatterKind.Review, Keepers),
-            Flow.Admission => Above(MatterKind.Admission, Keepers),
-            Flow.Correction => new(MatterKind.Correction, Keepers),
-            Flow.StandingCorrection => Above(MatterKind.Correction, Keepers),
-            Flow.RosterChange => Above(MatterKind.Roster, Keepers),
-            Flow.Backfill => Above(MatterKind.Backfill, Keepers),
-            Flow.Exclusion => Above(MatterKind.Exclusion, Keepers),
-            Flow.Transfer => new(MatterKind.Transfer, Keepers),
-            Flow.Card => new(MatterKind.Card, Keepers),
-            Flow.Declaration => new(MatterKind.Declaration, Keepers),
-            Flow.Identity => new(MatterKind.Identity, [.. Leaders, Role.Finance]) { IfNobody = WayOn.Operator },
+            Flow.Review => Above(WorkItemKind.Review, Keepers),
+            Flow.Admission => Above(WorkItemKind.Admission, Keepers),
+            Flow.Correction => new(WorkItemKind.Correction, Keepers),
+            Flow.StandingCorrection => Above(WorkItemKind.Correction, Keepers),
+            Flow.RosterChange => Above(WorkItemKind.Roster, Keepers),
+            Flow.Backfill => Above(WorkItemKind.Backfill, Keepers),
+            Flow.Exclusion => Above(WorkItemKind.Exclusion, Keepers),
+            Flow.Transfer => new(WorkItemKind.Transfer, Keepers),
+            Flow.Card => new(WorkItemKind.Card, Keepers),
+            Flow.Declaration => new(WorkItemKind.Declaration, Keepers),
+            Flow.Identity => new(WorkItemKind.Identity, [.. Leaders, Role.Finance]) { IfNobody = WayOn.Operator },
             Flow.VirtualJoin => new(Line: null, [Role.Secretary, Role.GroupLeader]) { IfNobody = WayOn.Appoint },
-            Flow.Proposal => new(MatterKind.Proposal, Rights.ModeratorRoles),
+            Flow.Proposal => new(WorkItemKind.Proposal, Rights.ModeratorRoles),
             Flow.Question => new(Line: null, Rights.ModeratorRoles),
-            Flow.MessageAppeal => new(MatterKind.Flags, Rights.ModeratorRoles),
-            Flow.OpinionDispute => new(MatterKind.Opinion, Rights.ModeratorRoles),
+            Flow.MessageAppeal => new(WorkItemKind.Flags, Rights.ModeratorRoles),
+            Flow.OpinionDispute => new(WorkItemKind.Opinion, Rights.ModeratorRoles),
             Flow.Voiding => Above(line: null, Keepers),
-            Flow.Consultation => new(MatterKind.Consultation, Rights.DeskRoles) { IfNobody = WayOn.Hotline },
-            Flow.Suggestion or Flow.Mediation => new(MatterKind.Case, Rights.DeskRoles) { IfNobody = WayOn.Hotline },
-            Flow.Appeal => Above(MatterKind.Case, Rights.DeskRoles) with { IfNobody = WayOn.Hotline },
-            Flow.Lesson => Above(MatterKind.Lesson, Publishers),
-            Flow.Article => new(MatterKind.Study, Publishers),
-            Flow.DuesRequest => new(MatterKind.Dues, Leaders),
-            Flow.FundEntry => new(MatterKind.Funds, [.. Leaders, Role.Finance]),
-            Flow.Stint => new(MatterKind.Stint, Organisers),
-            Flow.Venue => new(MatterKind.Venue, Organisers),
-            Flow.Task => new(MatterKind.Task, Keepers),
-            Flow.Result => new(MatterKind.Result, Leaders),
-            Flow.Goal or Flow.FileObjection => Above(MatterKind.SecretaryFile, Keepers),
-            Flow.Contract => Above(MatterKind.Contract, Keepers),
-            Flow.Candidates => Above(MatterKind.Candidates, Keepers),
-            Flow.Elected => Above(MatterKind.Elected, Keepers),
-            Flow.Grade => new(MatterKind.Evaluation, Rights.CommitteeRoles),
-            Flow.Activity => new(MatterKind.Activity, Organisers) { IfNobody = WayOn.Appoint },
-            Flow.Finding => Above(MatterKind.Finding, Keepers),
-            Flow.Claim => new(MatterKind.Claim, Keepers),
-            Flow.ChatAppeal => Above(MatterKind.Chat, Rights.ModeratorRoles),
-            Flow.Attestation => new(MatterKind.Attestation, Leaders),
-            Flow.Selection => Above(MatterKind.Selection, Keepers),
-            Flow.ScoreDispute => Above(MatterKind.ScoreDispute, Keepers),
+            Flow.Consultation => new(WorkItemKind.Consultation, Rights.DeskRoles) { IfNobody = WayOn.Hotline },
+            Flow.Suggestion or Flow.Mediation => new(WorkItemKind.Case, Rights.DeskRoles) { IfNobody = WayOn.Hotline },
+            Flow.Appeal => Above(WorkItemKind.Case, Rights.DeskRoles) with { IfNobody = WayOn.Hotline },
+            Flow.Lesson => Above(WorkItemKind.Lesson, Publishers),
+            Flow.Article => new(WorkItemKind.Study, Publishers),
+            Flow.DuesRequest => new(WorkItemKind.Dues, Leaders),
+            Flow.FundEntry => new(WorkItemKind.Funds, [.. Leaders, Role.Finance]),
+            Flow.Stint => new(WorkItemKind.Stint, Organisers),
+            Flow.Venue => new(WorkItemKind.Venue, Organisers),
+            Flow.Task => new(WorkItemKind.Task, Keepers),
+            Flow.Result => new(WorkItemKind.Result, Leaders),
+            Flow.Goal or Flow.FileObjection => Above(WorkItemKind.SecretaryFile, Keepers),
+            Flow.Contract => Above(WorkItemKind.Contract, Keepers),
+            Flow.Candidates => Above(WorkItemKind.Candidates, Keepers),
+            Flow.Elected => Above(WorkItemKind.Elected, Keepers),
+            Flow.Grade => new(WorkItemKind.Evaluation, Rights.CommitteeRoles),
+            Flow.Activity => new(WorkItemKind.Activity, Organisers) { IfNobody = WayOn.Appoint },
+            Flow.Finding => Above(WorkItemKind.Finding, Keepers),
+            Flow.Claim => new(WorkItemKind.Claim, Keepers),
+            Flow.ChatAppeal => Above(WorkItemKind.Chat, Rights.ModeratorRoles),
+            Flow.Attestation => new(WorkItemKind.Attestation, Leaders),
+            Flow.Selection => Above(WorkItemKind.Selection, Keepers),
+            Flow.ScoreDispute => Above(WorkItemKind.ScoreDispute, Keepers),
             _ => throw new ArgumentOutOfRangeException(nameof(flow)),
         };
 
@@ -133,5 +133,5 @@ public static class Flows
             .Select(static it => it.Member)
             .ToArray();
 
-    private static FlowRule Above(MatterKind? line, Role[] posts) => new(line, posts) { IsForLevelAbove = true };
+    private static FlowRule Above(WorkItemKind? line, Role[] posts) => new(line, posts) { IsForLevelAbove = true };
 }

@@ -22,7 +22,7 @@ public sealed class PhoneChangeRoutes : IRoutes
         NewPhone request,
         HttpContext context,
         AccountService accounts,
-        SignInDesk desk,
+        SignInService service,
         PhoneChanges phones,
         CancellationToken cancellation
     )
@@ -34,7 +34,7 @@ public sealed class PhoneChangeRoutes : IRoutes
         }
 
         var hash = (await accounts.Load(member, cancellation))?.Hash ?? "";
-        if (await desk.RecheckAsync(context, hash, password, cancellation) is { } refused)
+        if (await service.RecheckAsync(context, hash, password, cancellation) is { } refused)
         {
             return refused;
         }

@@ -9,7 +9,7 @@ namespace Platform.Notifications;
 public sealed class Reasons(
     HubDatabase database,
     IOrganisationStore organisation,
-    DeskService desk,
+    WorklistService service,
     HubCalendar calendar,
     PartSwitches parts,
     IEnumerable<INoticeTarget> targets
@@ -51,7 +51,7 @@ public sealed class Reasons(
         var busy = new List<string>();
         foreach (var (member, officer) in await organisation.Actors([.. officers], CancellationToken.None))
         {
-            if (Array.Exists((await desk.Read(officer)).Matters, static it => !it.Theirs && !it.Quiet))
+            if (Array.Exists((await service.Read(officer)).Matters, static it => !it.Theirs && !it.Quiet))
             {
                 busy.Add(member);
             }

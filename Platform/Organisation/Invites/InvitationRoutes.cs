@@ -27,7 +27,7 @@ public sealed class InvitationRoutes : IRoutes
         NodeAccess access,
         InvitationQueries queries,
         IGatheringHistory history,
-        ClaimDesk claims,
+        ClaimService claims,
         IPhoneReach reach,
         OwnAddress address,
         LinkAddress links,
@@ -125,7 +125,7 @@ public sealed class InvitationRoutes : IRoutes
         DecideClaims request,
         Acting acting,
         NodeAccess access,
-        ClaimDesk claims,
+        ClaimService claims,
         CancellationToken cancellation
     )
     {

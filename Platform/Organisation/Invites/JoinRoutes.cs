@@ -37,7 +37,7 @@ public sealed class JoinRoutes : IRoutes
         Slips slips,
         MemberQueries members,
         FirstPasswords passwords,
-        SignInDesk desk,
+        SignInService service,
         MeReader me,
         CancellationToken cancellation
     )
@@ -53,7 +53,7 @@ public sealed class JoinRoutes : IRoutes
         );
         return refused is not null ? refused
             : await slips.Accept(holder, hash) is { } refusal ? refusal
-            : await me.AnswerAsync(await desk.AdmitAsync(context, member, hash, request.Device), cancellation);
+            : await me.AnswerAsync(await service.AdmitAsync(context, member, hash, request.Device), cancellation);
     }
 
     private static async Task<Answer<InvitingView>> Group(InvitationRequest request, GroupCodes codes) =>
@@ -122,13 +122,13 @@ public sealed class JoinRoutes : IRoutes
         TicketRequest request,
         HttpContext context,
         Claims claims,
-        SignInDesk desk,
+        SignInService service,
         MeReader me,
         CancellationToken cancellation
     ) =>
         await claims.Spend(request.Ticket ?? "") is { } opened
             ? await me.AnswerAsync(
-                await desk.AdmitAsync(context, opened.Member, opened.Hash, request.Device),
+                await service.AdmitAsync(context, opened.Member, opened.Hash, request.Device),
                 cancellation
             )
             : Rulebook.NotFound;

@@ -38,7 +38,7 @@ public sealed class PeopleSearch(
             return showing.Look(Array.Empty<MemberLine>(), subject: null);
         }
 
-        var paths = DeskScope.PathsOf(actor, DataRights.AuthorizeRolls);
+        var paths = OfficerScope.PathsOf(actor, DataRights.AuthorizeRolls);
         if (request.Node is not null)
         {
             if (

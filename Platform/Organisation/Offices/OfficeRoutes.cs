@@ -84,12 +84,12 @@ public sealed class OfficeRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (DeskScope.PathsOf(acting) is not { Length: > 0 } paths)
+        if (OfficerScope.PathsOf(acting) is not { Length: > 0 } paths)
         {
             return Answers.Refused(RightRefusals.PersonnelOnly);
         }
 
-        var lines = await DeskScope.Read(paths, path => offices.Due(path, clock.Now(), cancellation));
+        var lines = await OfficerScope.Read(paths, path => offices.Due(path, clock.Now(), cancellation));
         return Answers.Ok(new DueOfficesView([.. lines.OrderBy(static line => line.Until)]));
     }
 
@@ -99,7 +99,7 @@ public sealed class OfficeRoutes : IRoutes
         NodeQueries pages,
         CancellationToken cancellation
     ) =>
-        DeskScope.NodesOf(acting, DataRights.AuthorizeRolls) is { Length: > 0 } nodes
+        OfficerScope.NodesOf(acting, DataRights.AuthorizeRolls) is { Length: > 0 } nodes
             ? Answers.Ok<DeskNodeView[]>([
                 .. (await pages.WithBelow(nodes, cancellation))
                     .OrderBy(n => nodes.Contains(n.Id) ? "" : UnitOrder.KeyOf(n.Name), StringComparer.Ordinal)

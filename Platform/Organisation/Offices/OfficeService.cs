@@ -68,7 +68,7 @@ public sealed class OfficeService(
     IOrganisationStore organisation,
     IOfficeGuard guard,
     HubCalendar calendar
-) : IFeature, IJob, INodeEnds, IDesk
+) : IFeature, IJob, INodeEnds, IWorklistSource
 {
     public const int MinYears = 1;
     public const int MaxYears = 5;
@@ -276,10 +276,10 @@ public sealed class OfficeService(
         );
 
     /// <summary>Terms that end soon, and those that ran out a while ago where nobody has had the post since.</summary>
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         Sql ending = $"""
-            where o.node in ({DeskScope.Near(DeskScope.NodesOf(officer))}) and o.member <> {officer.Member}
+            where o.node in ({OfficerScope.Near(OfficerScope.NodesOf(officer))}) and o.member <> {officer.Member}
                 and (o.ended_at is null or o.ended_why = 'expired') and o.until > {now - DueAhead}
                 and o.until <= {now + DueAhead}
                 and not exists (select 1 from office later where later.node = o.node and later.role = o.role
@@ -290,7 +290,7 @@ public sealed class OfficeService(
             .Where(line =>
                 Rights.IsPostOfWork(line.Role) || Rights.AuthorizeAppoint(officer, line.Role, line.Kind, line.Path) is null
             )
-            .Select(static line => new Matter(MatterKind.Term, line.Node, line.Name, null, line.Until!.Value.Moment()));
+            .Select(static line => new WorkItem(WorkItemKind.Term, line.Node, line.Name, null, line.Until!.Value.Moment()));
     }
 
     /// <summary>The running posts of a member.</summary>

@@ -135,9 +135,9 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
     ) =>
         (await OpenAt(officer)).Select(static it => new OpenRequest(
             it.Approval,
-            new Matter(MatterKind.Roster, it.View.Id, null, it.View.At, null)
+            new WorkItem(WorkItemKind.Roster, it.View.Id, null, it.View.At, null)
             {
-                Name = new MatterName(it.View.Name, it.View.Member),
+                Name = new WorkItemName(it.View.Name, it.View.Member),
             }
         ));
 
@@ -167,7 +167,7 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
             return [];
         }
 
-        Sql near = $"node in ({DeskScope.Near(nodes)}) or ({MovesBelow(nodes)})";
+        Sql near = $"node in ({OfficerScope.Near(nodes)}) or ({MovesBelow(nodes)})";
         return await WithApprovals(
             actor,
             $"state = 'Waiting' and member <> {actor.Member} and ({near}) order by at, id limit {Paging.Max}"

@@ -46,7 +46,7 @@ public sealed class ImportRoutes : IRoutes
     }
 
     internal static Task<IResult> CheckAsync(HttpContext context, Importer by, int? region = null) =>
-        TakeAsync(context, by, region, (desk, order, lines) => desk.CheckAsync(order, lines, context.RequestAborted));
+        TakeAsync(context, by, region, (service, order, lines) => service.CheckAsync(order, lines, context.RequestAborted));
 
     internal static Task<IResult> ImportAsync(
         HttpContext context,
@@ -58,13 +58,13 @@ public sealed class ImportRoutes : IRoutes
     ) =>
         requestId is not { Length: > 0 and <= MaxId } || hash is not { Length: 64 } || tree is not { Length: 64 }
             ? TakeAsync(context, by, region, null)
-            : TakeAsync(context, by, region, (desk, order, lines) =>
-                desk.ImportAsync(order, requestId, hash, tree, lines, context.RequestAborted)
+            : TakeAsync(context, by, region, (service, order, lines) =>
+                service.ImportAsync(order, requestId, hash, tree, lines, context.RequestAborted)
             );
 
-    private static async Task<Answer<ImportFateView>> Fate(string id, HttpContext context, ImportDesk desk)
+    private static async Task<Answer<ImportFateView>> Fate(string id, HttpContext context, ImportService service)
     {
-        var counts = await desk.FateAsync(context.User.Member(), id);
+        var counts = await service.FateAsync(context.User.Member(), id);
         return Answers.Ok(new ImportFateView(counts is not null, counts));
     }
 
@@ -72,7 +72,7 @@ public sealed class ImportRoutes : IRoutes
         HttpContext context,
         Importer by,
         int? region,
-        Func<ImportDesk, ImportOrder, ImportLines, Task>? work
+        Func<ImportService, ImportOrder, ImportLines, Task>? work
     )
     {
         // Asked before a byte of the body is read.
@@ -109,11 +109,11 @@ public sealed class ImportRoutes : IRoutes
                 Session =
                     by.Officer is null || context.Features.Get<ApiToken>() is not null ? null : context.User.Session(),
             };
-            await HeavyWork.Run(() => work!(context.RequestServices.GetRequiredService<ImportDesk>(), order, lines));
+            await HeavyWork.Run(() => work!(context.RequestServices.GetRequiredService<ImportService>(), order, lines));
         }
         catch (Exception fault) when (fault is System.Data.Common.DbException or TimeoutException)
         {
-            context.RequestServices.GetRequiredService<ILogger<ImportDesk>>().Fault(fault, "Importing a roster");
+            context.RequestServices.GetRequiredService<ILogger<ImportService>>().Fault(fault, "Importing a roster");
             // The transaction may have been committed when the connection broke: the client asks.
             await lines.RefuseAsync(Rulebook.Uncertain);
         }

@@ -88,7 +88,7 @@ public sealed class SetupRoutes : IRoutes
         SetupService setup,
         MemberQueries members,
         FirstPasswords passwords,
-        SignInDesk desk,
+        SignInService service,
         CancellationToken cancellation
     )
     {
@@ -102,7 +102,7 @@ public sealed class SetupRoutes : IRoutes
         );
         return refused is not null ? refused
             : await setup.Finish(profile.Id, hash) is { } refusal ? refusal
-            : Answers.Done((await desk.AdmitAsync(context, profile.Id, hash, request.Device)).Refusal);
+            : Answers.Done((await service.AdmitAsync(context, profile.Id, hash, request.Device)).Refusal);
     }
 
     private static async Task<SetupView> ProgressAsync(SetupService setup) =>

@@ -73,7 +73,7 @@ public sealed class FactorRoutes : IRoutes
         ConfirmPassword request,
         HttpContext context,
         AccountService accounts,
-        SignInDesk desk,
+        SignInService service,
         TimeProvider clock,
         CancellationToken cancellation
     )
@@ -84,7 +84,7 @@ public sealed class FactorRoutes : IRoutes
         }
 
         if (
-            await desk.RecheckAsync(
+            await service.RecheckAsync(
                 context,
                 (await accounts.Load(context.User.Member(), cancellation))?.Hash ?? "",
                 password,

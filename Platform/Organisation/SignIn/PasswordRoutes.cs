@@ -24,7 +24,7 @@ public sealed class PasswordRoutes : IRoutes
         PasswordPolicy policy,
         SignInThrottle throttle,
         SessionEnds ends,
-        SignInDesk desk,
+        SignInService service,
         OwnerChecks checks,
         CancellationToken cancellation
     )
@@ -40,7 +40,7 @@ public sealed class PasswordRoutes : IRoutes
         }
 
         var hash = (await accounts.Load(member, cancellation))?.Hash ?? "";
-        if (current.Length > 0 && await desk.RecheckAsync(context, hash, current, cancellation) is { } refused)
+        if (current.Length > 0 && await service.RecheckAsync(context, hash, current, cancellation) is { } refused)
         {
             return refused;
         }

@@ -59,10 +59,10 @@ public sealed class ProviderRoutes : IRoutes
                         HttpContext context,
                         Identities identities,
                         IdentityCookie waiting,
-                        SignInDesk desk,
+                        SignInService service,
                         SessionCache open,
                         Throttle throttle
-                    ) => Back(authCode ?? code, state, context, provider, identities, waiting, desk, open, throttle)
+                    ) => Back(authCode ?? code, state, context, provider, identities, waiting, service, open, throttle)
                 )
                 .AllowAnonymous()
                 .DisableRateLimiting()
@@ -110,7 +110,7 @@ public sealed class ProviderRoutes : IRoutes
         IProvider provider,
         Identities identities,
         IdentityCookie waiting,
-        SignInDesk desk,
+        SignInService service,
         SessionCache open,
         Throttle throttle
     )
@@ -155,7 +155,7 @@ public sealed class ProviderRoutes : IRoutes
         var line = context.RequestServices.GetRequiredService<IVouchedLine>();
         var refusal = (
             await line.InTurnAsync(context, member, place, () =>
-                desk.VouchAsync(context, member, provider, isKnown: !isNew, cancellation)
+                service.VouchAsync(context, member, provider, isKnown: !isNew, cancellation)
             )
         ).Refusal;
         return refusal is null

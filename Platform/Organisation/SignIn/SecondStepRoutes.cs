@@ -17,9 +17,9 @@ public sealed class SecondStepRoutes : IRoutes
         api.MapLazyPost("/sign-in/second-step", Take).Shows(Shown.Office).AllowAnonymous();
     }
 
-    private static async Task<Answer<SecondStepView>> Ways(HttpContext context, SignInDesk desk, SecondFactors factors)
+    private static async Task<Answer<SecondStepView>> Ways(HttpContext context, SignInService service, SecondFactors factors)
     {
-        if (await desk.WaitingAsync(context) is not var (id, entrant))
+        if (await service.WaitingAsync(context) is not var (id, entrant))
         {
             return AccountRefusals.SignInAgain;
         }
@@ -31,13 +31,13 @@ public sealed class SecondStepRoutes : IRoutes
     private static async Task<Answer<MeView>> Take(
         SecondStepRequest request,
         HttpContext context,
-        SignInDesk desk,
+        SignInService service,
         SecondFactors factors,
         MeReader me,
         CancellationToken cancellation
     )
     {
-        if (await desk.WaitingAsync(context) is not var (id, entrant))
+        if (await service.WaitingAsync(context) is not var (id, entrant))
         {
             return AccountRefusals.SignInAgain;
         }
@@ -53,7 +53,7 @@ public sealed class SecondStepRoutes : IRoutes
                 (TimeSpan?)null
             );
         return await me.AnswerAsync(
-            refusal is null ? await desk.FinishAsync(context, id, entrant) : new SignInOutcome(refusal, wait),
+            refusal is null ? await service.FinishAsync(context, id, entrant) : new SignInOutcome(refusal, wait),
             cancellation
         );
 

@@ -21,7 +21,7 @@ public sealed class SignInRoutes : IRoutes
     private static async Task<Answer<MeView>> SignIn(
         SignInRequest request,
         HttpContext context,
-        SignInDesk desk,
+        SignInService service,
         MeReader me,
         LiveMeter meter,
         CancellationToken cancellation
@@ -39,7 +39,7 @@ public sealed class SignInRoutes : IRoutes
         }
 
         var device = DeviceName(request.Device, context.Request);
-        var outcome = await desk.TryAsync(context, number, password, device, request.Phone, cancellation);
+        var outcome = await service.TryAsync(context, number, password, device, request.Phone, cancellation);
         meter.SignIn(outcome.Refusal?.Rule ?? "ok");
         return await me.AnswerAsync(outcome, cancellation);
     }

@@ -134,7 +134,7 @@ public sealed class TreeRoutes : IRoutes
         NodeArchive archive,
         CancellationToken cancellation
     ) =>
-        DeskScope.PathsOf(acting, DataRights.AuthorizeRolls) is { Length: > 0 } paths
+        OfficerScope.PathsOf(acting, DataRights.AuthorizeRolls) is { Length: > 0 } paths
             ? new EndedNodesView(await archive.EndedIn(paths, cancellation))
             : RightRefusals.DataRolls;
 

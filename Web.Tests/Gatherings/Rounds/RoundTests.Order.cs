@@ -36,11 +36,11 @@ public sealed partial class RoundTests
         return [.. record.Lines.Where(static it => it.Contains(Bus) || it.Contains(Parking))];
     }
 
-    private async Task<bool> WaitsFor(Person officer, MatterKind kind, HeldRound round)
+    private async Task<bool> WaitsFor(Person officer, WorkItemKind kind, HeldRound round)
     {
         var desk = hub.Services.GetRequiredService<RoundFollowUps>();
-        var matters = await desk.Waits(await hub.ActorAsync(officer), hub.Clock.GetUtcNow(), default);
-        return matters.Any(it => it.Kind == kind && it.Id == round.Gathering);
+        var items = await desk.GetWorkItems(await hub.ActorAsync(officer), hub.Clock.GetUtcNow(), default);
+        return items.Any(it => it.Kind == kind && it.Id == round.Gathering);
     }
 
     private async Task<bool> IsListedForAmendment(HeldRound round)
@@ -48,7 +48,7 @@ public sealed partial class RoundTests
         var meeting = await hub.Services.GetRequiredService<GatheringQueries>().One(round.Gathering);
         var gap = await hub.Services.GetRequiredService<HandbookGaps>().OfRecord(meeting!);
         var isListed = gap?.Doubts?.Contains(RecordDoubtKind.RoundOrder) == true;
-        Assert.Equal(isListed, await WaitsFor(Chair, MatterKind.RoundOrder, round));
+        Assert.Equal(isListed, await WaitsFor(Chair, WorkItemKind.RoundOrder, round));
         return isListed;
     }
 
@@ -226,7 +226,7 @@ public sealed partial class RoundTests
         Assert.Equal(("没有离题", (7, 1)), (hidden.GetProperty("hidden").Text("dispute"), CountsOf(hidden)));
         var waiting = await hub
             .Services.GetRequiredService<DisputedOpinions>()
-            .Waits(await hub.ActorAsync(Above), hub.Clock.GetUtcNow(), default);
+            .GetWorkItems(await hub.ActorAsync(Above), hub.Clock.GetUtcNow(), default);
         Assert.Contains(waiting, it => it.Id == round.Gathering);
         Assert.DoesNotMatch("\"(judged|agreed)\"", (await round.ResultAsync(people[0], "hidden")).GetRawText());
     }

@@ -206,8 +206,8 @@ public sealed partial class RoundTests
         async Task<bool> Waits(Person officer)
         {
             var desk = hub.Services.GetRequiredService<DisputedOpinions>();
-            var matters = await desk.Waits(await hub.ActorAsync(officer), hub.Clock.GetUtcNow(), default);
-            return matters.Any(it => it.Id == round.Gathering && it.To == $"/discussion/{it.Id}?hidden");
+            var items = await desk.GetWorkItems(await hub.ActorAsync(officer), hub.Clock.GetUtcNow(), default);
+            return items.Any(it => it.Id == round.Gathering && it.To == $"/discussion/{it.Id}?hidden");
         }
     }
 

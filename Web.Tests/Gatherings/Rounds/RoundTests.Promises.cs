@@ -205,7 +205,7 @@ public sealed partial class RoundTests
         await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
         await round.PostAsync(Chair, "minutes", new { version = 1 });
         var file = (await PromiseOf(round, Chair)).Text("case");
-        Assert.False(await WaitsFor(Chair, MatterKind.PromiseOwner, round));
+        Assert.False(await WaitsFor(Chair, WorkItemKind.PromiseOwner, round));
 
         await (
             way switch
@@ -231,7 +231,7 @@ public sealed partial class RoundTests
         );
 
         Assert.Equal("ownerLeft", (await PromiseOf(round, people[0])).Text("lapse"));
-        Assert.True(await WaitsFor(Chair, MatterKind.PromiseOwner, round));
+        Assert.True(await WaitsFor(Chair, WorkItemKind.PromiseOwner, round));
         Assert.Equal("accepted", (await CaseOf(round, Chair, file)).Text("state"));
         await round.ActAsync(Chair, ids[0], "reply", Adopted(owner), "opinion.owner");
         if (way != "end")
@@ -248,7 +248,7 @@ public sealed partial class RoundTests
 
         await round.ActAsync(Chair, ids[0], "reply", Adopted(people[6]));
         Assert.False((await PromiseOf(round, people[0])).TryGetProperty("lapse", out _));
-        Assert.False(await WaitsFor(Chair, MatterKind.PromiseOwner, round));
+        Assert.False(await WaitsFor(Chair, WorkItemKind.PromiseOwner, round));
     }
 
     [Fact]

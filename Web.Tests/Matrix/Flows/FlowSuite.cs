@@ -41,9 +41,9 @@ public abstract class FlowSuite(FlowHub hub)
             foreach (var reader in await hub.Database.Query<string>($"select member from disclosure_reader"))
             {
                 var desk = await hub
-                    .Server.Services.GetRequiredService<DeskService>()
+                    .Server.Services.GetRequiredService<WorklistService>()
                     .Read(await hub.ActorAsync(reader));
-                count += desk.Matters.Where(static it => it.Kind == MatterKind.Sealed).Sum(static it => it.Own);
+                count += desk.Matters.Where(static it => it.Kind == WorkItemKind.Sealed).Sum(static it => it.Own);
             }
 
             return count;
@@ -172,9 +172,9 @@ public abstract class FlowSuite(FlowHub hub)
             var officer = await hub.ActorAsync(member);
             var desk = flow.Rule().Line is null
                 ? []
-                : (await hub.Server.Services.GetRequiredService<DeskService>().Read(officer)).Matters;
+                : (await hub.Server.Services.GetRequiredService<WorklistService>().Read(officer)).Matters;
             lines[officer] = desk.Where(it =>
-                    it.Kind == flow.Rule().Line || (flow == Flow.Identity && it.Kind == MatterKind.Dues)
+                    it.Kind == flow.Rule().Line || (flow == Flow.Identity && it.Kind == WorkItemKind.Dues)
                 )
                 .Sum(static it => it.Own);
         }

@@ -10,8 +10,8 @@ public sealed class FlowTests
     [Fact]
     public void Every_line_of_the_worklist_belongs_to_a_flow_or_is_listed_as_none() =>
         Assert.Equal(
-            Enum.GetValues<MatterKind>()
-                .Except(Enum.GetValues<Flow>().Select(static it => it.Rule().Line).OfType<MatterKind>())
+            Enum.GetValues<WorkItemKind>()
+                .Except(Enum.GetValues<Flow>().Select(static it => it.Rule().Line).OfType<WorkItemKind>())
                 .Select(static it => $"{it}")
                 .Order(),
             FlowSuite

@@ -96,7 +96,7 @@ public sealed class RootOfficerTests : IAsyncLifetime
     private FlowPlay Play() => new(_hub) { Values = { ["branch"] = "b-one" } };
 
     private async Task<int> ChatMattersAsync(string who) =>
-        (await _hub.Server.Services.GetRequiredService<DeskService>().Read(await _hub.ActorAsync(_hub.People[who])))
-            .Matters.Where(static it => it.Kind == MatterKind.Chat)
+        (await _hub.Server.Services.GetRequiredService<WorklistService>().Read(await _hub.ActorAsync(_hub.People[who])))
+            .Matters.Where(static it => it.Kind == WorkItemKind.Chat)
             .Sum(static it => it.Own);
 }

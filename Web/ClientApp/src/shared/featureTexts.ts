@@ -3,7 +3,7 @@
  * words as `zh` and `en`. The pages collect one export at a time by glob. A query such as `?zh` makes that export a module
  * of its own, so it is bundled with the page's words in that language and costs no request.
  */
-import type { MatterKind, NoticeKind, NoticeView, OptionalPart } from '@/shared/api/schema'
+import type { WorkItemKind, NoticeKind, NoticeView, OptionalPart } from '@/shared/api/schema'
 import type { useFormat } from '@/shared/format/useFormat'
 
 /** The entries of the audit's filter, by what stands before the dot of an action. They are listed from low to high `order`. */
@@ -31,4 +31,4 @@ interface DeskTarget {
   list?: string
   page?: (id: string) => string
 }
-export type DeskKinds = Partial<Record<MatterKind, DeskTarget>>
+export type DeskKinds = Partial<Record<WorkItemKind, DeskTarget>>

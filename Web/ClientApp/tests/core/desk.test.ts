@@ -1,7 +1,7 @@
 import { disableAutoUnmount, enableAutoUnmount, mount, RouterLinkStub } from '@vue/test-utils'
 import { createPinia } from 'pinia'
 import { afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { DeskName, MatterView } from '@/shared/api/schema'
+import type { DeskName, WorkItemView } from '@/shared/api/schema'
 import '@/officer'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 import Matter from '@/officer/org/Matter.vue'
@@ -13,7 +13,7 @@ import { useSession } from '@/shared/stores/session'
 import { eventually } from '../eventually'
 
 const DAY = 86_400_000
-const row = (matter: Partial<MatterView>) =>
+const row = (matter: Partial<WorkItemView>) =>
   mount(Matter, {
     props: {
       matter: {
@@ -31,7 +31,7 @@ const row = (matter: Partial<MatterView>) =>
     },
     global: { plugins: [i18n, createPinia()], stubs: { RouterLink: RouterLinkStub } },
   })
-const leadsTo = (matter: Partial<MatterView>) => row(matter).findComponent(RouterLinkStub).props('to')
+const leadsTo = (matter: Partial<WorkItemView>) => row(matter).findComponent(RouterLinkStub).props('to')
 
 disableAutoUnmount()
 enableAutoUnmount(afterEach)
@@ -71,7 +71,7 @@ describe('the desk', () => {
       id: 'x',
       theirs: false,
     }))
-  function open(matters: MatterView[], nodes: string[], names: DeskName[] = []) {
+  function open(matters: WorkItemView[], nodes: string[], names: DeskName[] = []) {
     const fetch = vi.fn(async (path: string) =>
       path === '/api/desk/names' ? Response.json(names) : new Promise<never>(() => undefined),
     )
@@ -104,7 +104,7 @@ describe('the desk', () => {
   })
   it('names the person and the matter, with one look however often the lines are read', async () => {
     const line = { node: 'b-1', count: 1, own: 1, late: 0, theirs: false, named: true }
-    const lines: MatterView[] = [
+    const lines: WorkItemView[] = [
       { ...line, kind: 'unseen', id: 'm-1' },
       { ...line, kind: 'development', id: 'm-2', variant: 'probationOver', count: 3 },
     ]

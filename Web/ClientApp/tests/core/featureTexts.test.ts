@@ -37,7 +37,7 @@ describe('the texts that features bring', () => {
   it.each(['zh', 'en'] as const)('cover every line of the desk in %s', async (locale) => {
     await useLocale(locale)
     await useWords(['org'])
-    const keys = valuesOf('MatterKind').flatMap((kind) =>
+    const keys = valuesOf('WorkItemKind').flatMap((kind) =>
       ['one', 'many', 'act', 'line'].map((key) => `org.${kind}.${key}`),
     )
     expect(keys.filter((key) => !i18n.global.te(key))).toEqual([])

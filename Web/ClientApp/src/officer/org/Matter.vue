@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { decideCorrection } from '@/member/registry/data/api'
-import type { DeskName, MatterView } from '@/shared/api/schema'
+import type { DeskName, WorkItemView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
@@ -12,7 +12,7 @@ import { pathOf } from './matters'
 import { useLineWords } from './useLineWords'
 
 /** Matters of one kind that wait, as one row with the next step. */
-const props = defineProps<{ matter: MatterView; who?: DeskName; first: boolean }>()
+const props = defineProps<{ matter: WorkItemView; who?: DeskName; first: boolean }>()
 const { t, day } = useFormat()
 const { word, what } = useLineWords()
 const now = useNow()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted, ref, watch } from 'vue'
-import type { MatterView } from '@/shared/api/schema'
+import type { WorkItemView } from '@/shared/api/schema'
 import { tellRead } from '@/shared/api/own'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -27,7 +27,7 @@ const posts = computed(() => new Map(session.me?.offices.map((it) => [it.node, i
 const nameOf = useNames(() => lines.value)
 
 /** A line is of the kind of the place that it leads to. */
-const placeOf = (line: MatterView) =>
+const placeOf = (line: WorkItemView) =>
   locate(sitemap.value?.places ?? [], session, listOf(line))?.place.key ?? 'desk'
 const filters = computed(() =>
   (sitemap.value?.places ?? [])

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
-import type { MatterView } from '@/shared/api/schema'
+import type { WorkItemView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Field from '@/shared/forms/Field.vue'
@@ -16,8 +16,8 @@ const { t, day, dayClock } = useFormat()
 const { what } = useLineWords()
 const desk = useDesk()
 const now = useNow()
-const keyOf = (line: MatterView) => `${line.node} ${line.kind} ${line.until}`
-const nameOf = (line: MatterView) =>
+const keyOf = (line: WorkItemView) => `${line.node} ${line.kind} ${line.until}`
+const nameOf = (line: WorkItemView) =>
   props.posts.size > 1 ? `${props.posts.get(line.node)} · ${what(line)}` : what(line)
 const open = computed(
   () => desk.matters?.filter((it) => it.kind !== 'sealed' && (it.due ?? Infinity) > now.value) ?? [],
@@ -35,7 +35,7 @@ const choices = computed(() => {
       word: now.value + days * DAY_MS < due ? day(now.value + days * DAY_MS) : t('org.off.deadline'),
     }))
 })
-const begin = (back: boolean, first: MatterView) => (form.value = { back, key: keyOf(first), days: 1 })
+const begin = (back: boolean, first: WorkItemView) => (form.value = { back, key: keyOf(first), days: 1 })
 async function send() {
   const [{ kind, node }, { back, days }] = [line.value!, form.value!]
   await post('/api/desk/put-off', { kind, node, days: back ? 0 : days })

@@ -1,4 +1,4 @@
-import type { DeskName, MatterView } from '@/shared/api/schema'
+import type { DeskName, WorkItemView } from '@/shared/api/schema'
 import { useI18n } from '@/shared/i18n'
 import { nameOf } from '@/shared/pages/people'
 import { atLeast } from './matters'
@@ -6,7 +6,7 @@ import { atLeast } from './matters'
 /** What a line of the inbox says: the words of its variant where it has some, else those of its kind. */
 export function useLineWords() {
   const { t, te } = useI18n()
-  function word({ kind, variant, title, count }: MatterView, key: string, who?: DeskName) {
+  function word({ kind, variant, title, count }: WorkItemView, key: string, who?: DeskName) {
     const special = `org.${kind}.${variant}.${key}`
     return t(te(special) ? special : `org.${kind}.${key}`, {
       ...who,
@@ -16,7 +16,7 @@ export function useLineWords() {
     })
   }
   /** With a name, the line is about the most urgent matter and counts the rest. */
-  function what(line: MatterView, who?: DeskName) {
+  function what(line: WorkItemView, who?: DeskName) {
     if (!who || !te(`org.${line.kind}.named`)) return word(line, line.count > 1 ? 'many' : 'one')
     const first = word(line, 'named', who)
     return line.count > 1 ? t('org.andMore', { first, n: atLeast(line.count - 1) }) : first

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, shallowRef, watch } from 'vue'
 import { get } from '@/shared/api/http'
 import { isOutage, refusalOf } from '@/shared/api/refusal'
-import type { MatterView } from '@/shared/api/schema'
+import type { WorkItemView } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import { afterRoom } from '@/shared/live/crowd'
 import { useConsultations } from './consultations'
@@ -36,8 +36,8 @@ export const useDesk = defineStore('desk', () => {
   const live = useLive()
   const session = useSession()
   const questions = useConsultations()
-  const matters = shallowRef<MatterView[]>()
-  const putOff = shallowRef<MatterView[]>([])
+  const matters = shallowRef<WorkItemView[]>()
+  const putOff = shallowRef<WorkItemView[]>([])
   const refusal = shallowRef<Refusal>()
   const waiting = computed(() => matters.value?.reduce((sum, it) => sum + it.own, 0) ?? 0)
 

@@ -2,7 +2,7 @@ import { get, post } from '@/shared/api/http'
 import type { Message } from '@/shared/api/wire'
 import { isChat } from '@/shared/live/ids'
 
-export type { ChatFile, ChatMatterView as ChatMatter, ChatView } from '@/shared/api/schema'
+export type { ChatFile, ChatWorkItemView as ChatWorkItem, ChatView } from '@/shared/api/schema'
 
 export const readChats = () => get('/api/chats')
 export const readFiles = (id: string, before?: number) => get('/api/chats/{id}/files', { id, before })

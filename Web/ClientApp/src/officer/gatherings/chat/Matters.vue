@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import { judge, readMatters, type ChatMatter } from '@/member/gatherings/chat/api'
+import { judge, readMatters, type ChatWorkItem } from '@/member/gatherings/chat/api'
 import { mediaPath } from '@/shared/api/media'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
@@ -16,13 +16,13 @@ import { useSession } from '@/shared/stores/session'
 const { t, dayClock } = useFormat()
 const { isAlone } = useSession()
 const { data: matters, refusal, load } = useReader(async () => (await readMatters()).matters)
-const hiding = shallowRef<ChatMatter>()
-async function decide(it: ChatMatter, stands: boolean, reason?: string) {
+const hiding = shallowRef<ChatWorkItem>()
+async function decide(it: ChatWorkItem, stands: boolean, reason?: string) {
   await judge(it.chat, it.seq, stands, reason)
   await load()
 }
-const { refusal: fault, submit: stand } = useCommand((it: ChatMatter) => decide(it, true))
-const mediaOf = (it: ChatMatter) => it.pic?.media ?? it.clip?.media ?? it.file?.media
+const { refusal: fault, submit: stand } = useCommand((it: ChatWorkItem) => decide(it, true))
+const mediaOf = (it: ChatWorkItem) => it.pic?.media ?? it.clip?.media ?? it.file?.media
 </script>
 
 <template>

@@ -20,9 +20,9 @@ public sealed record DecideClaims(string? RequestId, string[]? Claims, bool? Con
 /// <summary>
 /// The officers' side of claims. They are compared with the roster whenever they are read or decided.
 /// </summary>
-public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, NameRule names, InvitationNews news)
+public sealed class ClaimService(CommandRunner commands, HubDatabase database, NameRule names, InvitationNews news)
     : IFeature,
-        IDesk
+        IWorklistSource
 {
     public const int AtOnce = 200;
 
@@ -59,11 +59,11 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Name
                 );
         });
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        await DeskScope.Read<Matter>(DeskScope.PathsOf(officer), async path =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+        await OfficerScope.Read<WorkItem>(OfficerScope.PathsOf(officer), async path =>
             [
-                .. (await Judged(officer, path, now)).Select(it => new Matter(
-                    MatterKind.Claim,
+                .. (await Judged(officer, path, now)).Select(it => new WorkItem(
+                    WorkItemKind.Claim,
                     it.Claim.Id,
                     it.Claim.Name,
                     it.Claim.At,

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Grains.Branches;
 
 [StatelessWorker(1)]
-public sealed class DeskGrain(HubDatabase database) : Grain, IDeskGrain
+public sealed class WorklistGrain(HubDatabase database) : Grain, IWorklistGrain
 {
     /// <summary>
     /// Everybody with a post at the node, and above it up to the nearest organisation that has somebody to keep files.

@@ -5,11 +5,11 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>What 工作台 says to a 纪检委员 before they unlock: how many matters wait, and not what they are.</summary>
-public sealed class DisclosureMatters(HubDatabase database, DisclosureRounds rounds, HubCalendar calendar)
+public sealed class DisclosureWorklist(HubDatabase database, DisclosureRounds rounds, HubCalendar calendar)
     : IFeature,
-        IDesk
+        IWorklistSource
 {
-    public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var desks = DesksOf(officer);
         if (desks is [])
@@ -31,14 +31,14 @@ public sealed class DisclosureMatters(HubDatabase database, DisclosureRounds rou
         );
         return
         [
-            .. reports.Select(it => new Matter(
-                MatterKind.Sealed,
+            .. reports.Select(it => new WorkItem(
+                WorkItemKind.Sealed,
                 it.Node,
                 null,
                 null,
                 it.Due is { } due ? Start(due.AddDays(1)) : null
             )),
-            .. keyless.Select(static it => new Matter(MatterKind.Passphrase, it.Node, null, it.Since, null)),
+            .. keyless.Select(static it => new WorkItem(WorkItemKind.Passphrase, it.Node, null, it.Since, null)),
         ];
     }
 

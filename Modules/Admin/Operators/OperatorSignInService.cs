@@ -13,7 +13,7 @@ public sealed record OperatorSignIn(string? Name, string? Password, string? Code
 /// <summary>
 /// Signs operators in. The answer does not tell which of the name, the password and the code was wrong.
 /// </summary>
-public sealed class OperatorDesk(
+public sealed class OperatorSignInService(
     OperatorAccounts accounts,
     OperatorSessions sessions,
     Passwords passwords,

@@ -8,14 +8,14 @@ namespace Modules.Supervision;
 /// The desk's lines about duties: those for which nothing is planned, and in grey those that were missed.
 /// </summary>
 [PartOf(OptionalPart.Records)]
-public sealed class DutyDesk(HubDatabase database, DutyPolicies policies, DutyPlans plans, HubCalendar calendar)
+public sealed class DutyWorklist(HubDatabase database, DutyPolicies policies, DutyPlans plans, HubCalendar calendar)
     : IFeature,
-        IDesk
+        IWorklistSource
 {
     /// <summary>A duty of a quarter or a year comes to the desk in its last month.</summary>
     private static readonly TimeSpan Ahead = TimeSpan.FromDays(31);
 
-    public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var nodes = await database.Query<(string Id, string Path, string Name)>(
             $"select id, path, name from node where id in ({Responsible.Nodes(officer, now)} limit {Paging.Max})",
@@ -56,8 +56,8 @@ public sealed class DutyDesk(HubDatabase database, DutyPolicies policies, DutyPl
                 static (line, rule) => Unplanned(line, rule.Item, rule.Index)
             )
             .Concat(
-                missed.Select(static it => new Matter(
-                    MatterKind.DutyMissed,
+                missed.Select(static it => new WorkItem(
+                    WorkItemKind.DutyMissed,
                     $"{it.Node}/{it.Duty}",
                     it.Name,
                     it.EndsAt,
@@ -74,8 +74,8 @@ public sealed class DutyDesk(HubDatabase database, DutyPolicies policies, DutyPl
     /// Of duties that end together, the desk shows the one with the lowest id: the shortest period, then the order of
     /// the list.
     /// </summary>
-    private static Matter Unplanned(DutyLine line, DutyRule rule, int place) =>
-        new(MatterKind.Duty, $"{(int)rule.Cycle:00}.{place:00}/{line.Node}", rule.Zh, null, line.EndsAt)
+    private static WorkItem Unplanned(DutyLine line, DutyRule rule, int place) =>
+        new(WorkItemKind.Duty, $"{(int)rule.Cycle:00}.{place:00}/{line.Node}", rule.Zh, null, line.EndsAt)
         {
             Variant = rule.IsAdded ? null : rule.Id,
             To = $"/org/year/{line.Node}?do={rule.Id}",

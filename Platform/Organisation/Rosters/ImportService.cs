@@ -8,7 +8,7 @@ namespace Platform.Organisation;
 /// file comes again, so any web node may take it. One import runs in a process at a time, because it holds the whole
 /// roll in memory. Whoever hangs up before the commit has imported nothing.
 /// </summary>
-public sealed class ImportDesk(
+public sealed class ImportService(
     RosterBookReader books,
     NameRule names,
     RosterWriter writer,

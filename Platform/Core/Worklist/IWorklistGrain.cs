@@ -4,7 +4,7 @@ namespace Platform.Core;
 /// Tells officers that a line of their desk is new or finished. Commands reach it by <see cref="Changes.NotifyWorklist"/>.
 /// </summary>
 [Alias("desk-grain")]
-public interface IDeskGrain : IGrainWithStringKey
+public interface IWorklistGrain : IGrainWithStringKey
 {
     const string Key = "desks";
 

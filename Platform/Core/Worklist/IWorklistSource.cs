@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Platform.Core;
 
 /// <summary>Kinds of what may wait for an officer. Words of the protocol.</summary>
-public enum MatterKind
+public enum WorkItemKind
 {
     /// <summary>
     /// An activity to find a host for, to host or to mark; a project to report on or to decide about; a stint to
@@ -150,7 +150,7 @@ public enum MatterKind
 /// <param name="Title">What it is about; null where looking at it is put on record.</param>
 /// <param name="Since">Since when it waits; null for what only has a date.</param>
 /// <param name="Due">Until when it is to be done; null where nothing says.</param>
-public sealed record Matter(MatterKind Kind, string Id, string? Title, DateTimeOffset? Since, DateTimeOffset? Due)
+public sealed record WorkItem(WorkItemKind Kind, string Id, string? Title, DateTimeOffset? Since, DateTimeOffset? Due)
 {
     /// <summary>It is somebody else's to do, so it is never ochre for this reader and never counts for the badge.</summary>
     public bool Theirs { get; init; }
@@ -169,22 +169,22 @@ public sealed record Matter(MatterKind Kind, string Id, string? Title, DateTimeO
 
     /// <summary>Whom it is about, where looking at that is put on record.</summary>
     [JsonIgnore]
-    public MatterName? Name { get; init; }
+    public WorkItemName? Name { get; init; }
 }
 
 /// <param name="Person">Null for somebody who is on no roster yet.</param>
 /// <param name="Detail">What they ask for.</param>
-public sealed record MatterName(string Text, string? Person, string? Detail = null);
+public sealed record WorkItemName(string Text, string? Person, string? Detail = null);
 
 /// <summary>
 /// A feature in which matters wait for officers. The desk asks every feature that offers this; there is no list to
 /// keep.
 /// </summary>
 /// <remarks>A command after which a matter is new or finished says so by <see cref="Changes.NotifyWorklist"/>.</remarks>
-public interface IDesk
+public interface IWorklistSource
 {
     /// <summary>
     /// What the officer may act on now: the same that the feature's own page lists for them, and no more than that.
     /// </summary>
-    Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation);
+    Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation);
 }

@@ -15,7 +15,7 @@ public sealed record CertificateUpload(string[]? Files, [Optional] string? Passw
 public sealed record HttpsState(CertificateSource Source, CertificateFacts? Certificate, HttpsView Https);
 
 /// <summary>What the set-up and the operators do with the hub's certificate.</summary>
-public sealed class CertificateDesk(
+public sealed class CertificateService(
     CertificateRules rules,
     UploadedCertificates uploads,
     StoredCertificates stored,

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Platform.Organisation;
 
 /// <summary>What a <see cref="FlowRule"/> says, as SQL.</summary>
-public static class FlowDesks
+public static class FlowDeciders
 {
     /// <summary>Selects the organisation at which a request waits. That is the root where nobody can decide it.</summary>
     /// <param name="node">Where it is made. A 党小组 counts as its branch.</param>

@@ -7,14 +7,14 @@ using Platform.Storage.Queries;
 namespace Modules.Meetings;
 
 /// <summary>What gatherings leave to officers: minutes to sign, flags and appeals to decide.</summary>
-public sealed class GatheringDesk(
+public sealed class GatheringWorklist(
     HubDatabase database,
     LateAppeals appeals,
     IMeetingDuties duties,
     HubCalendar calendar
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
-    public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         // Minutes are signed by those who met; those above are not waited for.
         var signer = Rights.WithoutClerk(officer);
@@ -35,7 +35,7 @@ public sealed class GatheringDesk(
             from ({Judged(officer, IsTurnOf(officer))}) w
             join gathering g on g.id = w.gathering
             where g.summoner = {officer.Member}
-                or g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AuthorizeOfficer))})
+                or g.node in ({OfficerScope.Near(OfficerScope.NodesOf(officer, Rights.AuthorizeOfficer))})
             order by w.at, g.id limit {Paging.Max}
             """,
             cancellation
@@ -43,14 +43,14 @@ public sealed class GatheringDesk(
         var signDays = minutes.Count == 0 ? 0 : await duties.SignDays(calendar.DateOf(now), cancellation);
         return minutes
             .Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer))
-            .Select(it => new Matter(MatterKind.Minutes, it.Id, it.Topic, it.At, calendar.LastMoment(it.At, signDays))
+            .Select(it => new WorkItem(WorkItemKind.Minutes, it.Id, it.Topic, it.At, calendar.LastMoment(it.At, signDays))
             {
                 Theirs = it.Summoner != officer.Member && !Rights.Chairs(officer, it.Path),
             })
             .Concat(
                 flagged
                     .Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer))
-                    .Select(it => new Matter(MatterKind.Flags, it.Id, it.Topic, it.At, appeals.DueAt(it.At))
+                    .Select(it => new WorkItem(WorkItemKind.Flags, it.Id, it.Topic, it.At, appeals.DueAt(it.At))
                     {
                         At = it.Node,
                     })
@@ -91,7 +91,7 @@ public sealed class GatheringDesk(
                 and (o.role in {roles} or (o.role = 'Operations' and o.member = x.summoner))
             """;
         Sql isAbove = $"""
-            exists (select 1 from gathering x join node n on n.id in {DeskScope.NodesOf(officer)}
+            exists (select 1 from gathering x join node n on n.id in {OfficerScope.NodesOf(officer)}
                 where x.id = a.gathering and n.id <> x.node and substr(x.node_path, 1, length(n.path)) = n.path)
             """;
         return $"((a.escalated = 1 and {isAbove}) or (a.escalated = 0 and ({officer.Member} in ({deciders}) or not exists ({deciders}))))";

@@ -10,7 +10,7 @@ public sealed record SignInOutcome(Refusal? Refusal, TimeSpan? RetryAfter = null
 /// Decides a sign-in. An unknown number, or a phone that two people share, is treated like a wrong password in every
 /// respect: same answer, same work, same waits after as many tries.
 /// </summary>
-public sealed class SignInDesk(
+public sealed class SignInService(
     AccountService accounts,
     SessionEnds sessions,
     Passwords passwords,

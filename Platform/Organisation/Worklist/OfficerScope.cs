@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Platform.Organisation;
 
 /// <summary>Where an officer may do something.</summary>
-public static class DeskScope
+public static class OfficerScope
 {
     /// <summary>Nodes whose files the actor keeps by an office of their own.</summary>
     public static string[] NodesOf(Actor actor) => NodesOf(actor, Rights.AuthorizePersonnel);

@@ -3,7 +3,7 @@ namespace Platform.Core;
 /// <summary>
 /// Counts again the deadlines that only stand on desks. A clock that acts on a deadline recounts it itself.
 /// </summary>
-public sealed class DeskDeadlines(IEnumerable<IDeskDeadlines> features, WorkingDays days) : IFeature, IJob
+public sealed class WorklistDeadlines(IEnumerable<IWorklistDeadlines> features, WorkingDays days) : IFeature, IJob
 {
     public JobInfo Info { get; } = new("desk-deadlines", "按节假日重算待办期限", "Adjust to-do deadlines for holidays");
 
@@ -16,7 +16,7 @@ public sealed class DeskDeadlines(IEnumerable<IDeskDeadlines> features, WorkingD
 }
 
 /// <summary>A feature that stores deadlines in working days, which a new holiday moves.</summary>
-public interface IDeskDeadlines
+public interface IWorklistDeadlines
 {
     Task Recount(WorkingDays calendar);
 }

@@ -76,13 +76,13 @@ public sealed record DuesDeskView(DateOnly Month, DuesWorklist Worklist, IReadOn
 
 /// <summary>What officers see of dues: the worklist, names without amounts, and sums without names.</summary>
 [PartOf(OptionalPart.Dues)]
-public sealed class DuesDesk(
+public sealed class DuesOverviews(
     HubDatabase database,
     BooksDirectory directory,
     DuesSums sums,
     HubCalendar calendar,
     TimeProvider clock
-) : IFeature, IDesk
+) : IFeature, IWorklistSource
 {
     public const string Place = "arrears";
     public const string Path = "/org/dues?tab=arrears";
@@ -172,9 +172,9 @@ public sealed class DuesDesk(
         ).ToPage(page);
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        var (rights, matters) = (await directory.RightsOf(officer), new List<Matter>());
+        var (rights, items) = (await directory.RightsOf(officer), new List<WorkItem>());
         foreach (var node in rights.Desks)
         {
             if (rights.Map.FirstMonth is null)
@@ -182,7 +182,7 @@ public sealed class DuesDesk(
                 var checks = (
                     await database.Query<DuesRequest>(IdentityLock.Checks(node.Id, node.Path, []), cancellation)
                 ).Where(it => DuesRequests.MayDecide(rights, it));
-                matters.AddRange(checks.Select(it => MatterOf(node.Id, it)));
+                items.AddRange(checks.Select(it => MatterOf(node.Id, it)));
                 continue;
             }
 
@@ -197,12 +197,12 @@ public sealed class DuesDesk(
                 .. list.WrongPaidUntil.Select(static it => it.DecidedAt!.Value),
                 .. Enumerable.Repeat(BasesMissingSince(rights.Map, node), Math.Min(1, list.MissingBases)),
             ];
-            matters.AddRange(list.Requests.Select(it => MatterOf(node.Id, it)));
-            matters.AddRange(await Unserved(rights, node));
-            matters.AddRange(since.Select(at => new Matter(MatterKind.Dues, node.Id, null, at, null)));
+            items.AddRange(list.Requests.Select(it => MatterOf(node.Id, it)));
+            items.AddRange(await Unserved(rights, node));
+            items.AddRange(since.Select(at => new WorkItem(WorkItemKind.Dues, node.Id, null, at, null)));
         }
 
-        return matters;
+        return items;
     }
 
     /// <summary>Nobody could enter a base before the books were opened.</summary>
@@ -213,7 +213,7 @@ public sealed class DuesDesk(
     }
 
     /// <summary>Only a finance officer confirms a base. Where there is none, it waits for an appointment.</summary>
-    private async Task<IEnumerable<Matter>> Unserved(FundRights rights, BooksNode node)
+    private async Task<IEnumerable<WorkItem>> Unserved(FundRights rights, BooksNode node)
     {
         if (node.FirstMonth is null || !rights.Leads(node.Id) || rights.HasFinance(node.Id))
         {
@@ -231,18 +231,18 @@ public sealed class DuesDesk(
             $"select id from dues_request where decided_at is null and desk in {desks} and kind = 'Base' limit 1"
         );
         // Without a time it comes last, and hides no request that the secretary can decide.
-        return waiting.Select(_ => new Matter(MatterKind.Dues, node.Id, null, null, null)
+        return waiting.Select(_ => new WorkItem(WorkItemKind.Dues, node.Id, null, null, null)
         {
             Variant = "noFinance",
             To = $"/org/offices?node={node.Id}&appoint=finance",
         });
     }
 
-    private static Matter MatterOf(string node, DuesRequest request) =>
-        new(MatterKind.Dues, node, null, request.At, null)
+    private static WorkItem MatterOf(string node, DuesRequest request) =>
+        new(WorkItemKind.Dues, node, null, request.At, null)
         {
             Variant = JsonNamingPolicy.CamelCase.ConvertName($"{request.Kind}"),
-            Name = new MatterName(request.Name ?? "", request.Member),
+            Name = new WorkItemName(request.Name ?? "", request.Member),
         };
 
     private async Task<DuesWorklist> Worklist(FundRights rights, BooksNode node)

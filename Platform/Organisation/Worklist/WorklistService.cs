@@ -11,8 +11,8 @@ namespace Platform.Organisation;
 /// <param name="Due">Absent where nothing says until when.</param>
 /// <param name="Theirs">All of them are somebody else's to do.</param>
 /// <param name="Until">When a line that was put off comes back.</param>
-public sealed record MatterView(
-    MatterKind Kind,
+public sealed record WorkItemView(
+    WorkItemKind Kind,
     string Node,
     int Count,
     int Own,
@@ -32,20 +32,20 @@ public sealed record MatterView(
     public bool? Named => Name is null ? null : true;
 
     [JsonIgnore]
-    public MatterName? Name { get; init; }
+    public WorkItemName? Name { get; init; }
 }
 
 /// <summary>What waits for the caller, the least time left first, and what they have put off.</summary>
-public sealed record MattersView(MatterView[] Matters, MatterView[] PutOff);
+public sealed record WorkItemsView(WorkItemView[] Matters, WorkItemView[] PutOff);
 
 /// <summary>Puts a line off for 1 to 7 days; 0 brings it back.</summary>
-public sealed record PutOffLine(string? RequestId, MatterKind? Kind, string? Node, int Days);
+public sealed record PutOffLine(string? RequestId, WorkItemKind? Kind, string? Node, int Days);
 
 /// <summary>待办: the matters of all features as lines, one for each kind and post.</summary>
-public sealed class DeskService(
+public sealed class WorklistService(
     CommandRunner commands,
     HubDatabase database,
-    IEnumerable<IDesk> features,
+    IEnumerable<IWorklistSource> features,
     PartSwitches parts,
     TimeProvider clock
 ) : IFeature
@@ -60,7 +60,7 @@ public sealed class DeskService(
     /// </summary>
     private static readonly TimeSpan Near = TimeSpan.FromDays(7);
 
-    public async Task<MattersView> Read(Actor officer, CancellationToken cancellation = default)
+    public async Task<WorkItemsView> Read(Actor officer, CancellationToken cancellation = default)
     {
         var now = clock.Now();
         var waiting = await Waiting(officer, now, cancellation);
@@ -68,16 +68,16 @@ public sealed class DeskService(
             waiting.Length == 0
                 ? []
                 : (
-                    await database.Query<(MatterKind Kind, string Matter, DateTimeOffset Until)>(
+                    await database.Query<(WorkItemKind Kind, string Matter, DateTimeOffset Until)>(
                         $"select kind, matter, until from desk_put_off where member = {officer.Member} and until > {now}",
                         cancellation
                     )
                 ).ToDictionary(static it => (it.Kind, it.Matter), static it => it.Until);
         var begun = await Begun(waiting, cancellation);
         // A deadline may have been moved since the line was put off.
-        DateTimeOffset? Until(Matter matter) =>
-            !(matter.Due <= now) && off.TryGetValue((matter.Kind, KeyOf(matter)), out var until) ? until : null;
-        MatterView[] Lines(bool putOff) =>
+        DateTimeOffset? Until(WorkItem item) =>
+            !(item.Due <= now) && off.TryGetValue((item.Kind, KeyOf(item)), out var until) ? until : null;
+        WorkItemView[] Lines(bool putOff) =>
             [
                 .. waiting
                     .Where(it => Until(it.Matter).HasValue == putOff)
@@ -89,7 +89,7 @@ public sealed class DeskService(
                         )
                     ),
             ];
-        return new MattersView(Lines(putOff: false), Lines(putOff: true));
+        return new WorkItemsView(Lines(putOff: false), Lines(putOff: true));
     }
 
     /// <summary>Only the matters that wait now are put off: a new one of the same kind shows at once.</summary>
@@ -97,8 +97,8 @@ public sealed class DeskService(
         commands.Run(actor.Member, request.RequestId, $"put off {request.Kind} {request.Node} {request.Days}", async now =>
         {
             // Putting a report off would store that there is one, and its deadline, where the reader's data and the commands are kept.
-            Matter[] line =
-                request.Kind == MatterKind.Sealed
+            WorkItem[] line =
+                request.Kind == WorkItemKind.Sealed
                     ? []
                     :
                     [
@@ -139,7 +139,7 @@ public sealed class DeskService(
     /// The reader's own come first, and among them what is late or soon due, each by its deadline. The first of a line
     /// decides where that stands.
     /// </summary>
-    private async Task<(string Node, Matter Matter)[]> Waiting(
+    private async Task<(string Node, WorkItem Matter)[]> Waiting(
         Actor officer,
         DateTimeOffset now,
         CancellationToken cancellation
@@ -163,23 +163,23 @@ public sealed class DeskService(
     /// <summary>
     /// A matter belongs to the lowest post at which it would also wait for somebody who held no other.
     /// </summary>
-    private async Task<IEnumerable<(string Node, Matter Matter)>> ByPost(
-        IDesk feature,
+    private async Task<IEnumerable<(string Node, WorkItem Matter)>> ByPost(
+        IWorklistSource feature,
         Actor officer,
         DateTimeOffset now,
         CancellationToken cancellation
     )
     {
-        var left = await Owned([.. await feature.Waits(officer, now, cancellation)], officer, cancellation);
+        var left = await Owned([.. await feature.GetWorkItems(officer, now, cancellation)], officer, cancellation);
         var posts = officer
             .Offices.GroupBy(static it => it.Node)
             .OrderByDescending(static it => it.First().Path.AsSpan().Count('/'))
             .ThenBy(static it => it.Key, StringComparer.Ordinal)
             .ToArray();
-        var placed = new List<(string, Matter)>();
+        var placed = new List<(string, WorkItem)>();
         foreach (var post in posts.SkipLast(1).TakeWhile(_ => left.Count > 0))
         {
-            var here = (await feature.Waits(officer with { Offices = [.. post] }, now, cancellation))
+            var here = (await feature.GetWorkItems(officer with { Offices = [.. post] }, now, cancellation))
                 .Select(static it => (it.Kind, it.Id))
                 .ToHashSet();
             placed.AddRange(left.Where(it => here.Contains((it.Kind, it.Id))).Select(it => (post.Key, it)));
@@ -189,21 +189,21 @@ public sealed class DeskService(
         return placed.Concat(left.Select(it => (posts.LastOrDefault()?.Key ?? officer.Node, it)));
     }
 
-    private async Task<List<Matter>> Owned(List<Matter> matters, Actor officer, CancellationToken cancellation)
+    private async Task<List<WorkItem>> Owned(List<WorkItem> items, Actor officer, CancellationToken cancellation)
     {
-        string[] places = [.. matters.Select(static it => it.At).OfType<string>().Distinct()];
+        string[] places = [.. items.Select(static it => it.At).OfType<string>().Distinct()];
         var own = places is []
             ? []
             : await database.Query<string>(
-                $"select id from node where id in {places} and id in ({DeskScope.Answered([.. officer.Offices.Select(static it => it.Node)])})",
+                $"select id from node where id in {places} and id in ({OfficerScope.Answered([.. officer.Offices.Select(static it => it.Node)])})",
                 cancellation
             );
-        return matters.ConvertAll(it => it.At is null || own.Contains(it.At) ? it : it with { Theirs = true });
+        return items.ConvertAll(it => it.At is null || own.Contains(it.At) ? it : it with { Theirs = true });
     }
 
     /// <summary>When the hub came to know each of the organisations at which something waits.</summary>
     private async Task<Dictionary<string, DateTimeOffset>> Begun(
-        (string Node, Matter Matter)[] waiting,
+        (string Node, WorkItem Matter)[] waiting,
         CancellationToken cancellation
     )
     {
@@ -222,13 +222,13 @@ public sealed class DeskService(
     }
 
     // A feature may date a matter by the calendar, such as the first of the month. Nothing has waited here since before that.
-    private static MatterView NotBefore(DateTimeOffset begun, MatterView line) =>
+    private static WorkItemView NotBefore(DateTimeOffset begun, WorkItemView line) =>
         line.Since < begun ? line with { Since = begun } : line;
 
     // Some features give all matters of a node the node's id.
-    private static string KeyOf(Matter matter) => $"{matter.Id} {(matter.Since ?? matter.Due)?.Ms()}";
+    private static string KeyOf(WorkItem item) => $"{item.Id} {(item.Since ?? item.Due)?.Ms()}";
 
-    private static MatterView LineOf(string node, Matter[] same, DateTimeOffset now, DateTimeOffset? until) =>
+    private static WorkItemView LineOf(string node, WorkItem[] same, DateTimeOffset now, DateTimeOffset? until) =>
         new(
             same[0].Kind,
             node,

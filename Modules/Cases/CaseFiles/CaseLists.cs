@@ -11,9 +11,9 @@ namespace Modules.Cases;
 public sealed record CaseDeskView(CaseSummary[] Items, string? Next, long LateBelow);
 
 /// <summary>Lists of cases. SQL finds the page, and the files say who may see what of it.</summary>
-public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays days, TimeProvider clock)
+public sealed class CaseLists(HubDatabase database, CaseStore store, WorkingDays days, TimeProvider clock)
     : IFeature,
-        IDesk
+        IWorklistSource
 {
     /// <summary>Whether the person takes part in the case <c>c</c> or is named in it.</summary>
     public static Sql Involves(Actor actor)
@@ -60,7 +60,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
         var now = clock.Now();
         var (files, next) = await Page(officer, done, after, Paging.Default, now, cancellation);
         // All are counted in an index, without reading a row. The few that the officer takes part in are taken off.
-        var late = await DeskScope.Read(DeskScope.PathsOf(officer, SitsAt), path => database.Query<long>(
+        var late = await OfficerScope.Read(OfficerScope.PathsOf(officer, SitsAt), path => database.Query<long>(
                 $"""
                 select (select count(*) from node n cross join case_file c where {LateBelow(path)}) - (
                     select count(distinct c.id) from case_party p cross join case_file c cross join node n
@@ -74,7 +74,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
             $"n.path > {path} and n.path < {Paths.End(path)} and c.node = n.id and c.deadline <= {now} and c.late_at is not null";
     }
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var (files, _) = await Page(officer, done: false, null, Paging.Max, now, cancellation);
         var parts = await database.Query<(string Id, DateTimeOffset Since, DateTimeOffset Due)>(
@@ -98,8 +98,8 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
         var nextDayEnds = days.EndOf(now, 1);
 
         // The only reminder is on the last working day.
-        Matter MatterOf(CaseFile file, DateTimeOffset since, DateTimeOffset due) =>
-            new(MatterKind.Case, file.Id, null, since, due)
+        WorkItem MatterOf(CaseFile file, DateTimeOffset since, DateTimeOffset due) =>
+            new(WorkItemKind.Case, file.Id, null, since, due)
             {
                 Quiet = due <= now || due >= nextDayEnds,
                 Variant = file.Row is { Kind: CaseKind.Suggestion, Filer: "" }
@@ -199,12 +199,12 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
     }
 
     /// <summary>Who brought it, if this officer may know, and what it is about.</summary>
-    private static MatterName NameOf(CaseFile file) =>
+    private static WorkItemName NameOf(CaseFile file) =>
         CaseView.PartiesOf(file).FirstOrDefault(static party => party.Role == PartyRole.Owner) is { Name: not "" } owner
-            ? new MatterName(
+            ? new WorkItemName(
                 owner.Name,
                 file.Parties.First(party => party.Side == owner.Side && party.Role == owner.Role).Member,
                 CaseSummary.Of(file).Subject
             )
-            : new MatterName("", null, CaseSummary.Of(file).Subject);
+            : new WorkItemName("", null, CaseSummary.Of(file).Subject);
 }

@@ -26,7 +26,7 @@ public sealed record PaperCount(
 );
 
 /// <summary>Checks that a count adds up.</summary>
-public static class PaperDesk
+public static class PaperCountRules
 {
     /// <summary>
     /// The first wrong sum and its field, or null. More ballots returned than issued is not a typing error: it voids

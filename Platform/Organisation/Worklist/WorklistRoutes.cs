@@ -10,16 +10,16 @@ public sealed record OutsideDecisionsView(IReadOnlyList<OutsideDecisionLine> Dec
 /// <summary>What waits for an officer, whatever the feature; whoever may decide nothing finds nothing.</summary>
 [Tags("Desks")]
 [OpenToUnconfirmed]
-public sealed class DeskRoutes : IRoutes
+public sealed class WorklistRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/desk", async (Acting acting, DeskService desk, CancellationToken cancellation) =>
-                Answers.Ok(await desk.Read(acting, cancellation))
+        api.MapLazyGet("/desk", async (Acting acting, WorklistService service, CancellationToken cancellation) =>
+                Answers.Ok(await service.Read(acting, cancellation))
             )
             .Shows(Shown.Request);
-        api.MapLazyPost("/desk/put-off", async (PutOffLine request, Acting acting, DeskService desk) =>
-            Answers.Done(await desk.PutOff(acting, request))
+        api.MapLazyPost("/desk/put-off", async (PutOffLine request, Acting acting, WorklistService service) =>
+            Answers.Done(await service.PutOff(acting, request))
         );
         api.MapLazyGet("/flows/{name}", async (string name, string? node, Acting acting, FlowQueries flows) =>
             Answers.Found(

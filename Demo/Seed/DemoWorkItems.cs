@@ -7,7 +7,7 @@ namespace Demo.Seed;
 /// <summary>
 /// What waits for the demo's officers: asked once, by the way any member asks, at times that are told.
 /// </summary>
-internal static class DemoMatters
+internal static class DemoWorkItems
 {
     /// <param name="members">Of the branch whose secretary can sign in.</param>
     public static async Task SubmitAsync(IServiceProvider services, IReadOnlyList<Actor> members)
