@@ -25,6 +25,6 @@ internal static class DeclaredUploads
             TestDate.Clock,
             NullLogger<ClockGuard>.Instance
         );
-        return new(database, media, All, new DeletionGate(database, guard, NullLogger<DeletionGate>.Instance));
+        return new(database, media, All, new DeletionGuard(database, guard, NullLogger<DeletionGuard>.Instance));
     }
 }

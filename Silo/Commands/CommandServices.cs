@@ -41,7 +41,7 @@ internal static class CommandServices
                     .AddLogging(static logging =>
                         logging
                             .SetMinimumLevel(LogLevel.Warning)
-                            .AddFilter(typeof(DeletionGate).FullName, LogLevel.Information)
+                            .AddFilter(typeof(DeletionGuard).FullName, LogLevel.Information)
                             .AddConsole(static it => it.LogToStandardErrorThreshold = LogLevel.Information)
                     )
                     .AddSingleton<IConfiguration>(

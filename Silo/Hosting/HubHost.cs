@@ -206,7 +206,7 @@ internal static class HubHost
         // What the hub deletes by itself is on record at the usual level too.
         if (settings.Log == LogLevel.Warning)
         {
-            builder.Logging.AddFilter(typeof(DeletionGate).FullName, LogLevel.Information);
+            builder.Logging.AddFilter(typeof(DeletionGuard).FullName, LogLevel.Information);
         }
 
         // Orleans places grains through it, and it would log each time that nothing went wrong.

@@ -89,7 +89,7 @@ public sealed class FailoverTests
                 new LiveOptions(),
                 NullLogger<GatheringRelay>.Instance
             ),
-            NullLogger<CommandGate>.Instance
+            NullLogger<CommandBatcher>.Instance
         );
 
     private static EntranceView You(ModelHub hub) => new(false, true, true, hub.Clock.GetUtcNow());

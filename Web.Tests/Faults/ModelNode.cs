@@ -24,7 +24,7 @@ internal sealed class ModelNode : IRelayObserver
         _listener = hub.Grains.Listen<IRelayObserver>(this);
         Room = new RelayRoom(gathering, hub.Clock);
         Fan = new RelayFan(gathering, Room, hub.Clock, meter, new Pace(hub.Clock));
-        Gate = new CommandGate(
+        Gate = new CommandBatcher(
             gathering,
             name,
             hub.Grains.GetGrain<IGatheringGrain>(gathering).Submit,
@@ -35,7 +35,7 @@ internal sealed class ModelNode : IRelayObserver
     public string Name { get; }
     public RelayRoom Room { get; }
     public RelayFan Fan { get; }
-    public CommandGate Gate { get; }
+    public CommandBatcher Gate { get; }
     public List<ModelClient> Clients { get; } = [];
 
     public Task Play(SoundRun run) => throw new NotSupportedException();

@@ -170,14 +170,14 @@ public sealed class RelayTests : IDisposable
             await (batches.Count == 1 ? first.Task : Task.CompletedTask);
             return Array.ConvertAll(commands, static _ => new RoomAnswer(null, 7));
         };
-        var gate = Gate();
-        var lone = gate.Submit(new Close(Someone.Actor()));
+        var batcher = Gate();
+        var lone = batcher.Submit(new Close(Someone.Actor()));
         while (batches.Count == 0)
         {
             await Task.Yield();
         }
 
-        var rest = Enumerable.Range(0, 300).Select(_ => gate.Submit(new Close(Someone.Actor()))).ToList();
+        var rest = Enumerable.Range(0, 300).Select(_ => batcher.Submit(new Close(Someone.Actor()))).ToList();
         first.SetResult();
 
         Assert.Equal(7, (await lone).Seq);
@@ -190,11 +190,11 @@ public sealed class RelayTests : IDisposable
     {
         var (committed, done) = (new TaskCompletionSource<RoomAnswer[]>(), new TaskCompletionSource());
         _gathering.OnSubmit = _ => committed.Task;
-        var gate = Gate();
-        Assert.False(gate.AfterAnswers(done.SetResult));
+        var batcher = Gate();
+        Assert.False(batcher.AfterAnswers(done.SetResult));
 
-        var answer = gate.Submit(new Close(Someone.Actor()));
-        Assert.True(gate.AfterAnswers(done.SetResult));
+        var answer = batcher.Submit(new Close(Someone.Actor()));
+        Assert.True(batcher.AfterAnswers(done.SetResult));
         Assert.False(done.Task.IsCompleted);
         committed.SetResult([new RoomAnswer(null, 7)]);
 
@@ -222,7 +222,7 @@ public sealed class RelayTests : IDisposable
     {
         await using var relays = new RelayDirectory(
             new FakeGrains(_gathering).Services(_clock, _meter),
-            NullLogger<CommandGate>.Instance
+            NullLogger<CommandBatcher>.Instance
         );
         var connections = new HubConnections(relays, null!, null!, _meter, _clock, NullLogger<HubConnections>.Instance);
         var outlet = new FakeOutlet("1");
@@ -248,7 +248,7 @@ public sealed class RelayTests : IDisposable
     {
         await using var relays = new RelayDirectory(
             new FakeGrains(_gathering).Services(_clock, _meter),
-            NullLogger<CommandGate>.Instance
+            NullLogger<CommandBatcher>.Instance
         );
         var connections = new HubConnections(relays, null!, null!, _meter, _clock, NullLogger<HubConnections>.Instance);
         var (early, late) = (new FakeOutlet("1"), new FakeOutlet("2"));
@@ -303,7 +303,7 @@ public sealed class RelayTests : IDisposable
     public void The_larger_a_room_the_fewer_its_frames(int members, long milliseconds) =>
         Assert.Equal(milliseconds, Pace.Longest(members));
 
-    private CommandGate Gate() => new(FakeGathering.Id, "w-test", _gathering.Submit, NullLogger.Instance);
+    private CommandBatcher Gate() => new(FakeGathering.Id, "w-test", _gathering.Submit, NullLogger.Instance);
 
     private async Task<GatheringRelay> Start()
     {

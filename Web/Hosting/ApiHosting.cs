@@ -39,7 +39,7 @@ public static class ApiHosting
             var group = api.MapGroup("").WithTags(TagOf(routes));
             if (routes.GetCustomAttribute<PartOfAttribute>() is { } part)
             {
-                group.WithMetadata(part).AddEndpointFilter(PartGate.Filter);
+                group.WithMetadata(part).AddEndpointFilter(PartFilter.Filter);
             }
 
             if (routes.GetCustomAttribute<OpenToUnconfirmedAttribute>() is { } open)

@@ -62,7 +62,7 @@ public static class WebHosting
         services.AddQuietLogs();
         services.AddSingleton<Throttle>();
         services.AddSingleton<Anteroom>();
-        services.AddSingleton(static provider => new OverloadGate(
+        services.AddSingleton(static provider => new OverloadLimiter(
             TimeProvider.System,
             provider.GetRequiredService<LiveMeter>(),
             Environment.ProcessorCount
@@ -138,23 +138,23 @@ public static class WebHosting
             app.UseForwardedHeaders(Forwarded(settings));
         }
 
-        app.UseMiddleware<SchemeGate>();
+        app.UseMiddleware<SchemeMiddleware>();
         app.UseMiddleware<SecurityHeaders>();
         app.Use(app.ApplicationServices.GetRequiredService<ClientFiles>().ServeHashed);
         app.Use(app.ApplicationServices.GetRequiredService<Anteroom>().InvokeAsync);
-        app.Use(app.ApplicationServices.GetRequiredService<OverloadGate>().ShedAsync);
+        app.Use(app.ApplicationServices.GetRequiredService<OverloadLimiter>().ShedAsync);
         // The length of a compressed answer tells of what is in it: no foreign page may have the hub make one and look on.
         app.UseWhen(static context => OwnOrigin.IsOwnPage(context.Request), static own => own.UseResponseCompression());
         app.UseMiddleware<Faults>();
         app.UseMiddleware<OwnOrigin>();
-        app.UseMiddleware<AdmissionGate>();
+        app.UseMiddleware<AdmissionMiddleware>();
         app.UseWhen(static context => OwnOrigin.IsApiSocket(context.Request), static api => api.UseWebSockets());
         app.UseRouting();
-        app.UseMiddleware<TokenGate>();
+        app.UseMiddleware<TokenMiddleware>();
         app.UseAuthentication();
         app.UseMiddleware<Throttle>();
         app.UseAuthorization();
-        app.UseMiddleware<OverloadGate>();
+        app.UseMiddleware<OverloadLimiter>();
     }
 
     /// <summary>Maps the API, the live hub, health and the client's pages.</summary>

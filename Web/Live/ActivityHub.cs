@@ -21,7 +21,7 @@ public sealed partial class ActivityHub(
     LiveBoard board,
     BranchWatches branches,
     ILiveGrains grains,
-    PictureGate pictures,
+    AttachmentValidator pictures,
     SharedHighlights highlights,
     RoundReader rounds,
     LiveMeter meter,

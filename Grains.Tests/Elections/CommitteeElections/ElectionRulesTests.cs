@@ -40,7 +40,7 @@ public sealed class ElectionRulesTests
             .ToList();
         foreach (var order in new[] { lines, [.. Enumerable.Reverse(lines)] })
         {
-            var race = Race.For(Role.CommitteeMember, 3).After(order, Gates.Majority(50));
+            var race = Race.For(Role.CommitteeMember, 3).After(order, VoteThresholds.Majority(50));
             Assert.Equal((elected, tied), (Letters(race.Elected), Letters(race.Tied)));
         }
 

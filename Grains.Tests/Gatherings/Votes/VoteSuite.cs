@@ -372,7 +372,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         await meeting.Restart();
         var seen = await meeting.SeenBy(49);
         Assert.Equal((45, VoteRefusals.Excluded), (seen.Counts.Base, seen.WhyNot));
-        Assert.Contains(new VoteGate(VoteRule.Election, 36), seen.Gates);
+        Assert.Contains(new VoteQuorum(VoteRule.Election, 36), seen.Gates);
         Assert.Equal(VoteRefusals.ExclusionFirst, await meeting.Open(topic: Exclusions.Topic));
         Assert.All(await exclusions.Of(meeting.Node.Id), static one => Assert.Equal(ExclusionState.Voted, one.State));
     }

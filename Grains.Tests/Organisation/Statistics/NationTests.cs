@@ -88,7 +88,7 @@ public sealed class NationTests
             Catalogue.Sum(Definitions.Registered, weeks.Select(static it => (it.Numerator, it.Denominator))).Tenths
         );
         Assert.Equal(1, CoverageMeasures.Remaining(goal: 1_000, Nation.Members - 1, Nation.Members));
-        Assert.Equal(43_896_501, Gates.Majority(Nation.Members));
+        Assert.Equal(43_896_501, VoteThresholds.Majority(Nation.Members));
     }
 
     [Fact]

@@ -379,8 +379,8 @@ public sealed class Summoning(
         var policy = await policies.On(calendar.DateOf(clock.Now()));
         return new VoteNeeds(
             voters,
-            Gates.Present(VoteRule.Resolution, voters, policy.HalfIsEnough),
-            Gates.Majority(voters)
+            VoteThresholds.Present(VoteRule.Resolution, voters, policy.HalfIsEnough),
+            VoteThresholds.Majority(voters)
         );
     }
 

@@ -158,12 +158,12 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         );
         // After a restart, a secret voter who came late and left is known only by their ballot.
         var present = Math.Clamp(ballots - granted, Rolls.Came.Count(Rolls.Base.Contains), Vote.Base);
-        var needed = Gates.Ayes(Rolls.Majority, Vote.Base, present);
+        var needed = VoteThresholds.Ayes(Rolls.Majority, Vote.Base, present);
         // Those who counted the papers can subtract them from the totals, so a few opinions are added only where they could decide.
         // That must not depend on what they say.
         var unopened =
             paper is not null
-            && written.Total < Gates.FewestOnPhones
+            && written.Total < VoteThresholds.FewestOnPhones
             && (lines[0].Ayes >= needed || lines[0].Ayes + written.Total < needed);
         var motion =
             Vote.Candidates.Length == 0 ? lines[0].Plus(hands).Plus(unopened ? Marks.None : written) : Marks.None;

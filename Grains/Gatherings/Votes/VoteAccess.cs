@@ -43,9 +43,9 @@ public sealed class VoteAccess(Room room)
             room.Charter.Type.IsCommittee() ? VoteRule.Personnel : VoteRule.Admission,
             VoteRule.Election,
         ];
-        var gates = Array.ConvertAll(rules, rule => new VoteGate(
+        var gates = Array.ConvertAll(rules, rule => new VoteQuorum(
             rule,
-            Gates.Present(rule, counts.Base, room.Votes.Policy.HalfIsEnough)
+            VoteThresholds.Present(rule, counts.Base, room.Votes.Policy.HalfIsEnough)
         ));
         return new MeetingVotes(
             room.Votes.All,

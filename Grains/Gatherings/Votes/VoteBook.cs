@@ -53,7 +53,7 @@ public sealed class VoteBook(AttendanceBook attendance)
             _voters.Count,
             _present.Count,
             _onSite.Count,
-            Gates.Present(VoteRule.Resolution, _voters.Count, Policy.HalfIsEnough),
+            VoteThresholds.Present(VoteRule.Resolution, _voters.Count, Policy.HalfIsEnough),
             Open?.Ballots ?? 0
         );
 

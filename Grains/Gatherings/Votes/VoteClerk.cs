@@ -124,7 +124,7 @@ internal sealed class VoteClerk(
             { State: VoteState.Closed } => VoteAnswer.Done,
             { State: VoteState.Void } => VoteRefusals.Over,
             { Method: VoteMethod.Paper } => VoteRefusals.OnPaper,
-            { Method: VoteMethod.Phone } when box.Ballots < Gates.FewestOnPhones && !box.Lost =>
+            { Method: VoteMethod.Phone } when box.Ballots < VoteThresholds.FewestOnPhones && !box.Lost =>
                 VoteRefusals.FewBallots,
             _ when hands.Total > room.Votes.HandsLeft() => new VoteAnswer(VoteRefusals.Hands, "hands"),
             _ => await Conclude(room, draft, actor, box, hands, confirmed: null),

@@ -15,7 +15,7 @@ public sealed record MeetingVotes(
     [property: Id(1)] VotingCounts Counts,
     [property: Id(2)] bool TakesVotes,
     [property: Id(3)] bool Late,
-    [property: Id(4)] VoteGate[] Gates,
+    [property: Id(4)] VoteQuorum[] Gates,
     [property: Id(5)] bool Chair,
     [property: Id(6)] Refusal? WhyNot,
     [property: Id(7)] bool Voted,
@@ -32,7 +32,7 @@ public sealed record MeetingVotes(
 
 /// <summary>The fewest voters who must be present for a kind of vote.</summary>
 [GenerateSerializer, Immutable, Alias("vote-gate")]
-public sealed record VoteGate([property: Id(0)] VoteRule Rule, [property: Id(1)] int Present);
+public sealed record VoteQuorum([property: Id(0)] VoteRule Rule, [property: Id(1)] int Present);
 
 /// <summary>An admission or conversion on the agenda, and whether the reader has sent a written opinion.</summary>
 [GenerateSerializer, Immutable, Alias("announced-vote")]

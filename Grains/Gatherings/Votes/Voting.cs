@@ -17,7 +17,7 @@ public sealed class Voting(Room room, Draft draft)
     {
         var rolls = Freeze(motion, request.Method);
         var (voters, present) = (rolls.Base.Count, rolls.Came.Count(rolls.Base.Contains));
-        var gate = Gates.Present(motion.Rule, voters, Book.Policy.HalfIsEnough);
+        var gate = VoteThresholds.Present(motion.Rule, voters, Book.Policy.HalfIsEnough);
         if (ValidateGate(voters, present, gate, request.Method) is { } refusal)
         {
             return refusal;
@@ -28,7 +28,7 @@ public sealed class Voting(Room room, Draft draft)
             return new VoteAnswer(VoteRefusals.Scrutineers, "scrutineers");
         }
 
-        var needed = Gates.Ayes(rolls.Majority, voters, present);
+        var needed = VoteThresholds.Ayes(rolls.Majority, voters, present);
         var vote = new VoteRecord(
             request.Id,
             request.Topic,
@@ -232,7 +232,7 @@ public sealed class Voting(Room room, Draft draft)
 
         if (present >= gate)
         {
-            return method == VoteMethod.Phone && present < Gates.FewestOnPhones ? VoteRefusals.FewPhones : null;
+            return method == VoteMethod.Phone && present < VoteThresholds.FewestOnPhones ? VoteRefusals.FewPhones : null;
         }
 
         var (zh, en) = method == VoteMethod.Paper ? ("在现场", "on site") : ("到会", "present");

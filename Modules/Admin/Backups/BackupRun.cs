@@ -12,7 +12,7 @@ public sealed partial class BackupRun(
     BackupKeys keys,
     Offsite offsite,
     OwnBackups own,
-    DeletionGate gate,
+    DeletionGuard deletions,
     BucketBlobs objects,
     TimeProvider clock,
     ILogger<BackupRun> log
@@ -91,7 +91,7 @@ public sealed partial class BackupRun(
         {
             var (surplus, damaged) = await shelf.Rotation(Options.Keep, file, cancellation);
             damaged.ForEach(Spoilt);
-            await gate.Pass(surplus, clock.Now());
+            await deletions.Pass(surplus, clock.Now());
             await shelf.Sweep(hub, pool, cancellation);
         }
 
@@ -164,7 +164,7 @@ public sealed partial class BackupRun(
         // A copy of the hub may have begun to write meanwhile.
         if (IsUndisputed(await own.Survey(place, await backups.FindAsync(added.Hub, cancellation), cancellation)))
         {
-            await gate.Pass(await backups.RotationAsync(added, Options.Keep, cancellation), clock.Now());
+            await deletions.Pass(await backups.RotationAsync(added, Options.Keep, cancellation), clock.Now());
         }
     }
 
@@ -193,7 +193,7 @@ public sealed partial class BackupRun(
         await damage.Record(found, clock.Now(), cancellation);
         if (MediaDamage.Summary(await damage.Uploads(cancellation)) is null)
         {
-            await gate.Pass((await shelf.Rotation(Options.Keep, verified: null, cancellation)).Surplus, clock.Now());
+            await deletions.Pass((await shelf.Rotation(Options.Keep, verified: null, cancellation)).Surplus, clock.Now());
         }
 
         await shelf.Sweep(hub, pool, cancellation);

@@ -18,7 +18,7 @@ public sealed record HallView(
     string[] Agenda,
     int Item,
     HallSeats Seats,
-    HallGate? Gate,
+    HallQuorum? Gate,
     HallSpeaker? Speaker,
     HallPoll? Poll,
     HallVote? Vote,
@@ -62,7 +62,7 @@ public sealed record HallGroups(string Question, long EndsAt)
 public sealed record HallSeats(int Expected, int Present, int Here, int Excused);
 
 /// <summary>How many voters are present, and how many must be.</summary>
-public sealed record HallGate(int Present, int Needed);
+public sealed record HallQuorum(int Present, int Needed);
 
 /// <summary>Who has the floor; <paramref name="Left"/>: milliseconds left while the time is stopped.</summary>
 public sealed record HallSpeaker(string Name, long? EndsAt, long? Left, bool Paused)
@@ -231,17 +231,17 @@ public sealed class HallReader(
         return (poll is { Closed: false } ? poll : null, null);
     }
 
-    private static HallGate? GateToBegin(GatheringSummary meeting, Counts counts) =>
+    private static HallQuorum? GateToBegin(GatheringSummary meeting, Counts counts) =>
         meeting.Terms is { State: GatheringState.Open, Proceedings.Current: 0 }
         && meeting.Charter.Type.NeededToBegin(counts.Expected) is > 0 and var needed
-            ? new HallGate(counts.Inside, needed)
+            ? new HallQuorum(counts.Inside, needed)
             : null;
 
-    private static HallGate? GateOf(VotingCounts? voting, VoteRecord? vote) =>
+    private static HallQuorum? GateOf(VotingCounts? voting, VoteRecord? vote) =>
         (voting, vote) switch
         {
             (null, _) => null,
-            (_, { State: VoteState.Open }) => new HallGate(vote.Present, vote.Gate),
-            _ => new HallGate(voting.Present, voting.Gate),
+            (_, { State: VoteState.Open }) => new HallQuorum(vote.Present, vote.Gate),
+            _ => new HallQuorum(voting.Present, voting.Gate),
         };
 }

@@ -92,10 +92,10 @@ public static class DevelopmentRules
             : null;
 
         static bool Passes(PastVote vote, VoteRule rule, int mostAyes) =>
-            vote.Base is >= SmallestBody and <= Gates.MaxVoters
-            && vote.Present >= Gates.Present(rule, vote.Base)
+            vote.Base is >= SmallestBody and <= VoteThresholds.MaxVoters
+            && vote.Present >= VoteThresholds.Present(rule, vote.Base)
             && vote.Present <= vote.Base
-            && vote.Ayes >= Gates.Majority(vote.Base)
+            && vote.Ayes >= VoteThresholds.Majority(vote.Base)
             && vote.Ayes <= mostAyes;
     }
 

@@ -11,7 +11,7 @@ public sealed record Cleaned(int Uploads, int Files);
 /// Takes away uploads that their feature (<see cref="IUploadUse"/>) has not put to use within <see cref="Age"/>. Safe to
 /// run anywhere at any time.
 /// </summary>
-public sealed class CleanUp(HubDatabase database, MediaStore media, IEnumerable<IUploadUse> uses, DeletionGate gate)
+public sealed class CleanUp(HubDatabase database, MediaStore media, IEnumerable<IUploadUse> uses, DeletionGuard deletions)
     : IFeature
 {
     public static readonly TimeSpan Age = TimeSpan.FromDays(1);
@@ -29,21 +29,21 @@ public sealed class CleanUp(HubDatabase database, MediaStore media, IEnumerable<
     {
         var before = now - Age;
         var due = (await OrphansAsync(_seen, before, int.MaxValue, cancellation)).Count;
-        var uploads = await gate.Pass(
+        var uploads = await deletions.Pass(
             new Deletion(DataKind.Uploads, due, () => DeleteOrphans(before, cancellation))
             {
                 CountAll = () => database.First<long>($"select count(*) from media", cancellation),
             },
             now
         );
-        var files = await gate.Pass(
+        var files = await deletions.Pass(
             new Deletion(DataKind.Files, 0, async () =>
                 await media.SweepAsync(before, sparesStrays: true, cancellation)
             ),
             now
         );
         var strays = await media.CountStraysAsync(before, cancellation);
-        var swept = await gate.Pass(
+        var swept = await deletions.Pass(
             new Deletion(DataKind.StrayFiles, strays, async () =>
                 strays == 0 ? 0 : await media.SweepAsync(before, sparesStrays: false, cancellation)
             ),

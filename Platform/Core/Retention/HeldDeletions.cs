@@ -9,7 +9,7 @@ namespace Platform.Core;
 [method: ExplicitConstructor]
 public sealed record HeldDeletion(DataKind Kind, long Count);
 
-/// <summary>Shows operators what <see cref="DeletionGate"/> has held, and takes their confirmation.</summary>
+/// <summary>Shows operators what <see cref="DeletionGuard"/> has held, and takes their confirmation.</summary>
 public sealed class HeldDeletions(HubDatabase database) : IFeature, IWatch
 {
     /// <summary>It reads the schema of any release.</summary>

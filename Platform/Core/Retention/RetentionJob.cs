@@ -46,7 +46,7 @@ public sealed partial class RetentionJob(
     RetentionPolicies policies,
     IRetentionHolds holds,
     HeldDeletions unusual,
-    DeletionGate gate,
+    DeletionGuard deletions,
     ClockGuard guard,
     CleanUp cleanUp,
     CommandStore commands,
@@ -166,7 +166,7 @@ public sealed partial class RetentionJob(
             .. (await Expiries(now))
                 .GroupBy(static it => it.Kind)
                 .Select(parts => (Func<Task<long?>>)(() => Expire(parts))),
-            () => gate.Pass(new Deletion(DataKind.Audit, 0, () => audit.ApplyAsync(now, cancellation)), now),
+            () => deletions.Pass(new Deletion(DataKind.Audit, 0, () => audit.ApplyAsync(now, cancellation)), now),
             // Files go last, so that they go on the same day as the rows that named them.
             async () => (await cleanUp.RunAsync(now, cancellation)).Uploads,
         ];
@@ -192,7 +192,7 @@ public sealed partial class RetentionJob(
         return isComplete ? deleted : null;
 
         async Task<long?> Expire(IGrouping<DataKind, Expiry> parts) =>
-            await gate.Pass(
+            await deletions.Pass(
                 new Deletion(parts.Key, await CountDue(parts, cancellation), () => Steps(parts))
                 {
                     CountAll = async () =>

@@ -65,7 +65,7 @@ public sealed partial class ClockGuard(
                 async (connection, transaction) =>
                 {
                     await transaction.Execute($"update trusted_time set at = {now}");
-                    foreach (var statement in DeletionGate.StandingSince(trusted))
+                    foreach (var statement in DeletionGuard.StandingSince(trusted))
                     {
                         await transaction.Execute(statement);
                     }

@@ -17,23 +17,23 @@ public sealed class RepeatedBatchTests(FaultyHub hub) : IClassFixture<FaultyHub>
     public async Task A_meeting_is_extended_once_and_closing_it_answers_done()
     {
         var (room, chair) = (await hub.OpenAsync(), await hub.ActorAsync(Tenant.Officer));
-        var (gate, sent) = GateThatLosesFirstAnswers(room);
+        var (batcher, sent) = GateThatLosesFirstAnswers(room);
         var end = await EndOf(room);
 
-        var extended = await gate.Submit(new Extend(chair, 10));
+        var extended = await batcher.Submit(new Extend(chair, 10));
         Assert.Equal(end + (long)TimeSpan.FromMinutes(10).TotalMilliseconds, await EndOf(room));
-        var closed = await gate.Submit(new Close(chair));
+        var closed = await batcher.Submit(new Close(chair));
 
         Assert.Equal((null, null), (extended.Refusal, closed.Refusal));
         Assert.Equal([extended, extended, closed, closed], sent);
-        Assert.Equal(GatheringRefusals.NotOpen, (await gate.Submit(new Close(chair))).Refusal);
+        Assert.Equal(GatheringRefusals.NotOpen, (await batcher.Submit(new Close(chair))).Refusal);
     }
 
     [Fact]
     public async Task No_kind_of_command_is_decided_twice()
     {
         var (room, chair) = (await hub.OpenAsync(), await hub.ActorAsync(Tenant.Officer));
-        var (gate, sent) = GateThatLosesFirstAnswers(room);
+        var (batcher, sent) = GateThatLosesFirstAnswers(room);
         var kinds = HubModules
             .Types.Where(static it => it.IsSubclassOf(typeof(RoomCommand)) && !it.IsAbstract)
             .OrderBy(static it => it == typeof(Close));
@@ -47,7 +47,7 @@ public sealed class RepeatedBatchTests(FaultyHub hub) : IClassFixture<FaultyHub>
         foreach (var kind in kinds)
         {
             // Its values are blank, so it may be done, refused or fail. Each of these answers is given again.
-            var answer = await gate.Submit(
+            var answer = await batcher.Submit(
                 (RoomCommand)RuntimeHelpers.GetUninitializedObject(kind) with
                 {
                     Actor = chair,
@@ -80,10 +80,10 @@ public sealed class RepeatedBatchTests(FaultyHub hub) : IClassFixture<FaultyHub>
             .Services.GetRequiredService<HubDatabase>()
             .First<long>($"select closes_at from gathering where id = {room}");
 
-    private (CommandGate Gate, List<RoomAnswer> Sent) GateThatLosesFirstAnswers(string room)
+    private (CommandBatcher Gate, List<RoomAnswer> Sent) GateThatLosesFirstAnswers(string room)
     {
         var sent = new List<RoomAnswer>();
-        return (new CommandGate(room, "test", Submit, NullLogger.Instance), sent);
+        return (new CommandBatcher(room, "test", Submit, NullLogger.Instance), sent);
 
         async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id)
         {

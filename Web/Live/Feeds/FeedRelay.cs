@@ -129,7 +129,7 @@ internal sealed class FeedRelay(
         try
         {
             var asking = grains.GetGrain<IFeedGrain>(gathering).Watch(node, observer, Fan.Audience());
-            if (await asking.WaitAsync(CommandGate.MaxAttempt) is { } open)
+            if (await asking.WaitAsync(CommandBatcher.MaxAttempt) is { } open)
             {
                 await Changed(open);
                 return;

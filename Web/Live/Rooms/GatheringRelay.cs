@@ -27,7 +27,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 
     private readonly string _gathering;
     private readonly RelayServices _services;
-    private readonly CommandGate _gate;
+    private readonly CommandBatcher _gate;
     private readonly ILogger _logger;
     private readonly IRelayObserver _listener;
     private readonly CancellationTokenSource _stop = new();
@@ -40,13 +40,13 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     private long _heardAt;
     private long _renewedAt;
 
-    public GatheringRelay(string gathering, CommandGate gate, RelayServices services)
+    public GatheringRelay(string gathering, CommandBatcher batcher, RelayServices services)
     {
-        (_gathering, _gate, _services, _logger) = (gathering, gate, services, services.Logger);
+        (_gathering, _gate, _services, _logger) = (gathering, batcher, services, services.Logger);
         Room = new RelayRoom(gathering, services.Time, new DisplayCap(services.Options));
         Fan = new RelayFan(gathering, Room, services.Time, services.Meter, services.Pace);
-        Review = new SeatReview(this, gate, services.Grains);
-        RoundGate = gate.Beside(RoundRest);
+        Review = new SeatReview(this, batcher, services.Grains);
+        RoundGate = batcher.Beside(RoundRest);
         _listener = services.Grains.Observe<IRelayObserver>(this);
         _timer = services.Time.CreateTimer(
             static relay => ((GatheringRelay)relay!).Wake(),
@@ -61,7 +61,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     public SeatReview Review { get; }
 
     /// <summary>For what people do in a round of 大家说.</summary>
-    public CommandGate RoundGate { get; }
+    public CommandBatcher RoundGate { get; }
 
     /// <summary>Since when nobody sits here, in monotonic milliseconds.</summary>
     public long EmptySince { get; private set; }
@@ -230,7 +230,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
             await _services
                 .Grains.Room(_gathering)
                 .Subscribe(_services.Node, _listener)
-                .WaitAsync(before == 0 ? CommandGate.MaxAttempt : CommandGate.MaxRetry)
+                .WaitAsync(before == 0 ? CommandBatcher.MaxAttempt : CommandBatcher.MaxRetry)
             is not { } snapshot
         )
         {

@@ -7,19 +7,19 @@ namespace Web.Live;
 /// The relays and command gates of this node, by gathering. A relay starts with the first who comes and ends when
 /// nobody has sat there for a while; what fails to start is tried anew by the next who comes.
 /// </summary>
-public sealed class RelayDirectory(RelayServices services, ILogger<CommandGate> gateLogger) : IAsyncDisposable
+public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatcher> gateLogger) : IAsyncDisposable
 {
     /// <summary>How long a room without connections is kept.</summary>
     public const long EmptyMilliseconds = 30_000;
 
     private readonly ConcurrentDictionary<string, Lazy<Task<GatheringRelay?>>> _relays = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, CommandGate> _gates = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, CommandBatcher> _gates = new(StringComparer.Ordinal);
 
-    public CommandGate Gate(string gathering) =>
+    public CommandBatcher Gate(string gathering) =>
         _gates.GetOrAdd(
             gathering,
             static (id, s) =>
-                new CommandGate(
+                new CommandBatcher(
                     id,
                     s.services.Node,
                     RoomId.IsThread(id) ? s.services.Grains.Reflections(id).Submit : s.services.Grains.Room(id).Submit,
@@ -72,9 +72,9 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandGate> 
             )
             {
                 await relay.DisposeAsync();
-                if (_gates.TryGetValue(gathering, out var gate) && gate.IsIdle)
+                if (_gates.TryGetValue(gathering, out var batcher) && batcher.IsIdle)
                 {
-                    _gates.TryRemove(KeyValuePair.Create(gathering, gate));
+                    _gates.TryRemove(KeyValuePair.Create(gathering, batcher));
                 }
             }
         }

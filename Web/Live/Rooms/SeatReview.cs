@@ -8,7 +8,7 @@ namespace Web.Live;
 /// Takes a seat away when its right has gone. The device enters its room again, so the rule that keeps a seat is the very
 /// rule that gave it.
 /// </summary>
-public sealed class SeatReview(GatheringRelay relay, CommandGate gate, ILiveGrains grains)
+public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILiveGrains grains)
 {
     private readonly ConcurrentQueue<RelaySeat> _unanswered = new();
     private string? _recorder;
@@ -118,7 +118,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandGate gate, ILiveGrai
             IsProgram = device.IsProgram,
             Session = device.Session,
         };
-        var refusal = (await gate.Submit(enter)).Refusal;
+        var refusal = (await batcher.Submit(enter)).Refusal;
         var isShutOut = refusal?.Rule == Rulebook.NotFound.Rule || refusal?.Rule == RightRefusals.ResetAccount.Rule;
         var mustGo = isShutOut || refusal?.Rule == RightRefusals.OfficerOnly.Rule;
         if (mustGo)
@@ -129,7 +129,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandGate gate, ILiveGrai
         if (mustGo || device.Gone)
         {
             // Somebody who has only lost the console stays present for a while, and can take an ordinary seat.
-            await gate.Submit(new Exit(device.Actor, device.Id, Lost: !isShutOut));
+            await batcher.Submit(new Exit(device.Actor, device.Id, Lost: !isShutOut));
         }
 
         return refusal;

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { VoteGate, VotingCounts } from '@/shared/api/schema'
+import type { VoteQuorum, VotingCounts } from '@/shared/api/schema'
 import Bar from '@/shared/components/Bar.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
 
 /** Whether enough voters are present, for each kind of vote that this meeting can hold. */
-const props = defineProps<{ counts: VotingCounts; gates: VoteGate[] }>()
+const props = defineProps<{ counts: VotingCounts; gates: VoteQuorum[] }>()
 const { t, count } = useFormat()
 const met = computed(() => props.counts.base > 0 && props.counts.present >= props.counts.gate)
 const session = useSession()

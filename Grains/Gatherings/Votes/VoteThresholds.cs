@@ -3,7 +3,7 @@ namespace Grains.Gatherings;
 /// <summary>
 /// How many voters must be present and how many must agree. Whole numbers only, so nothing depends on rounding.
 /// </summary>
-public static class Gates
+public static class VoteThresholds
 {
     /// <summary>With fewer voters present, or fewer ballots, a secret vote on phones would hardly be secret.</summary>
     public const int FewestOnPhones = SecretBoxes.MinVoters;

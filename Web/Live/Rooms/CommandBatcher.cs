@@ -11,7 +11,7 @@ namespace Web.Live;
 /// and a lone command no wait. A batch that fails is sent again under its id, and gets its first answers; then its callers
 /// are told that the hub is busy. When too many wait, the next is refused at once and memory stays flat.
 /// </summary>
-public sealed class CommandGate(
+public sealed class CommandBatcher(
     string gathering,
     string node,
     Func<string, RoomCommand[], BatchId, Task<RoomAnswer[]>> submit,
@@ -58,7 +58,7 @@ public sealed class CommandGate(
     }
 
     /// <summary>A second gate to the room for costly batches. It rests between them, so that messages don't wait behind them.</summary>
-    public CommandGate Beside(TimeSpan maxRest) => new(gathering, node, submit, logger) { MaxRest = maxRest };
+    public CommandBatcher Beside(TimeSpan maxRest) => new(gathering, node, submit, logger) { MaxRest = maxRest };
 
     public Task<RoomAnswer> Submit(RoomCommand command)
     {

@@ -7,7 +7,7 @@ namespace Platform.Http;
 /// Settles at which address a request counts as made. It leads other machines from plain HTTP to HTTPS. Once the hub has
 /// been given a certificate it leads everybody there, and tells browsers to stay.
 /// </summary>
-public sealed class SchemeGate(RequestDelegate next, WebSettings settings, OwnHttps https, TimeProvider clock)
+public sealed class SchemeMiddleware(RequestDelegate next, WebSettings settings, OwnHttps https, TimeProvider clock)
 {
     private const string ForAYear = "max-age=31536000";
     private const long DaySeconds = 86_400;

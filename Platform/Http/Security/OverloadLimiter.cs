@@ -7,7 +7,7 @@ namespace Platform.Http;
 /// the queue is long and has stopped moving fast, the next request is refused at once with <c>hub.busy</c>.
 /// </summary>
 /// <remarks>It stands behind the sign-in, so that strangers cannot fill the queue.</remarks>
-public sealed class OverloadGate(TimeProvider time, LiveMeter meter, int cores) : IMiddleware, IDisposable
+public sealed class OverloadLimiter(TimeProvider time, LiveMeter meter, int cores) : IMiddleware, IDisposable
 {
     /// <summary>Most of them wait for a shared read or commit.</summary>
     public const int RunningPerCore = 48;

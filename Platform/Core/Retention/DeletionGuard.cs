@@ -20,7 +20,7 @@ public sealed record Deletion(DataKind Kind, long Due, Func<Task<long>> Delete)
 /// The one door for retention, unused uploads and the rotation of backups. It logs what goes. It lets nothing through while the
 /// clock is doubted, and holds an amount that is far above the usual until an operator confirms it. Promised erasures pass it by.
 /// </summary>
-public sealed partial class DeletionGate(HubDatabase database, ClockGuard clock, ILogger<DeletionGate> log) : IFeature
+public sealed partial class DeletionGuard(HubDatabase database, ClockGuard clock, ILogger<DeletionGuard> log) : IFeature
 {
     private const int TimesUsual = 5;
 

@@ -3,7 +3,7 @@ using Grains.Gatherings;
 namespace Modules.Meetings;
 
 /// <summary>Checks that a message's attachment is what its author uploaded.</summary>
-public sealed class PictureGate(MediaStore media, LogQueries log) : IWebFeature
+public sealed class AttachmentValidator(MediaStore media, LogQueries log) : IWebFeature
 {
     /// <summary>
     /// Null: the picture is the member's own, uploaded for this gathering, of the size it claims, and not hidden.

@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Platform.Http;
 
 /// <summary>Refuses the routes of a part that is switched off.</summary>
-public static class PartGate
+public static class PartFilter
 {
     /// <summary>Takes the place of the mark of the routes' class. With no part, they are never refused.</summary>
     public static TBuilder PartOf<TBuilder>(this TBuilder routes, params OptionalPart[] parts)

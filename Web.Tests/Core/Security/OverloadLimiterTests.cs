@@ -6,27 +6,27 @@ using Platform.Http;
 
 namespace Web.Tests.Core;
 
-public sealed class OverloadGateTests
+public sealed class OverloadLimiterTests
 {
     [Fact]
     public async Task A_rush_waits_and_an_overload_is_refused_until_it_is_over_while_gatherings_pass()
     {
         var (clock, slow, begun) = (new FakeClock(), new TaskCompletionSource(), Channel.CreateUnbounded<bool>());
         using var meter = new LiveMeter();
-        using var gate = new OverloadGate(clock, meter, cores: 1);
+        using var limiter = new OverloadLimiter(clock, meter, cores: 1);
         await using var services = new ServiceCollection().AddOptions().BuildServiceProvider();
         var rush = Enumerable
-            .Range(0, 2 * OverloadGate.LongQueue)
+            .Range(0, 2 * OverloadLimiter.LongQueue)
             .Select(_ => AskAsync("/api/today", slow.Task))
             .ToList();
-        await clock.Armed(OverloadGate.RunningPerCore);
-        Assert.Equal(OverloadGate.RunningPerCore, begun.Reader.Count);
+        await clock.Armed(OverloadLimiter.RunningPerCore);
+        Assert.Equal(OverloadLimiter.RunningPerCore, begun.Reader.Count);
 
         // The first ones give their places up, and the next have waited too long.
-        clock.Advance(OverloadGate.LongWait);
-        await clock.Armed(OverloadGate.RunningPerCore);
-        clock.Advance(OverloadGate.Turn);
-        await begun.Reader.ReadAllAsync().Take(3 * OverloadGate.RunningPerCore).CountAsync();
+        clock.Advance(OverloadLimiter.LongWait);
+        await clock.Armed(OverloadLimiter.RunningPerCore);
+        clock.Advance(OverloadLimiter.Turn);
+        await begun.Reader.ReadAllAsync().Take(3 * OverloadLimiter.RunningPerCore).CountAsync();
 
         Assert.Equal(503, await AskAsync("/api/today", Task.CompletedTask));
         Assert.Equal(200, await AskAsync("/api/gatherings/g-1/log", Task.CompletedTask));
@@ -43,7 +43,7 @@ public sealed class OverloadGateTests
         {
             var context = new DefaultHttpContext { RequestServices = services };
             (context.Request.Path, context.Request.Headers.Cookie) = (path, cookie);
-            await gate.ShedAsync(context, static _ => Task.CompletedTask);
+            await limiter.ShedAsync(context, static _ => Task.CompletedTask);
             return context.Response.StatusCode;
         }
 
@@ -55,7 +55,7 @@ public sealed class OverloadGateTests
                 Request = { Path = path },
                 User = new ClaimsPrincipal(new ClaimsIdentity([new Claim(Caller.MemberClaim, "m-1")])),
             };
-            await gate.InvokeAsync(context, _ =>
+            await limiter.InvokeAsync(context, _ =>
             {
                 begun.Writer.TryWrite(true);
                 return work;

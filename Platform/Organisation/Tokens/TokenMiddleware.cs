@@ -9,7 +9,7 @@ namespace Platform.Organisation;
 /// Knows a program by its bearer token, and lets it through to the routes of its scopes only. Cookies sent with it are
 /// dropped.
 /// </summary>
-public sealed class TokenGate(RequestDelegate next, ApiTokens tokens)
+public sealed class TokenMiddleware(RequestDelegate next, ApiTokens tokens)
 {
     // The collector of /metrics has a bearer token of its own, which that route checks.
     public Task InvokeAsync(HttpContext context)

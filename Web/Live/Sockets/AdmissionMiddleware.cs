@@ -11,7 +11,7 @@ namespace Web.Live;
 /// Stands before everything that a handshake costs and turns away whom <see cref="SocketAdmission"/> does not take: at
 /// first by the address, then by the session.
 /// </summary>
-public sealed class AdmissionGate(
+public sealed class AdmissionMiddleware(
     RequestDelegate next,
     SocketAdmission admission,
     HubReadiness readiness,
