@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Bench.Rush;
 
-internal enum WayIn
+internal enum WarmRoutes
 {
     /// <summary>A link, with a session and an empty cache.</summary>
     Empty,
@@ -22,7 +22,7 @@ internal enum WayIn
 internal sealed record RushPlan(
     int Members,
     int Seconds,
-    WayIn Way,
+    WarmRoutes Way,
     bool Nginx,
     int? Connections,
     int Warmup,
@@ -47,7 +47,7 @@ internal static class RushCommand
         {
             Description = "behind deploy/nginx.conf, instead of the hub's own TLS",
         };
-        var way = new Option<WayIn>("--way")
+        var way = new Option<WarmRoutes>("--way")
         {
             Description = "how they come: with an empty cache (default), a warm one, an open page or a 企业微信 link",
         };

@@ -70,7 +70,7 @@ internal sealed class RushRun(
         CancellationToken cancellation
     )
     {
-        await using var company = plan.Way == WayIn.WeCom ? await Company.StartAsync(cancellation) : null;
+        await using var company = plan.Way == WarmRoutes.WeCom ? await Company.StartAsync(cancellation) : null;
         await using var proxy = plan.Nginx ? new SampleProxy() : null;
         string[] settings =
         [

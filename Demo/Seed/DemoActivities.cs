@@ -81,7 +81,7 @@ internal sealed class DemoActivities(RosterPlan roster, RosterMember member, Dat
             "创业党员经验分享会",
             "三位创业的党员讲第一年怎么过来的，之后自由交流。",
             ActivityState.Open,
-            HostingWay.Joint,
+            HostingMode.Joint,
             Option("", 5, 40)
         );
         Host("ac-demo-joint", member.Node, Units[0]);
@@ -92,7 +92,7 @@ internal sealed class DemoActivities(RosterPlan roster, RosterMember member, Dat
             "给社区困难家庭送年货",
             "在服务中心集合，分组出发。",
             ActivityState.Open,
-            HostingWay.Own,
+            HostingMode.Own,
             Option("打包", 9, 4),
             Option("上门送货", 10, 12),
             Option("电话回访", 12, 6)
@@ -105,7 +105,7 @@ internal sealed class DemoActivities(RosterPlan roster, RosterMember member, Dat
             "参访智能分拣中心",
             "看自动分拣线，和一线班组座谈。",
             ActivityState.Seeking,
-            HostingWay.Claim,
+            HostingMode.Claim,
             Option("", 20, 25)
         );
         Add(
@@ -114,7 +114,7 @@ internal sealed class DemoActivities(RosterPlan roster, RosterMember member, Dat
             "资智对接会",
             "请投资人和初创团队一对一交流。",
             ActivityState.Seeking,
-            HostingWay.Rota,
+            HostingMode.Rota,
             Option("", 26, 30)
         );
         _changes.Then(HostSearch.Insert("ac-demo-rota", Units[1], HostState.Asked, now.AddDays(-1), byRota: true));
@@ -129,7 +129,7 @@ internal sealed class DemoActivities(RosterPlan roster, RosterMember member, Dat
             "党员创业路演",
             "八个项目，每个讲 8 分钟。",
             ActivityState.Judged,
-            HostingWay.Bid,
+            HostingMode.Bid,
             Option("", 32, 120)
         );
         string[] jurors = [.. Units[2..5].Select(SecretaryOf)];
@@ -231,7 +231,7 @@ internal sealed class DemoActivities(RosterPlan roster, RosterMember member, Dat
         string title,
         string about,
         ActivityState state,
-        HostingWay way,
+        HostingMode way,
         params ActivityOption[] options
     ) =>
         _changes

@@ -177,7 +177,7 @@ internal static class DemoOutreach
                     PocketService.Sought(
                         actor,
                         member.Id,
-                        OutreachWay.Invitation,
+                        OutreachMethod.Invitation,
                         "",
                         $"t-demo{member.Id[^18..]}",
                         member.Id,

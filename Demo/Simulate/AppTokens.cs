@@ -13,29 +13,29 @@ internal sealed class AppTokens(TimeProvider clock)
     private static readonly TimeSpan FeishuOverlap = TimeSpan.FromMinutes(30);
 
     private readonly Lock _gate = new();
-    private readonly Dictionary<Way, string> _latest = [];
-    private readonly Dictionary<(Way Channel, string Token), DateTimeOffset> _until = [];
+    private readonly Dictionary<DeliveryChannel, string> _latest = [];
+    private readonly Dictionary<(DeliveryChannel Channel, string Token), DateTimeOffset> _until = [];
 
-    public (string Token, int Seconds) Issue(Way channel)
+    public (string Token, int Seconds) Issue(DeliveryChannel channel)
     {
         lock (_gate)
         {
             var now = clock.GetUtcNow();
             var token = _latest.GetValueOrDefault(channel, "");
             var left = _until.GetValueOrDefault((channel, token), now) - now;
-            if (left <= (channel == Way.Feishu ? FeishuOverlap : TimeSpan.Zero))
+            if (left <= (channel == DeliveryChannel.Feishu ? FeishuOverlap : TimeSpan.Zero))
             {
                 (token, left) = (Guid.NewGuid().ToString("N"), Life);
             }
 
-            left = channel == Way.DingTalk ? Life : left;
+            left = channel == DeliveryChannel.DingTalk ? Life : left;
             (_latest[channel], _until[(channel, token)]) = (token, now + left);
             return (token, (int)left.TotalSeconds);
         }
     }
 
     /// <summary>Whether a token is good; null: it has run out.</summary>
-    public bool? Knows(Way channel, string token)
+    public bool? Knows(DeliveryChannel channel, string token)
     {
         lock (_gate)
         {
@@ -45,7 +45,7 @@ internal sealed class AppTokens(TimeProvider clock)
         }
     }
 
-    public void End(Way channel, string token)
+    public void End(DeliveryChannel channel, string token)
     {
         lock (_gate)
         {

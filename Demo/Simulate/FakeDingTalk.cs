@@ -30,7 +30,7 @@ internal sealed class FakeDingTalk(Simulator phones)
 
     private readonly List<(long SentAt, Func<IResult> Answer)> _results = [];
 
-    private ProviderFaults Faults => phones.Of(Way.DingTalk);
+    private ProviderFaults Faults => phones.Of(DeliveryChannel.DingTalk);
 
     public void Map(WebApplication app)
     {
@@ -69,7 +69,7 @@ internal sealed class FakeDingTalk(Simulator phones)
             return Refused(40089);
         }
 
-        var (token, seconds) = phones.Tokens.Issue(Way.DingTalk);
+        var (token, seconds) = phones.Tokens.Issue(DeliveryChannel.DingTalk);
         return Results.Json(
             new
             {
@@ -86,7 +86,7 @@ internal sealed class FakeDingTalk(Simulator phones)
     /// token is recorded in panii/dingding-sso, main.go. 60011 and 60020 are from 全局错误码.
     /// </summary>
     private IResult? CheckApp(string? token, string permission = "qyapi_base") =>
-        phones.Knows(Way.DingTalk, token) is not true ? Denied("40014", "不合法的access_token")
+        phones.Knows(DeliveryChannel.DingTalk, token) is not true ? Denied("40014", "不合法的access_token")
         : Faults.Stranger ? Denied("60020", "访问ip不在白名单之中, request ip=203.0.113.7")
         : Faults.IsLacking(permission) ? Denied("60011", $"应用尚未开通所需的权限：[{permission}]")
         : null;
@@ -103,7 +103,7 @@ internal sealed class FakeDingTalk(Simulator phones)
             return Refused(Faults.Busy ? 90002 : 40035);
         }
 
-        var isOverLimit = phones.Count(Way.DingTalk, phones.Now.AddMinutes(-1)) + people.Length > MaxPeopleAMinute;
+        var isOverLimit = phones.Count(DeliveryChannel.DingTalk, phones.Now.AddMinutes(-1)) + people.Length > MaxPeopleAMinute;
         // 获取工作通知消息的发送结果, 错误码.
         var answer = isOverLimit ? () => Refused(143104) : Show(people, message.Body.Card);
         _results.Add((TimeProvider.System.GetTimestamp(), answer));
@@ -113,10 +113,10 @@ internal sealed class FakeDingTalk(Simulator phones)
     private Func<IResult> Show(string[] people, ActionCard card)
     {
         var midnight = new DateTimeOffset(phones.Now.ToOffset(China).Date, China);
-        var gone = people.Where(person => phones.IsGone(Way.DingTalk, person)).ToList();
+        var gone = people.Where(person => phones.IsGone(DeliveryChannel.DingTalk, person)).ToList();
         var forbidden = people.Except(gone).Where(IsForbidden).ToList();
         var rung = people.Except(gone).Except(forbidden).ToList();
-        rung.ForEach(person => phones.Ring(Way.DingTalk, person, card.Title, card.Url));
+        rung.ForEach(person => phones.Ring(DeliveryChannel.DingTalk, person, card.Title, card.Url));
         return () =>
             Ok(
                 "send_result",
@@ -132,7 +132,7 @@ internal sealed class FakeDingTalk(Simulator phones)
         // 发送工作通知, 频率限制: one text reaches a person once a day.
         bool IsForbidden(string person)
         {
-            var today = phones.On(Way.DingTalk, person, midnight);
+            var today = phones.On(DeliveryChannel.DingTalk, person, midnight);
             return Faults.Swallows || today.Count >= MaxMessagesADay || today.Exists(it => it.Title == card.Title);
         }
 
@@ -178,7 +178,7 @@ internal sealed class FakeDingTalk(Simulator phones)
         var user = unionId[Union.Length..];
         return Ok(
             "result",
-            new JsonObject { ["contact_type"] = phones.IsGone(Way.DingTalk, user) ? 1 : 0, ["userid"] = user }
+            new JsonObject { ["contact_type"] = phones.IsGone(DeliveryChannel.DingTalk, user) ? 1 : 0, ["userid"] = user }
         );
     }
 

@@ -33,7 +33,7 @@ internal sealed class FakeFeishu(Simulator phones)
     private readonly Dictionary<string, List<DateTimeOffset>> _calls = [];
     private readonly HashSet<(string Person, string Id)> _sent = [];
 
-    private ProviderFaults Faults => phones.Of(Way.Feishu);
+    private ProviderFaults Faults => phones.Of(DeliveryChannel.Feishu);
 
     public void Map(WebApplication app)
     {
@@ -71,7 +71,7 @@ internal sealed class FakeFeishu(Simulator phones)
             return Refused(10014, StatusCodes.Status200OK);
         }
 
-        var (token, seconds) = phones.Tokens.Issue(Way.Feishu);
+        var (token, seconds) = phones.Tokens.Issue(DeliveryChannel.Feishu);
         return Results.Json(
             new
             {
@@ -85,7 +85,7 @@ internal sealed class FakeFeishu(Simulator phones)
 
     /// <summary>通用错误码.</summary>
     private IResult? CheckApp(HttpRequest request) =>
-        phones.Knows(Way.Feishu, Bearer(request)) is not true ? Refused(99991663)
+        phones.Knows(DeliveryChannel.Feishu, Bearer(request)) is not true ? Refused(99991663)
         : Faults.Stranger ? Refused(99991401, text: "ip 203.0.113.7 is denied by app setting")
         : null;
 
@@ -125,12 +125,12 @@ internal sealed class FakeFeishu(Simulator phones)
             return Refused(230006);
         }
 
-        if (phones.On(Way.Feishu, one.Person, phones.Now.AddSeconds(-1)).Count >= MaxMessagesAPersonSecond)
+        if (phones.On(DeliveryChannel.Feishu, one.Person, phones.Now.AddSeconds(-1)).Count >= MaxMessagesAPersonSecond)
         {
             return Wait(context, 230020, Reset);
         }
 
-        if ((phones.IsGone(Way.Feishu, one.Person) ? "230029" : Faults.CodeFor(one.Person)) is { } refusal)
+        if ((phones.IsGone(DeliveryChannel.Feishu, one.Person) ? "230029" : Faults.CodeFor(one.Person)) is { } refusal)
         {
             var code = int.Parse(refusal, CultureInfo.InvariantCulture);
             return code is >= 500 and < 600 ? Results.StatusCode(code) : Refused(code);
@@ -157,7 +157,7 @@ internal sealed class FakeFeishu(Simulator phones)
             return Refused(code, StatusCodes.Status200OK);
         }
 
-        var gone = many.People.Where(person => phones.IsGone(Way.Feishu, person)).ToList();
+        var gone = many.People.Where(person => phones.IsGone(DeliveryChannel.Feishu, person)).ToList();
         foreach (var person in many.People.Except(gone).Where(person => Faults.CodeFor(person) is null))
         {
             Ring(person, many.Card);
@@ -210,7 +210,7 @@ internal sealed class FakeFeishu(Simulator phones)
         var data = new
         {
             open_id = user,
-            tenant_key = phones.IsGone(Way.Feishu, user) ? "another" : Tenant,
+            tenant_key = phones.IsGone(DeliveryChannel.Feishu, user) ? "another" : Tenant,
             employee_no = Faults.IsLacking(ReadEmployee) ? null : employee.StaffNumber,
             mobile = employee.Phone,
         };
@@ -219,7 +219,7 @@ internal sealed class FakeFeishu(Simulator phones)
 
     private void Ring(string person, JsonNode card) =>
         phones.Ring(
-            Way.Feishu,
+            DeliveryChannel.Feishu,
             person,
             (string)card["header"]!["title"]!["content"]!,
             (string)card["elements"]![0]!["actions"]![0]!["url"]!

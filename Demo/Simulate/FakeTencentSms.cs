@@ -70,7 +70,7 @@ internal sealed class FakeTencentSms(Simulator phones)
 
     private IResult Serve(string action, JsonNode request)
     {
-        if (phones.Of(Way.Sms).IsLacking($"sms:{action}"))
+        if (phones.Of(DeliveryChannel.Sms).IsLacking($"sms:{action}"))
         {
             return Refused("AuthFailure.UnauthorizedOperation");
         }
@@ -99,7 +99,7 @@ internal sealed class FakeTencentSms(Simulator phones)
                     })
             ),
             "SmsPackagesStatistics" => Answer("SmsPackagesStatisticsSet", Array.Empty<object>()),
-            _ when phones.Of(Way.Sms).Busy => Refused("RequestLimitExceeded"),
+            _ when phones.Of(DeliveryChannel.Sms).Busy => Refused("RequestLimitExceeded"),
             _ when (string?)request["SignName"] != Sign => Refused("FailedOperation.SignatureIncorrectOrUnapproved"),
             _ => Answer("SendStatusSet", new[] { new { Code = Send(request) } }),
         };
@@ -112,15 +112,15 @@ internal sealed class FakeTencentSms(Simulator phones)
         var values = request["TemplateParamSet"].Deserialize<string[]>()!;
         var template = Templates.GetValueOrDefault((string)request["TemplateId"]!);
         var refusal =
-            phones.IsGone(Way.Sms, phone) ? "InvalidParameterValue.IncorrectPhoneNumber"
+            phones.IsGone(DeliveryChannel.Sms, phone) ? "InvalidParameterValue.IncorrectPhoneNumber"
             : values.Any(static value => value.Contains("://"))
                 ? "InvalidParameterValue.ProhibitedUseUrlInTemplateParameter"
             : template?.Count('{') != values.Length ? "FailedOperation.TemplateIncorrectOrUnapproved"
-            : phones.Of(Way.Sms).CodeFor(phone);
+            : phones.Of(DeliveryChannel.Sms).CodeFor(phone);
         if (refusal is null)
         {
             var text = string.Format(CultureInfo.InvariantCulture, template!, ["", .. values]);
-            phones.Ring(Way.Sms, phone, $"【{Sign}】{text}", "");
+            phones.Ring(DeliveryChannel.Sms, phone, $"【{Sign}】{text}", "");
         }
 
         return refusal ?? "Ok";

@@ -20,7 +20,7 @@ internal sealed class FakeWeCom(Simulator phones)
     private static readonly TimeSpan China = TimeSpan.FromHours(8);
     private static readonly TimeSpan SameAgain = TimeSpan.FromMinutes(30);
 
-    private ProviderFaults Faults => phones.Of(Way.WeCom);
+    private ProviderFaults Faults => phones.Of(DeliveryChannel.WeCom);
 
     public void Map(WebApplication app)
     {
@@ -60,7 +60,7 @@ internal sealed class FakeWeCom(Simulator phones)
             return Refused(40001);
         }
 
-        var (token, seconds) = phones.Tokens.Issue(Way.WeCom);
+        var (token, seconds) = phones.Tokens.Issue(DeliveryChannel.WeCom);
         return Results.Json(
             new
             {
@@ -73,7 +73,7 @@ internal sealed class FakeWeCom(Simulator phones)
     }
 
     private IResult? CheckApp(string? token) =>
-        phones.Knows(Way.WeCom, token) switch
+        phones.Knows(DeliveryChannel.WeCom, token) switch
         {
             null => Refused(42001),
             false => Refused(40014),
@@ -83,7 +83,7 @@ internal sealed class FakeWeCom(Simulator phones)
     /// <summary>Who is in no company has an openid. Who is in a partner's has that company's id before their own.</summary>
     private IResult UserInfo(string code) =>
         phones.Holder(code) is not { } user ? Refused(40029)
-        : phones.IsGone(Way.WeCom, user)
+        : phones.IsGone(DeliveryChannel.WeCom, user)
             ? Results.Json(
                 new
                 {
@@ -126,13 +126,13 @@ internal sealed class FakeWeCom(Simulator phones)
         var midnight = new DateTimeOffset(phones.Now.ToOffset(China).Date, China);
         if (
             phones.Accounts is { } accounts
-            && phones.Count(Way.WeCom, midnight) + people.Length > accounts * MaxMessagesAnAccountDay
+            && phones.Count(DeliveryChannel.WeCom, midnight) + people.Length > accounts * MaxMessagesAnAccountDay
         )
         {
             return Refused(45009);
         }
 
-        var gone = people.Where(person => phones.IsGone(Way.WeCom, person)).ToList();
+        var gone = people.Where(person => phones.IsGone(DeliveryChannel.WeCom, person)).ToList();
         if (gone.Count == people.Length)
         {
             return Refused(81013);
@@ -142,12 +142,12 @@ internal sealed class FakeWeCom(Simulator phones)
         var title = Encoding.UTF8.GetString(bytes, 0, Math.Min(TitleBytes, bytes.Length));
         foreach (var person in people.Except(gone))
         {
-            var own = phones.On(Way.WeCom, person, phones.Now - SameAgain);
+            var own = phones.On(DeliveryChannel.WeCom, person, phones.Now - SameAgain);
             var twice =
                 message.CheckTwice == 1 && own.Exists(rung => rung.Title == title && rung.Url == message.Card.Url);
             if (!twice && own.Count(rung => rung.At > phones.Now.AddMinutes(-1)) < MaxMessagesAMinute)
             {
-                phones.Ring(Way.WeCom, person, title, message.Card.Url);
+                phones.Ring(DeliveryChannel.WeCom, person, title, message.Card.Url);
             }
         }
 

@@ -29,7 +29,7 @@ internal sealed record ProviderFaults(
     bool Loses = false,
     bool Swallows = false,
     string[]? Gone = null,
-    Way? Only = null,
+    DeliveryChannel? Only = null,
     PaymentFault[]? Payments = null,
     int? Orders = null,
     bool Stops = false,

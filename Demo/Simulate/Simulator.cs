@@ -18,7 +18,7 @@ internal sealed record Employee(
 );
 
 /// <summary>A message on somebody's phone. <paramref name="Number"/> counts those of all phones.</summary>
-internal sealed record Rung(int Number, Way Channel, string User, string Title, string Url, DateTimeOffset At);
+internal sealed record Rung(int Number, DeliveryChannel Channel, string User, string Title, string Url, DateTimeOffset At);
 
 /// <summary>
 /// Plays the providers with their limits, errors and silent drops, and shows everybody's phone on one page. It keeps all in
@@ -27,15 +27,15 @@ internal sealed record Rung(int Number, Way Channel, string User, string Title, 
 internal sealed class Simulator(TimeProvider clock)
 {
     private const string Hand = "phone";
-    private static readonly (string Path, Way Channel)[] Doors =
+    private static readonly (string Path, DeliveryChannel Channel)[] Doors =
     [
-        ("/cgi-bin", Way.WeCom),
-        ("/topapi", Way.DingTalk),
-        ("/gettoken", Way.DingTalk),
-        ("/v1.0", Way.DingTalk),
-        ("/open-apis", Way.Feishu),
-        (SmsPlayed.Path, Way.Sms),
-        (WebPushPlayed.Path, Way.WebPush),
+        ("/cgi-bin", DeliveryChannel.WeCom),
+        ("/topapi", DeliveryChannel.DingTalk),
+        ("/gettoken", DeliveryChannel.DingTalk),
+        ("/v1.0", DeliveryChannel.DingTalk),
+        ("/open-apis", DeliveryChannel.Feishu),
+        (SmsPlayed.Path, DeliveryChannel.Sms),
+        (WebPushPlayed.Path, DeliveryChannel.WebPush),
     ];
 
     /// <summary>The one secret that the messengers refuse.</summary>
@@ -44,7 +44,7 @@ internal sealed class Simulator(TimeProvider clock)
     private readonly Lock _gate = new();
     private readonly ConcurrentDictionary<string, string> _codes = [];
     private readonly List<Rung> _rung = [];
-    private readonly Dictionary<(Way Channel, string User), List<Rung>> _phones = [];
+    private readonly Dictionary<(DeliveryChannel Channel, string User), List<Rung>> _phones = [];
     private int _requests;
     private TaskCompletionSource _more = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private TaskCompletionSource _mended = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -222,7 +222,7 @@ internal sealed class Simulator(TimeProvider clock)
         }
     }
 
-    public ProviderFaults Of(Way channel) => Faults.Only is { } only && only != channel ? new ProviderFaults() : Faults;
+    public ProviderFaults Of(DeliveryChannel channel) => Faults.Only is { } only && only != channel ? new ProviderFaults() : Faults;
 
     /// <summary>One call of a provider at a time.</summary>
     public IResult Take(Func<IResult> call)
@@ -233,14 +233,14 @@ internal sealed class Simulator(TimeProvider clock)
         }
     }
 
-    public bool IsGone(Way channel, string user) =>
+    public bool IsGone(DeliveryChannel channel, string user) =>
         Of(channel).Gone?.Contains(user, StringComparer.OrdinalIgnoreCase) == true;
 
     /// <summary>What somebody got on a channel since then.</summary>
-    public List<Rung> On(Way channel, string user, DateTimeOffset since) =>
+    public List<Rung> On(DeliveryChannel channel, string user, DateTimeOffset since) =>
         _phones.GetValueOrDefault((channel, user))?.FindAll(rung => rung.At > since) ?? [];
 
-    public int Count(Way channel, DateTimeOffset since) =>
+    public int Count(DeliveryChannel channel, DateTimeOffset since) =>
         _rung.Count(rung => rung.Channel == channel && rung.At > since);
 
     /// <summary>Until whatever is wrong has been put right.</summary>
@@ -250,7 +250,7 @@ internal sealed class Simulator(TimeProvider clock)
         return _mended.Task;
     }
 
-    public void Ring(Way channel, string user, string title, string url)
+    public void Ring(DeliveryChannel channel, string user, string title, string url)
     {
         if (Of(channel).Swallows)
         {
@@ -265,7 +265,7 @@ internal sealed class Simulator(TimeProvider clock)
     }
 
     /// <summary>Whether a token is good; null: it has run out.</summary>
-    public bool? Knows(Way channel, string? token)
+    public bool? Knows(DeliveryChannel channel, string? token)
     {
         if (Of(channel).Expired && Tokens.Knows(channel, token ?? "") == true)
         {

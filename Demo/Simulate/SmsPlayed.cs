@@ -34,17 +34,17 @@ internal static class SmsPlayed
             var (phone, values) = ((string)sms["phone"]!, sms["values"]!);
             return phones.Take(() =>
             {
-                if (phones.Of(Way.Sms).Busy || phones.IsGone(Way.Sms, phone))
+                if (phones.Of(DeliveryChannel.Sms).Busy || phones.IsGone(DeliveryChannel.Sms, phone))
                 {
                     return Results.StatusCode(
-                        phones.Of(Way.Sms).Busy
+                        phones.Of(DeliveryChannel.Sms).Busy
                             ? StatusCodes.Status503ServiceUnavailable
                             : StatusCodes.Status422UnprocessableEntity
                     );
                 }
 
                 phones.Ring(
-                    Way.Sms,
+                    DeliveryChannel.Sms,
                     phone,
                     values["code"] is { } code ? $"验证码 {code}" : $"你有一条提醒 · {values["time"]}",
                     (string?)values["link"] ?? ""

@@ -37,12 +37,12 @@ internal sealed class WebPushPlayed : IDisposable
             await request.Body.CopyToAsync(body);
             return phones.Take(() =>
             {
-                if (phones.IsGone(Way.WebPush, user))
+                if (phones.IsGone(DeliveryChannel.WebPush, user))
                 {
                     return Results.StatusCode(StatusCodes.Status410Gone);
                 }
 
-                if (phones.Of(Way.WebPush).Busy)
+                if (phones.Of(DeliveryChannel.WebPush).Busy)
                 {
                     request.HttpContext.Response.Headers.RetryAfter = "60";
                     return Results.StatusCode(StatusCodes.Status429TooManyRequests);
@@ -71,11 +71,11 @@ internal sealed class WebPushPlayed : IDisposable
                 if (
                     seconds > 0
                     && !phones
-                        .On(Way.WebPush, user, DateTimeOffset.MinValue)
+                        .On(DeliveryChannel.WebPush, user, DateTimeOffset.MinValue)
                         .Exists(rung => rung.Title == text && rung.Url == path)
                 )
                 {
-                    phones.Ring(Way.WebPush, user, text, path);
+                    phones.Ring(DeliveryChannel.WebPush, user, text, path);
                 }
 
                 return Results.Created();

@@ -123,7 +123,7 @@ internal static class HubHost
 
         // A signal may follow the ready line at once, and the stop is still to be orderly.
         await settings.Output.FlushAsync(CancellationToken.None);
-        WayIn.Compile(app.Services);
+        WarmRoutes.Compile(app.Services);
         await app.WaitForShutdownAsync(cancellation);
         return CodeOf(app.Services);
     }

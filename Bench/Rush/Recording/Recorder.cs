@@ -9,14 +9,14 @@ internal static class Recorder
     public const int RoundTripMs = 40;
     private const int AfterSoundMs = 3_000;
 
-    public static async Task<Visit> RecordAsync(WayIn way, Uri url, string room, Person person, Company? company)
+    public static async Task<Visit> RecordAsync(WarmRoutes way, Uri url, string room, Person person, Company? company)
     {
         var folder = Directory.CreateTempSubdirectory("hub-visit-").FullName;
         var (profile, log, link) = ($"{folder}/profile", $"{folder}/net.json", $"/room/{room}");
         var cookie = company?.PhoneOf(person) ?? RealPhone.Session(url, person.Token);
         try
         {
-            if (way is WayIn.Warm or WayIn.Open)
+            if (way is WarmRoutes.Warm or WarmRoutes.Open)
             {
                 await using var earlier = await RealPhone.StartAsync(url, cookie, profile);
                 await earlier.OpenAsync("/");
@@ -67,10 +67,10 @@ internal static class Recorder
         }
     }
 
-    private static async Task<double> TapAsync(RealPhone phone, WayIn way, string link)
+    private static async Task<double> TapAsync(RealPhone phone, WarmRoutes way, string link)
     {
         var summons = phone.Page.GetByTestId("now-live-enter");
-        if (way == WayIn.Open)
+        if (way == WarmRoutes.Open)
         {
             await phone.OpenAsync("/");
             await summons.WaitForAsync();
@@ -79,7 +79,7 @@ internal static class Recorder
 
         var tapped = VoiceRun.Now();
         await (
-            way == WayIn.Open ? summons.ClickAsync() : phone.OpenAsync(way == WayIn.WeCom ? Company.Link(link) : link)
+            way == WarmRoutes.Open ? summons.ClickAsync() : phone.OpenAsync(way == WarmRoutes.WeCom ? Company.Link(link) : link)
         );
         return tapped;
     }

@@ -72,12 +72,12 @@ public abstract partial class CaseSuite
     {
         foreach (var kind in Get<Reasons>().Kinds)
         {
-            await hub.Database.Execute(new Word(_member.Member, Urgency.Soon, Now, kind).Line);
+            await hub.Database.Execute(new Notification(_member.Member, Urgency.Soon, Now, kind).Line);
             Assert.Equal(0, await hub.StandingAsync(_member.Member, kind));
         }
 
-        await hub.Database.Execute(new Word(_member.Member, Urgency.Soon, Now).Line);
-        Assert.Equal(1, await hub.StandingAsync(_member.Member, Word.Place));
+        await hub.Database.Execute(new Notification(_member.Member, Urgency.Soon, Now).Line);
+        Assert.Equal(1, await hub.StandingAsync(_member.Member, Notification.Place));
     }
 
     [Fact]

@@ -52,7 +52,7 @@ public abstract partial class DuesSuite
         Assert.Equal(1, await hub.StandingAsync(Branch.Finance.Member, DuesOverviews.Place));
 
         await hub.Database.Execute(
-            $"insert into contact (channel, address, member) select {Way.Mail}, id, id from member where id in {both}"
+            $"insert into contact (channel, address, member) select {DeliveryChannel.Mail}, id, id from member where id in {both}"
         );
         var phones = new NotedPhones();
         await ActivatorUtilities

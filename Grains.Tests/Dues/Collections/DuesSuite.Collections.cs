@@ -11,17 +11,17 @@ public abstract partial class DuesSuite
     public async Task The_dues_of_120_people_are_one_command_with_a_receipt_each_and_sent_again_book_nothing()
     {
         var members = await MembersAsync(120);
-        var requested = new CollectDues(NewId(), DuesWay.Transfer, LinesOf(await SheetAsync()), June.AddDays(4));
+        var requested = new CollectDues(NewId(), DuesPaymentMethod.Transfer, LinesOf(await SheetAsync()), June.AddDays(4));
 
         Done(await CollectAsync(requested));
         Done(await CollectAsync(requested));
 
         var (sheet, balances) = (await SheetAsync(), await _scene.BalancesAsync());
-        Assert.True(sheet.Collections is [{ Receipts: 120, Standing: 120, Fen: 6_000_00, Way: DuesWay.Transfer }]);
+        Assert.True(sheet.Collections is [{ Receipts: 120, Standing: 120, Fen: 6_000_00, Way: DuesPaymentMethod.Transfer }]);
         Assert.All(sheet.People, static it => Assert.True(it is { Bill: null, Months: [{ State: DuesState.Paid }] }));
         Assert.Equal((6_000_00, 0), (balances.On(FundAccount.Bank), balances.On(FundAccount.Cash)));
         var receipt = Assert.Single((await _scene.Dues.Own(members[77])).Receipts);
-        Assert.Equal((50_00, DuesWay.Transfer, June.AddDays(4)), (receipt.Fen, receipt.Way, receipt.ReceivedOn));
+        Assert.Equal((50_00, DuesPaymentMethod.Transfer, June.AddDays(4)), (receipt.Fen, receipt.Way, receipt.ReceivedOn));
         Assert.NotNull(receipt.DisputeUntil);
     }
 
@@ -33,15 +33,15 @@ public abstract partial class DuesSuite
         var lines = LinesOf(await SheetAsync());
         await _scene.BaseAsync(raised, 6_000_00, June);
 
-        var refusal = await CollectAsync(new(NewId(), DuesWay.Cash, lines));
+        var refusal = await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, lines));
 
         Assert.Equal(("dues.line-changed", "罗健"), (refusal!.Rule, refusal.Zh[..2]));
         Assert.Equal(CollectionRefusals.Way, await CollectAsync(new(NewId(), null, lines)));
-        Assert.Equal(CollectionRefusals.People, await CollectAsync(new(NewId(), DuesWay.Cash, [lines[0], lines[0]])));
-        Assert.Equal(CollectionRefusals.Day, await CollectAsync(new(NewId(), DuesWay.Cash, lines, June.AddDays(10))));
+        Assert.Equal(CollectionRefusals.People, await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, [lines[0], lines[0]])));
+        Assert.Equal(CollectionRefusals.Day, await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, lines, June.AddDays(10))));
         Assert.Equal(
             Rulebook.NotFound,
-            await CollectAsync(new(NewId(), DuesWay.Cash, [new(stranger.Member, June, 50_00)]))
+            await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, [new(stranger.Member, June, 50_00)]))
         );
         Assert.Empty((await SheetAsync()).Collections);
         Assert.Equal(0, (await _scene.BalancesAsync()).On(FundAccount.Cash));
@@ -82,7 +82,7 @@ public abstract partial class DuesSuite
     {
         var (officer, member) = (await _scene.MemberAsync(roles: Role.Finance), await _scene.MemberAsync());
 
-        Done(await CollectAsync(new(NewId(), DuesWay.Transfer, LinesOf(await SheetAsync(officer))), officer));
+        Done(await CollectAsync(new(NewId(), DuesPaymentMethod.Transfer, LinesOf(await SheetAsync(officer))), officer));
 
         Assert.Equal(DuesState.Paid, (await _scene.MonthAsync(member)).State);
         Assert.Equal(DuesState.Due, (await _scene.MonthAsync(officer)).State);
@@ -90,15 +90,15 @@ public abstract partial class DuesSuite
         var request = Assert.Single((await _scene.WorklistAsync(Branch.Secretary)).Requests);
         Assert.Equal(Rulebook.NotFound, await DecideAsync(officer, request.Id));
         Done(await DecideAsync(Branch.Secretary, request.Id));
-        Assert.Equal(DuesWay.Transfer, Assert.Single((await _scene.Dues.Own(officer)).Receipts).Way);
+        Assert.Equal(DuesPaymentMethod.Transfer, Assert.Single((await _scene.Dues.Own(officer)).Receipts).Way);
         Assert.Equal(100_00, (await _scene.BalancesAsync()).On(FundAccount.Bank));
     }
 
     [Theory]
-    [InlineData(DuesWay.Cash, FundAccount.Cash)]
-    [InlineData(DuesWay.Transfer, FundAccount.Bank)]
+    [InlineData(DuesPaymentMethod.Cash, FundAccount.Cash)]
+    [InlineData(DuesPaymentMethod.Transfer, FundAccount.Bank)]
     public async Task A_wrong_collection_is_reversed_by_counter_entries_once_a_second_officer_signs(
-        DuesWay way,
+        DuesPaymentMethod way,
         FundAccount account
     )
     {
@@ -130,7 +130,7 @@ public abstract partial class DuesSuite
     {
         await _scene.CashAsync(await _scene.MemberAsync());
         var member = await _scene.MemberAsync();
-        Done(await CollectAsync(new(NewId(), DuesWay.Transfer, LinesOf(await SheetAsync()))));
+        Done(await CollectAsync(new(NewId(), DuesPaymentMethod.Transfer, LinesOf(await SheetAsync()))));
         var deposit = await _scene.EnterAsync(Branch, new(NewId(), FundKind.Deposit));
 
         await _scene.EnterAsync(Branch, new(NewId(), FundKind.Reverse, Subject: deposit));
@@ -151,7 +151,7 @@ public abstract partial class DuesSuite
         Assert.Equal((true, 1), await RemindedAsync(paying));
 
         _scene.SetClock("2026-07-02");
-        Done(await CollectAsync(new(NewId(), DuesWay.Cash, [new(paying.Member, June, 50_00)])));
+        Done(await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, [new(paying.Member, June, 50_00)])));
 
         Assert.Equal((false, 0), await RemindedAsync(paying));
         Assert.Equal((true, 1), await RemindedAsync(owing));

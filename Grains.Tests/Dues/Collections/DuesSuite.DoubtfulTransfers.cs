@@ -120,7 +120,7 @@ public abstract partial class DuesSuite
                 .Collect(
                     Branch.Finance,
                     Branch.Id,
-                    new(NewId(), DuesWay.Transfer, [new(payer.Member, next, 50_00)], new(2026, 12, 10), isAnother)
+                    new(NewId(), DuesPaymentMethod.Transfer, [new(payer.Member, next, 50_00)], new(2026, 12, 10), isAnother)
                 );
     }
 

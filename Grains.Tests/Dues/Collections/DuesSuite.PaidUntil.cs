@@ -89,7 +89,7 @@ public abstract partial class DuesSuite
         );
         Assert.Equal(DuesState.Overdue, (await _scene.MonthAsync(officer)).State);
         var lines = LinesOf(await SheetAsync(officer));
-        Done(await CollectAsync(new(NewId(), DuesWay.Cash, lines), officer));
+        Done(await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, lines), officer));
 
         var requests = (await _scene.WorklistAsync(Branch.Secretary)).Requests;
         var (until, cash) = (

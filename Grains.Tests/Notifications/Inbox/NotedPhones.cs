@@ -8,7 +8,7 @@ namespace Grains.Tests.Notifications;
 internal sealed class NotedPhones : IChannel
 {
     public ConcurrentQueue<string> Rung { get; } = [];
-    public Way Way => Way.Mail;
+    public DeliveryChannel Way => DeliveryChannel.Mail;
     public bool IsOn => true;
     public int AtOnce => 1;
 

@@ -55,7 +55,7 @@ public abstract partial class PocketTests
             await Pockets.People(officer, town.From.Path, Relation.Unknown, null, hub.Clock.GetUtcNow())
         ).Lines.Single();
         Assert.Equal(
-            (InvitationAnswer.Elsewhere, "老家村党支部", OutreachWay.Invitation),
+            (InvitationAnswer.Elsewhere, "老家村党支部", OutreachMethod.Invitation),
             (line.Answer, line.AnswerPlace, line.Way)
         );
 
@@ -108,7 +108,7 @@ public abstract partial class PocketTests
 
         var race = await Task.WhenAll(
             Invitations.Invite(own, member, new(town.Request())),
-            Pockets.Seek(above, member, new(town.Request(), OutreachWay.Visit))
+            Pockets.Seek(above, member, new(town.Request(), OutreachMethod.Visit))
         );
 
         Assert.Equal([TransferRefusals.PocketSoon], race.OfType<Refusal>());
@@ -131,7 +131,7 @@ public abstract partial class PocketTests
         Town.Ok(await Invitations.Invite(officer, twice, new(town.Request())));
         Town.Ok(await Invitations.Invite(officer, late, new(town.Request())));
         hub.Clock.Advance(TimeSpan.FromDays(31));
-        Town.Ok(await Pockets.Seek(officer, twice, new(town.Request(), OutreachWay.Visit)));
+        Town.Ok(await Pockets.Seek(officer, twice, new(town.Request(), OutreachMethod.Visit)));
         hub.Clock.Advance(TimeSpan.FromDays(336));
 
         foreach (var member in new[] { twice, late, uninvited })

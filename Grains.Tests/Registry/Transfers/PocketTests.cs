@@ -105,7 +105,7 @@ public abstract partial class PocketTests(GrainsOverStorage hub)
             await town.Transfers.Do(
                 await town.ActorAsync(town.FromOfficer),
                 id,
-                new ReachOut(town.Request(), OutreachWay.Call, "")
+                new ReachOut(town.Request(), OutreachMethod.Call, "")
             )
         );
         Assert.Equal(

@@ -11,7 +11,7 @@ public abstract partial class ActivitySuite
     [Fact]
     public async Task Of_50_units_that_claim_an_activity_at_once_one_hosts_it()
     {
-        var (id, units) = (await SeekAsync(HostingWay.Claim), await FiftyUnitsAsync());
+        var (id, units) = (await SeekAsync(HostingMode.Claim), await FiftyUnitsAsync());
         var answers = await AtOnceAsync(units, it => HostAsync(it, id));
         Assert.Equal(49, answers.Count(static it => it == ActivityRefusals.Claimed));
         Assert.Equal([$"支部{Array.IndexOf(answers, null)}"], (await ViewAsync(id, _member)).Brief.Hosts);
@@ -20,7 +20,7 @@ public abstract partial class ActivitySuite
     [Fact]
     public async Task On_the_rota_a_unit_that_declines_with_a_reason_stays_first_in_line()
     {
-        var first = await SeekAsync(HostingWay.Rota);
+        var first = await SeekAsync(HostingMode.Rota);
         Assert.Equal(["asked"], await WaitingAsync<ActivityQueries>(_a));
         Assert.Equal(ActivityRefusals.NotAsked, await HostAsync(_b, first));
         Assert.Equal(
@@ -35,14 +35,14 @@ public abstract partial class ActivitySuite
         foreach (var unit in new[] { _a, _c, _b })
         {
             GoTo(Today.AddDays(1));
-            Assert.Null(await HostAsync(unit, await SeekAsync(HostingWay.Rota)));
+            Assert.Null(await HostAsync(unit, await SeekAsync(HostingMode.Rota)));
         }
     }
 
     [Fact]
     public async Task An_organiser_who_declines_for_a_unit_is_named()
     {
-        var id = await SeekAsync(HostingWay.Rota);
+        var id = await SeekAsync(HostingMode.Rota);
         Assert.Null(await Get<HostSearch>().Decline(_organiser, id, new DeclineHosting(NewId, _a.Node, "没有回音")));
         Assert.Null(await Get<HostSearch>().Decline(_b, id, new DeclineHosting(NewId, _b.Node, "正在搬家")));
         Assert.Equal([_organiser.Name, null, null], (await ViewAsync(id)).Hosts.Select(static it => it.EnteredBy));
@@ -51,18 +51,18 @@ public abstract partial class ActivitySuite
     [Fact]
     public async Task If_nobody_bids_the_rota_decides()
     {
-        var id = await SeekAsync(HostingWay.Bid);
+        var id = await SeekAsync(HostingMode.Bid);
         Assert.Null(await BidAsync(_b, id) ?? await Get<Bidding>().Bid(_b, id, new PlaceBid(NewId, _b.Node)));
         await PassDeadlineAsync();
         Assert.True(
-            await ViewAsync(id) is { Brief.Way: HostingWay.Rota, Hosts: [{ Name: "A", State: HostState.Asked }] }
+            await ViewAsync(id) is { Brief.Way: HostingMode.Rota, Hosts: [{ Name: "A", State: HostState.Asked }] }
         );
     }
 
     [Fact]
     public async Task Bids_are_sealed_until_the_deadline_and_three_jurors_give_79_00_and_77_33()
     {
-        var id = await SeekAsync(HostingWay.Bid);
+        var id = await SeekAsync(HostingMode.Bid);
         Assert.Null(await BidAsync(_a, id) ?? await BidAsync(_b, id));
         Assert.Empty((await ViewAsync(id)).Contest!.Bids);
         Assert.Equal("A", Assert.Single((await ViewAsync(id, _a)).Contest!.Bids).Name);
@@ -113,7 +113,7 @@ public abstract partial class ActivitySuite
     public async Task A_juror_who_misses_one_bid_is_left_out_for_all_and_a_draw_is_on_record()
     {
         var (id, jurors) = (
-            await SeekAsync(HostingWay.Bid),
+            await SeekAsync(HostingMode.Bid),
             await PeopleAsync(Enumerable.Repeat(_c.Node, 4), Role.CommitteeMember)
         );
         Assert.Null(await BidAsync(_a, id) ?? await BidAsync(_b, id));

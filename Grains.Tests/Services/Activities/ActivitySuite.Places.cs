@@ -21,10 +21,10 @@ public abstract partial class ActivitySuite
         var host = (await Get<IOrganisationStore>().Actor(_a.Member, default))!;
         var (own, hosted) = (
             (await Get<ActivityService>().Propose(host, new ProposeActivity(NewId, unit.Id, Plan()))).Result,
-            await SeekAsync(HostingWay.Claim)
+            await SeekAsync(HostingMode.Claim)
         );
         Assert.Null(
-            await Get<HostSearch>().Seek(host, own, new SeekHost(NewId, HostingWay.Own))
+            await Get<HostSearch>().Seek(host, own, new SeekHost(NewId, HostingMode.Own))
                 ?? await Get<HostSearch>().Accept(host, hosted, new UnitRequest(NewId, unit.Id))
         );
         Assert.Null(await JoinAsync(_organiser, own) ?? await JoinAsync(_member, hosted));
@@ -40,7 +40,7 @@ public abstract partial class ActivitySuite
     public async Task Of_50_who_sign_up_at_once_one_gets_the_place_and_the_waiting_list_moves_up_by_itself()
     {
         var (id, people) = (
-            await SeekAsync(HostingWay.Own, Plan(Option(places: 1))),
+            await SeekAsync(HostingMode.Own, Plan(Option(places: 1))),
             await PeopleAsync(Enumerable.Repeat(_a.Node, 50))
         );
         Assert.All(await AtOnceAsync(people.Concat(people.Take(5)), it => JoinAsync(it, id)), Assert.Null);
@@ -82,7 +82,7 @@ public abstract partial class ActivitySuite
             ActivityRefusals.Options,
             (await Get<ActivityService>().Propose(_member, new ProposeActivity(NewId, _committee.Id, four))).Refusal
         );
-        var id = await SeekAsync(HostingWay.Own, Plan(Option(places: 1), Option(), Option()));
+        var id = await SeekAsync(HostingMode.Own, Plan(Option(places: 1), Option(), Option()));
         Assert.Null(await JoinAsync(_member, id) ?? await JoinAsync(_b, id) ?? await JoinAsync(_member, id, option: 2));
         Assert.Equal([1, 0, 1], (await ViewAsync(id)).Options.Select(static it => it.Taken));
         Assert.Equal(ActivityRefusals.Options, await JoinAsync(_c, id, option: 3));
@@ -99,16 +99,16 @@ public abstract partial class ActivitySuite
         var id = await ProposeAsync(Plan() with { MembersOnly = true }, _member);
         Assert.Equal(["seek"], await WaitingAsync<ActivityQueries>(_organiser));
         Assert.Null(await ViewAsync(id, _b));
-        Assert.Equal(Rulebook.NotFound, await Get<HostSearch>().Seek(_member, id, new SeekHost(NewId, HostingWay.Own)));
+        Assert.Equal(Rulebook.NotFound, await Get<HostSearch>().Seek(_member, id, new SeekHost(NewId, HostingMode.Own)));
 
-        Assert.Null(await Get<HostSearch>().Seek(_organiser, id, new SeekHost(NewId, HostingWay.Own)));
+        Assert.Null(await Get<HostSearch>().Seek(_organiser, id, new SeekHost(NewId, HostingMode.Own)));
         Assert.Equal(ActivityNews.Hosted, Assert.Single(await NoticesAsync(_member)).News);
         Assert.Single((await Get<ActivityQueries>().List(_b)).Coming);
         Assert.Equal(
             (Rulebook.NotFound, Rulebook.NotFound),
             (await JoinAsync(activist, id), await JoinAsync(stranger, id))
         );
-        Assert.Null(await JoinAsync(activist, await SeekAsync(HostingWay.Own)));
+        Assert.Null(await JoinAsync(activist, await SeekAsync(HostingMode.Own)));
 
         var aid = Plan() with { Kind = ActivityKind.Aid, About = "看望 3 单元 502 的老人" };
         Assert.Equal(
@@ -131,11 +131,11 @@ public abstract partial class ActivitySuite
                     )
                 )
         );
-        await SeekAsync(HostingWay.Own, Plan(Option(inDays: 20)));
+        await SeekAsync(HostingMode.Own, Plan(Option(inDays: 20)));
         string[] next =
         [
-            await SeekAsync(HostingWay.Own, Plan(Option(inDays: 5))),
-            await SeekAsync(HostingWay.Own, Plan() with { Kind = ActivityKind.Visit }),
+            await SeekAsync(HostingMode.Own, Plan(Option(inDays: 5))),
+            await SeekAsync(HostingMode.Own, Plan() with { Kind = ActivityKind.Visit }),
         ];
         Assert.Equal(next, (await Get<ActivityQueries>().Offers(_member)).Select(static it => it.Activity));
         Assert.Empty(await Get<ActivityQueries>().Offers(_b));
@@ -150,9 +150,9 @@ public abstract partial class ActivitySuite
         Assert.Equal(
             ActivityRefusals.Joint,
             await Get<HostSearch>()
-                .Seek(_organiser, await ProposeAsync(), new SeekHost(NewId, HostingWay.Joint, [_a.Node, _a.Node]))
+                .Seek(_organiser, await ProposeAsync(), new SeekHost(NewId, HostingMode.Joint, [_a.Node, _a.Node]))
         );
-        var id = await SeekAsync(HostingWay.Joint, Plan(Option(places: 3, inDays: 1)), _a, _b);
+        var id = await SeekAsync(HostingMode.Joint, Plan(Option(places: 3, inDays: 1)), _a, _b);
         Assert.Null(await HostAsync(_a, id));
         Assert.Null(await ViewAsync(id, _member));
         Assert.Null(await HostAsync(_b, id));

@@ -99,7 +99,7 @@ public abstract partial class ActivitySuite
     [Fact]
     public async Task From_1_October_only_their_own_secretary_sees_who_lacks_a_stint()
     {
-        var (id, facts) = (await SeekAsync(HostingWay.Own), new StintFacts(Today, 120, true, "值守"));
+        var (id, facts) = (await SeekAsync(HostingMode.Own), new StintFacts(Today, 120, true, "值守"));
         Assert.Null(
             await QuotaAsync(_a, 0, Today.Year, 2) ?? await JoinAsync(_a, id) ?? await JoinAsync(_organiser, id)
         );
@@ -159,7 +159,7 @@ public abstract partial class ActivitySuite
 
         Assert.Equal([DecisionKind.Stint, DecisionKind.Proposal], await Annulments.AnnulAllAsync(hub, _member));
         Assert.Single(await WaitingAsync<StintQueries>(_c));
-        Assert.Null(await Get<HostSearch>().Seek(_a, proposal, new SeekHost(NewId, HostingWay.Own)));
+        Assert.Null(await Get<HostSearch>().Seek(_a, proposal, new SeekHost(NewId, HostingMode.Own)));
     }
 
     [Fact]
@@ -178,7 +178,7 @@ public abstract partial class ActivitySuite
         Assert.Equal([RemedyKind.Stint], await hub.WithdrawAllAsync(_c, _member));
 
         Assert.Null(await Get<Stints>().Decide(_c, stint, new DecideStint(NewId, true, "")));
-        Assert.Null(await Get<HostSearch>().Seek(_a, proposal, new SeekHost(NewId, HostingWay.Own)));
+        Assert.Null(await Get<HostSearch>().Seek(_a, proposal, new SeekHost(NewId, HostingMode.Own)));
     }
 
     private Task<Refusal?> QuotaAsync(Actor of, long version, int year, int stints) =>

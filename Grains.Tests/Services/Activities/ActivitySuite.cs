@@ -105,7 +105,7 @@ public abstract partial class ActivitySuite(GrainsOverStorage hub) : IAsyncLifet
         return id;
     }
 
-    private async Task<string> SeekAsync(HostingWay way, ActivityPlan? plan = null, params Actor[] hosts)
+    private async Task<string> SeekAsync(HostingMode way, ActivityPlan? plan = null, params Actor[] hosts)
     {
         var id = await ProposeAsync(plan);
         Assert.Null(

@@ -125,7 +125,7 @@ public sealed class Planning(Room room)
         }
         else
         {
-            NotifyInvited(draft, Urgency.Soon, Word.Place, cancel.Actor);
+            NotifyInvited(draft, Urgency.Soon, Notification.Place, cancel.Actor);
         }
 
         draft.Audit(cancel.Actor.Member, PlanActions.Cancel, room.Id);

@@ -191,7 +191,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             [
                 .. _facts,
                 .. Told.Where(member => !IsTrial && !Guests.IsGuest(member) && !Bots.IsBot(member))
-                    .Select(member => PlanFact.May(new Word(member, Urgency.Soon, at).Line)),
+                    .Select(member => PlanFact.May(new Notification(member, Urgency.Soon, at).Line)),
                 .. Terms is null ? [] : new IRoomFact[] { Terms },
             ],
         };

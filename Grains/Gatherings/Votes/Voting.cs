@@ -285,7 +285,7 @@ public sealed class Voting(Room room, Draft draft)
             notices.Push(member, NoticeKinds.Me, member);
             if (ring)
             {
-                notices.May(new Word(member, Urgency.Soon, draft.At, VoteNoticeTarget.Kind).Line);
+                notices.May(new Notification(member, Urgency.Soon, draft.At, VoteNoticeTarget.Kind).Line);
             }
         }
 

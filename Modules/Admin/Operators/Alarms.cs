@@ -8,7 +8,7 @@ namespace Modules.Admin;
 
 /// <summary>Where a channel reaches an operator.</summary>
 [method: ExplicitConstructor]
-public sealed record OperatorAddress(Way Channel, string Address);
+public sealed record OperatorAddress(DeliveryChannel Channel, string Address);
 
 /// <summary>What became of a message that an operator sent to themselves.</summary>
 /// <param name="Missed">Absent: it was sent.</param>
@@ -82,7 +82,7 @@ public sealed class Alarms(
         ];
 
     /// <param name="typed">Empty: the channel no longer reaches the operator.</param>
-    public Task<Refusal?> SetAddress(Operator caller, Way way, string typed)
+    public Task<Refusal?> SetAddress(Operator caller, DeliveryChannel way, string typed)
     {
         var changes = new Changes()
             .May($"delete from operator_address where operator = {caller.Id} and channel = {way}")
@@ -99,7 +99,7 @@ public sealed class Alarms(
     }
 
     /// <summary>Sends the operator a message as any member would get it.</summary>
-    public async Task<Trial> Try(Operator caller, Way way) =>
+    public async Task<Trial> Try(Operator caller, DeliveryChannel way) =>
         (await AddressesOf(caller.Id)).FirstOrDefault(it => it.Channel == way) is { } to
             ? await Send(to, Usual, awaitsReceipt: true)
             : new Trial(Miss.Refused, null);
@@ -144,13 +144,13 @@ public sealed class Alarms(
         });
     }
 
-    private static string? Read(Way way, string typed) =>
+    private static string? Read(DeliveryChannel way, string typed) =>
         way switch
         {
-            Way.Mail => Mail.Read(typed),
-            Way.Sms => Sms.Read(typed),
+            DeliveryChannel.Mail => Mail.Read(typed),
+            DeliveryChannel.Sms => Sms.Read(typed),
             // A list of people, or 企业微信's "@all", would ring others.
-            Way.WeCom or Way.DingTalk or Way.Feishu => typed.Length <= MaxAddress
+            DeliveryChannel.WeCom or DeliveryChannel.DingTalk or DeliveryChannel.Feishu => typed.Length <= MaxAddress
             && typed[0] != '@'
             && typed.All(static it => char.IsAsciiLetterOrDigit(it) || it is '_' or '-' or '.' or '@')
                 ? typed
@@ -165,7 +165,7 @@ public sealed class Alarms(
             // An SMS that may have gone out is never repeated.
             if (
                 (await Send(to, "系统有故障要处理")).Missed is var missed
-                && (missed is null || (to.Channel, missed) is (Way.Sms, Miss.Unsure))
+                && (missed is null || (to.Channel, missed) is (DeliveryChannel.Sms, Miss.Unsure))
             )
             {
                 return true;
@@ -179,7 +179,7 @@ public sealed class Alarms(
     {
         var now = clock.Now();
         var time = calendar.TimeOf(now);
-        if (to.Channel == Way.Sms)
+        if (to.Channel == DeliveryChannel.Sms)
         {
             var (outcome, error) = sms.IsOn
                 ? await sms.Send(

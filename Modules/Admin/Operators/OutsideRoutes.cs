@@ -68,10 +68,10 @@ public sealed class OutsideRoutes : IRoutes
 public sealed record ChannelsView(ChannelFigures[] Channels, OperatorAddress[] Addresses, NotedProviderError[] Errors);
 
 /// <summary>The operator's own id at a messenger, mail address or phone number. Empty: none.</summary>
-public sealed record AddressRequest(Way Channel, string? Address);
+public sealed record AddressRequest(DeliveryChannel Channel, string? Address);
 
 /// <summary>Sends a message on this channel to the operator's own address, or for web push to this browser.</summary>
-public sealed record TryRequest(Way Channel, [Optional] PushBrowser? Browser);
+public sealed record TryRequest(DeliveryChannel Channel, [Optional] PushBrowser? Browser);
 
 /// <summary>Where a program takes calls, signed by Standard Webhooks.</summary>
 public sealed record WebhookRequest(string? Url);

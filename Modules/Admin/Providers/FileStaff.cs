@@ -203,7 +203,7 @@ internal static class FileStaff
                 RosterWords.ToPhones(phone).FirstOrDefault() ?? phone,
                 row.Plain(Mail),
                 row.Plain(RosterColumn.Number),
-                [(Way.WeCom, row.Plain(WeCom)), (Way.DingTalk, row.Plain(DingTalk)), (Way.Feishu, row.Plain(Feishu))]
+                [(DeliveryChannel.WeCom, row.Plain(WeCom)), (DeliveryChannel.DingTalk, row.Plain(DingTalk)), (DeliveryChannel.Feishu, row.Plain(Feishu))]
             )
         );
     }

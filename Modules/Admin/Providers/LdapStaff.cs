@@ -181,9 +181,9 @@ internal static class LdapStaff
             Text("mail"),
             "",
             [
-                (Way.WeCom, Text(settings.WeComAttribute)),
-                (Way.DingTalk, Text(settings.DingTalkAttribute)),
-                (Way.Feishu, Text(settings.FeishuAttribute)),
+                (DeliveryChannel.WeCom, Text(settings.WeComAttribute)),
+                (DeliveryChannel.DingTalk, Text(settings.DingTalkAttribute)),
+                (DeliveryChannel.Feishu, Text(settings.FeishuAttribute)),
             ]
         );
 

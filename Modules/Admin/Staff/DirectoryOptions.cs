@@ -174,7 +174,7 @@ internal sealed record Employee(
     string Phone,
     string Mail,
     string Number,
-    (Way Channel, string Address)[] Accounts
+    (DeliveryChannel Channel, string Address)[] Accounts
 );
 
 /// <summary>The directory could not be read to its end.</summary>

@@ -293,7 +293,7 @@ public sealed class DirectoryRuns(
         var (now, links) = (clock.Now(), tally.Links());
         var held = (
             await database.Query<(string Member, string Channel)>(
-                $"select member, channel from contact where channel in {Ways.Employers} union all select member, provider from unlinked"
+                $"select member, channel from contact where channel in {DeliveryChannels.Employers} union all select member, provider from unlinked"
             )
         ).ToHashSet();
         var statements = links
@@ -340,7 +340,7 @@ public sealed class DirectoryRuns(
         var now = clock.Now();
         string[] missed = [.. gone.Where(static it => !it.IsMissed).Select(static it => it.Id)],
             left = [.. gone.Where(static it => it.IsMissed).Select(static it => it.Id)];
-        string[] messengers = [.. Ways.Employers.Except([nameof(Way.Mail)])];
+        string[] messengers = [.. DeliveryChannels.Employers.Except([nameof(DeliveryChannel.Mail)])];
         Sql back = LeaverRows.Remove(tally.Back());
         Sql once = LeaverRows.Add(missed, isAccepted);
         Sql twice = LeaverRows.MarkLeft(left, now);
@@ -348,7 +348,7 @@ public sealed class DirectoryRuns(
         Sql accounts = AccountRows.Unlink(left, messengers);
         // Running hubs close the connections of sessions that are gone within seconds.
         Sql sessions = AccountRows.EndCompanySessions(left);
-        Sql mails = $"select member, address from contact where member in {left} and channel = {Way.Mail}";
+        Sql mails = $"select member, address from contact where member in {left} and channel = {DeliveryChannel.Mail}";
         // A private address stays. Where the directory has no addresses, the hub cannot tell which is private.
         string[] atWork =
         [
@@ -356,7 +356,7 @@ public sealed class DirectoryRuns(
                 .Where(it => tally.Domains.Count == 0 || tally.Domains.Contains(it.Address.Split('@')[^1]))
                 .Select(static it => it.Member),
         ];
-        Sql workMails = AccountRows.Unlink(atWork, [nameof(Way.Mail)]);
+        Sql workMails = AccountRows.Unlink(atWork, [nameof(DeliveryChannel.Mail)]);
         foreach (var statement in new[] { back, once, twice, identities, accounts, sessions, workMails })
         {
             await connection.ExecuteAsync(Command(statement));

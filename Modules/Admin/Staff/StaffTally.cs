@@ -38,7 +38,7 @@ internal sealed class StaffTally
     private readonly ILookup<string, Listed> _withoutZeros;
     private readonly HashSet<string> _present = new(StringComparer.Ordinal);
     private readonly HashSet<(string Member, string StaffNumber)> _matches = [];
-    private readonly List<(string Member, Way Channel, string Address)> _accounts = [];
+    private readonly List<(string Member, DeliveryChannel Channel, string Address)> _accounts = [];
 
     public StaffTally(IReadOnlyList<Listed> roster)
     {
@@ -95,7 +95,7 @@ internal sealed class StaffTally
             ];
 
     /// <summary>Ids in the messengers of members who have a 工号, or get one now.</summary>
-    public IEnumerable<(string Member, Way Channel, string Address)> Accounts()
+    public IEnumerable<(string Member, DeliveryChannel Channel, string Address)> Accounts()
     {
         var unsure = _matches.Except(Links()).Select(static it => it.Member).ToHashSet();
         return _accounts.Where(it => !unsure.Contains(it.Member));

@@ -33,7 +33,7 @@ internal static class CaseNews
                 .DistinctBy(static it => it.member)
         )
         {
-            changes.May(Word.Reply(member, file.Id, file.Now));
+            changes.May(Notification.Reply(member, file.Id, file.Now));
         }
 
         return changes.NotifyEach([.. notices]);
@@ -79,7 +79,7 @@ internal static class CaseNews
                 )
             )
             {
-                changes.May(Word.Reply(party.Member!, file.Id, file.Now));
+                changes.May(Notification.Reply(party.Member!, file.Id, file.Now));
             }
         }
 

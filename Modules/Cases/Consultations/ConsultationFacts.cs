@@ -63,7 +63,7 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
             { } reply
         )
         {
-            writer.Write(Sql.May(Word.Reply(Row.Member, Row.Id, reply.At)));
+            writer.Write(Sql.May(Notification.Reply(Row.Member, Row.Id, reply.At)));
         }
 
         if (Entries.Count > 0 && Row.WaitingSince is null)
@@ -77,7 +77,7 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
             // Who has not come to the last entry may still miss the answer.
             if (mark.Seq >= Head)
             {
-                writer.Write(Sql.May(Word.Seen(mark.Member, Row.Id, mark.At)));
+                writer.Write(Sql.May(Notification.Seen(mark.Member, Row.Id, mark.At)));
             }
 
             writer.Write(

@@ -179,7 +179,7 @@ public sealed class PromiseService(
         }
         else if (owner.Member != reply.By.Member)
         {
-            changes.May(Word.Reply(owner.Member, file.Id, file.Now));
+            changes.May(Notification.Reply(owner.Member, file.Id, file.Now));
         }
 
         return changes;

@@ -162,7 +162,7 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
                     .May(
                         $"update dues_request set state = 'Closed', decided_at = {account.Now} where member = {member} and decided_at is null and kind <> 'Identity'"
                     )
-                    .May(Word.Seen(member, Place, account.Now));
+                    .May(Notification.Seen(member, Place, account.Now));
             }
 
             if (account.Payer.Step > 0 && !account.Overdue.Any())

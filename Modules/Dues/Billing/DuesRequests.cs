@@ -73,7 +73,7 @@ public sealed record DuesRequest(
     public string? Name { get; init; }
 
     /// <summary>How a finance officer's own payment was made. Absent: in cash.</summary>
-    public DuesWay? Way { get; init; }
+    public DuesPaymentMethod? Way { get; init; }
 
     [JsonIgnore]
     public DateOnly? ReceivedOn { get; init; }

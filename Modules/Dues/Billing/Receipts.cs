@@ -28,7 +28,7 @@ public sealed record DuesReceipt(
     public string Capitals => Money.Capitals(Fen);
 
     /// <summary>How a finance officer got money whose channel is cash. Absent: in cash.</summary>
-    public DuesWay? Way { get; init; }
+    public DuesPaymentMethod? Way { get; init; }
 
     /// <summary>The day that the finance officer gave; <see cref="At"/> is when the receipt was issued.</summary>
     public DateOnly? ReceivedOn { get; init; }
@@ -47,7 +47,7 @@ public sealed record DuesReceipt(
 
 /// <summary>How and when money reached a finance officer.</summary>
 /// <param name="Line">Identifies the line of a statement.</param>
-internal sealed record TakenMoney(DuesWay? Way, DateOnly Day, string? Line = null, string? Collection = null);
+internal sealed record TakenMoney(DuesPaymentMethod? Way, DateOnly Day, string? Line = null, string? Collection = null);
 
 /// <summary>
 /// Books dues at the branch they belong to. If that is in other books than took the money, both record the debt.
@@ -157,7 +157,7 @@ public sealed class Receipts(
         var vouchers = new DuesVouchers(account.Map, id, books, day, "收党费");
         var money =
             channel != PayChannel.Cash ? FundAccount.Clearing
-            : way == DuesWay.Transfer ? FundAccount.Bank
+            : way == DuesPaymentMethod.Transfer ? FundAccount.Bank
             : FundAccount.Cash;
         Apply(account, vouchers, id, node, bill, 1, money);
         DateTimeOffset? bankedAt = money == FundAccount.Bank ? at : null;

@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Dues;
 
 /// <summary>How money reached a finance officer. The names are stored; never rename one.</summary>
-public enum DuesWay
+public enum DuesPaymentMethod
 {
     Cash,
 
@@ -20,7 +20,7 @@ public sealed record CollectedLine(string? Member, DateOnly? UpTo, long? Fen);
 /// <param name="IsAnother">False refuses a payment whose day and amount a statement has booked for that member.</param>
 public sealed record CollectDues(
     string? RequestId,
-    DuesWay? Way,
+    DuesPaymentMethod? Way,
     CollectedLine[]? Lines,
     DateOnly? Day = null,
     bool? IsAnother = null
@@ -53,7 +53,7 @@ public sealed class DuesCollections(
             var (refusal, scope) = SheetScope.Of(await directory.RightsOf(actor), node);
             var day = request.Day ?? calendar.DateOf(now);
             refusal ??=
-                request.Way is not (DuesWay.Cash or DuesWay.Transfer) ? CollectionRefusals.Way
+                request.Way is not (DuesPaymentMethod.Cash or DuesPaymentMethod.Transfer) ? CollectionRefusals.Way
                 : !AreDifferentPeople(request.Lines?.Select(static it => it?.Member)) ? CollectionRefusals.People
                 : request.Lines!.Any(static it => it.UpTo is null || it.Fen is null) ? DuesRefusals.Amount
                 : !IsRecent(day, calendar.DateOf(now)) ? CollectionRefusals.Day
@@ -79,7 +79,7 @@ public sealed class DuesCollections(
     internal static string Digest<T>(IEnumerable<T>? items) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', items ?? []))));
 
-    internal async Task<Changes> Book(SheetScope scope, DuesWay way, IReadOnlyList<Taking> takings, DateTimeOffset now)
+    internal async Task<Changes> Book(SheetScope scope, DuesPaymentMethod way, IReadOnlyList<Taking> takings, DateTimeOffset now)
     {
         var (actor, id) = (scope.Officer, Ids.New("dc-"));
         var loaded = await accounts.Load([.. takings.Select(static it => it.Member).Distinct()], now, default);

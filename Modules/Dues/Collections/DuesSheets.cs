@@ -50,7 +50,7 @@ public sealed record SheetBranch(string Id, string Name);
 public sealed record CollectedDues(
     string Id,
     string Node,
-    DuesWay Way,
+    DuesPaymentMethod Way,
     string MadeName,
     DateTimeOffset At,
     int Receipts,

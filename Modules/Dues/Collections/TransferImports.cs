@@ -73,7 +73,7 @@ public sealed class TransferImports(
                 var (_, current) = await Match(at);
                 return current.Count == 0 ? NothingSure(preview)
                     : current.Sum(static it => it.Fen) != book.Fen ? CollectionRefusals.LineChanged
-                    : await collections.Book(scope, DuesWay.Transfer, current, at);
+                    : await collections.Book(scope, DuesPaymentMethod.Transfer, current, at);
             });
         }
 

@@ -48,7 +48,7 @@ public sealed class ElectionNotices(HubDatabase database) : IFeature
             $"{ElectionNoticeTarget.Kind}/{now.ToUnixTimeMilliseconds()}"
         );
         var changes = InboxLines
-            .AddForEach(people, line, Urgency.Soon, Word.Place, now)
+            .AddForEach(people, line, Urgency.Soon, Notification.Place, now)
             .Insert(
                 $"election_notice (member, subject, node, news, at)",
                 people,

@@ -308,7 +308,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
 
     private static Changes Notify(IEnumerable<string> members, GatheringCharter charter) =>
         members.Aggregate(new Changes().NotifyWorklist(charter.Node), (changes, member) =>
-            changes.May(new Word(member, Urgency.Soon, charter.SummonedAt).Line).Push(member, NoticeKinds.Life, member)
+            changes.May(new Notification(member, Urgency.Soon, charter.SummonedAt).Line).Push(member, NoticeKinds.Life, member)
         );
 
     private static Refusal? Check(EnterLate request) =>

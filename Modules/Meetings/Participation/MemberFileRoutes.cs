@@ -36,7 +36,7 @@ public sealed record MemberFileView(
     DateOnly? JoinedOn,
     string? Department,
     string? Number,
-    Way[] Ways,
+    DeliveryChannel[] Ways,
     int Year,
     MarkedMeeting[] Meetings
 )

@@ -80,7 +80,7 @@ public sealed class ReachQueries(
                         and r.at >= {gathering.OpensAt}) as sent_at,
                 case when exists (
                     select 1 from contact c where c.member = l.member and c.channel in {ways}
-                        and (c.chosen = 1 or not (c.channel in {Ways.Employers})
+                        and (c.chosen = 1 or not (c.channel in {DeliveryChannels.Employers})
                             or not exists (select 1 from privacy p where p.member = c.member
                                 and p.audience = 'Nobody')))
                     then 1 else 0 end as known,

@@ -186,7 +186,7 @@ public sealed class MeetingVoids(
             )
             .May(MeetingPoints.TakeBack(id, now))
             .Then(new DecisionRecord(AmendmentKind.MeetingVoided, Subject(id)).Store(actor, reason, now))
-            .May(InboxLines.Add(losers, $"{Word.Place}/{now.Ms()}", Urgency.Soon, Word.Place, now))
+            .May(InboxLines.Add(losers, $"{Notification.Place}/{now.Ms()}", Urgency.Soon, Notification.Place, now))
             .TouchGathering(id);
     }
 

@@ -297,7 +297,7 @@ public sealed class CorrectionService(
                 .Must(Close(id, state, request.Answer?.Trim() ?? "", actor.Member, now));
             if (found.Field == CorrectionField.Attendance)
             {
-                changes.May(new Word(found.MemberId, Urgency.Soon, now).Line);
+                changes.May(new Notification(found.MemberId, Urgency.Soon, now).Line);
                 return request.Apply
                     ? changes.Then(
                         await marks.Correct(
@@ -320,7 +320,7 @@ public sealed class CorrectionService(
                 var wanted = request.Apply ? request.Figure?.ToString(CultureInfo.InvariantCulture) : found.Wanted;
                 return changes
                     .Must($"update correction set was = {was}, wanted = {wanted} where id = {id}")
-                    .May(new Word(found.MemberId, Urgency.Soon, now).Line);
+                    .May(new Notification(found.MemberId, Urgency.Soon, now).Line);
             }
 
             if (request.Apply && found.Field == CorrectionField.Joined)

@@ -122,7 +122,7 @@ public sealed class Admissions(
             )
                 is { Node: not null } holders
                 ? holders
-                : new WaitsFor(committee.Id, committee.Name, [], WayOn.Appoint)
+                : new WaitsFor(committee.Id, committee.Name, [], Recourse.Appoint)
             : WaitsFor.Nobody(Flow.Admission);
 
     /// <summary>Tells those who keep the files of the person's branch.</summary>

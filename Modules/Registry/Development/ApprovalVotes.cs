@@ -63,7 +63,7 @@ public sealed class ApprovalVotes(
             .Then(
                 await admissions.NotifyBranch(person, Flow.Admission, vote.Passed, meeting.Charter.Summoner, meeting.Now)
             )
-            .May(new Word(person.Member, Urgency.Soon, meeting.Now).Line);
+            .May(new Notification(person.Member, Urgency.Soon, meeting.Now).Line);
         return new Conclusion(
             changes.Then(
                 vote.Passed

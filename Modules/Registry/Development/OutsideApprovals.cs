@@ -114,7 +114,7 @@ public sealed class OutsideApprovals(
                 )
                 .Then(OutsideDecision.Record(Flow.Admission, day, reference, actor.Member, now))
                 .Audit(DevelopmentActions.Approval, member, $"{found.Step} {isApproved}")
-                .May(new Word(member, Urgency.Soon, now).Line)
+                .May(new Notification(member, Urgency.Soon, now).Line)
                 .Then(await admissions.NotifyBranch(person, Flow.Admission, isApproved, actor.Member, now))
                 .Then(
                     isApproved

@@ -74,7 +74,7 @@ public sealed class Invitations(
                         PocketService.Sought(
                             actor,
                             request.RequestId!,
-                            OutreachWay.Invitation,
+                            OutreachMethod.Invitation,
                             "",
                             Ids.New("t-"),
                             member,
@@ -83,7 +83,7 @@ public sealed class Invitations(
                             target.Id
                         )
                     )
-                    .May(new Word(member, Urgency.Soon, now, InvitationNoticeTarget.Kind).Line)
+                    .May(new Notification(member, Urgency.Soon, now, InvitationNoticeTarget.Kind).Line)
                     .Audit(PocketActions.Invite, member, target.Id)
                     .Push(member, Notice, member);
         });

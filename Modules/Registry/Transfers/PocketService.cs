@@ -42,7 +42,7 @@ public sealed record PocketLine(
 
     /// <summary>Who that was, and in which way.</summary>
     public string? SoughtBy { get; init; }
-    public OutreachWay? Way { get; init; }
+    public OutreachMethod? Way { get; init; }
 
     /// <summary>Before this moment nobody may invite or visit the member again; absent once it has passed.</summary>
     public DateTimeOffset? RestsUntil { get; init; }
@@ -139,7 +139,7 @@ public sealed class PocketService(
             }
 
             var note = Texts.Optional(() => request.Note);
-            return request.Way is not { } way || !Enum.IsDefined(way) || way == OutreachWay.Invitation ? Rulebook.Invalid
+            return request.Way is not { } way || !Enum.IsDefined(way) || way == OutreachMethod.Invitation ? Rulebook.Invalid
                 : note is null ? TransferRefusals.Text
                 : !Rights.IsPartyMember(standing.Category) || !Relations.Contains(standing.Relation)
                     ? TransferRefusals.Pocket
@@ -153,7 +153,7 @@ public sealed class PocketService(
     public static Sql Sought(
         Actor actor,
         string request,
-        OutreachWay way,
+        OutreachMethod way,
         string note,
         string? transfer,
         string member,
@@ -261,7 +261,7 @@ public sealed class PocketService(
             var sought = visits[person.Member!].ToList();
             var (visit, invitation) = (
                 sought.FirstOrDefault(),
-                sought.Find(static row => row.Way == OutreachWay.Invitation)
+                sought.Find(static row => row.Way == OutreachMethod.Invitation)
             );
             var rests = visit?.At.AddDays(TransferLimits.SoughtEveryDays);
             var opens = new[] { it?.SourcePath, it?.TargetPath }
@@ -437,7 +437,7 @@ public sealed class PocketService(
         string Member,
         DateTimeOffset At,
         string MadeByName,
-        OutreachWay Way,
+        OutreachMethod Way,
         InvitationAnswer? Answer,
         string Note
     );

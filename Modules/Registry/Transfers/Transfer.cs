@@ -104,7 +104,7 @@ public enum ContactField
 }
 
 /// <summary>How a pocket member was sought. The names are stored; never rename one.</summary>
-public enum OutreachWay
+public enum OutreachMethod
 {
     /// <summary>上门</summary>
     Visit,
@@ -351,7 +351,7 @@ public sealed record CheckPaper(
 ) : TransferCommand(RequestId);
 
 /// <summary>An officer went to see or call somebody whose letter was never presented, or whose relation is not registered.</summary>
-public sealed record ReachOut(string? RequestId, OutreachWay? Way, [Optional, Text(200)] string? Note)
+public sealed record ReachOut(string? RequestId, OutreachMethod? Way, [Optional, Text(200)] string? Note)
     : TransferCommand(RequestId);
 
 /// <summary>Limits of transfers that the rules set (rules §7).</summary>

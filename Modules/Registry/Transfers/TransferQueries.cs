@@ -15,7 +15,7 @@ public sealed record SentFiling(FilingTo To, string Addressee, DateTimeOffset Qu
 
 /// <summary>Somebody was sought.</summary>
 [method: ExplicitConstructor]
-public sealed record OutreachLine(DateTimeOffset At, OutreachWay Way, string Note, string Name);
+public sealed record OutreachLine(DateTimeOffset At, OutreachMethod Way, string Note, string Name);
 
 /// <summary>What is read of transfers, for decisions, lists and pages.</summary>
 public sealed class TransferQueries(HubDatabase database, IOrganisationStore organisation, TimeProvider clock)

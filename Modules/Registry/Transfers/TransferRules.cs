@@ -270,11 +270,11 @@ internal sealed partial class TransferRules(
                 """
             );
 
-    private Changes Reach(Actor actor, OutreachWay way, string? note, string request)
+    private Changes Reach(Actor actor, OutreachMethod way, string? note, string request)
     {
         var pocket =
             it is { IssuedAt: not null, ReceivedAt: null, State: TransferState.InTransit or TransferState.Expired };
-        return !Enum.IsDefined(way) || way == OutreachWay.Invitation || note is null ? TransferRefusals.Text
+        return !Enum.IsDefined(way) || way == OutreachMethod.Invitation || note is null ? TransferRefusals.Text
             : !TransferRights.Holds(actor, it.Source) && !TransferRights.Holds(actor, it.SourceOffice)
                 ? TransferRefusals.Hands
             : !pocket || it.Member is null ? TransferRefusals.Pocket
@@ -523,7 +523,7 @@ internal sealed partial class TransferRules(
             )
         )
         {
-            changes.May(Word.Reply(member, it.Id, now));
+            changes.May(Notification.Reply(member, it.Id, now));
         }
 
         return Notify(changes, next);

@@ -143,7 +143,7 @@ public sealed class TransferService(
             );
             if (opener.Member != actor.Member)
             {
-                changes.May(Word.Reply(actor.Member, it.Id, now));
+                changes.May(Notification.Reply(actor.Member, it.Id, now));
             }
 
             foreach (var (field, text) in contact)

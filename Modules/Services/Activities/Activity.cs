@@ -16,7 +16,7 @@ public enum ActivityKind
 }
 
 /// <summary>自办, 轮值, 领办, 合办 and 竞办. The names are stored; never rename one.</summary>
-public enum HostingWay
+public enum HostingMode
 {
     Own,
     Rota,
@@ -94,7 +94,7 @@ internal sealed record ActivityRow(
     string Proposer,
     DateTimeOffset At,
     ActivityState State,
-    HostingWay? Way,
+    HostingMode? Way,
     DateTimeOffset? DueAt,
     string Reason,
     long Revision,

@@ -23,7 +23,7 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
             var state = await StateToResume(row);
             // Cancelling wrote over the reason for the award.
             var awardReason =
-                state == ActivityState.Open && row.Way == HostingWay.Bid
+                state == ActivityState.Open && row.Way == HostingMode.Bid
                     ? await database.First<string>($"select reason {Amendments.Standing(AmendmentKind.Award, id)}")
                     : null;
             return (state == ActivityState.Proposed ? HostSearch.Back(row) : row.Becomes(state))
@@ -116,7 +116,7 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
 
     private async Task<Refusal?> CheckWithdrawAward(ActivityRow row, DateTimeOffset now)
     {
-        if (row is not { State: ActivityState.Open, Way: HostingWay.Bid })
+        if (row is not { State: ActivityState.Open, Way: HostingMode.Bid })
         {
             return AmendmentRefusals.Nothing;
         }
@@ -149,7 +149,7 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
             return units.All(static it => it.State == HostState.Agreed) ? ActivityState.Open : ActivityState.Seeking;
         }
 
-        if (row.Way != HostingWay.Bid)
+        if (row.Way != HostingMode.Bid)
         {
             return ActivityState.Seeking;
         }

@@ -41,7 +41,7 @@ public sealed class ActivityNotices(HubDatabase database) : IFeature, IExpiring
         var line = $"{ActivityNoticeTarget.Kind}/{at.ToUnixTimeMilliseconds()}";
         Sql people = $"select id as member from member where id in ({members})";
         var changes = new Changes()
-            .May(InboxLines.Add(people, line, urgency, Word.Place, at))
+            .May(InboxLines.Add(people, line, urgency, Notification.Place, at))
             .May(
                 $"""
                 insert into activity_notice (member, subject, news, title, why, at) select id, {subject}, {news},

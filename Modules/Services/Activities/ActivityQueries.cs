@@ -15,7 +15,7 @@ public sealed record ActivityBrief(
     DateTimeOffset StartsAt,
     DateTimeOffset EndsAt,
     ActivityState State,
-    HostingWay? Way,
+    HostingMode? Way,
     bool MembersOnly,
     int Places,
     int Taken,
@@ -161,7 +161,7 @@ public sealed class ActivityQueries(
             organises && row.State == ActivityState.Proposed
                 ? [.. (await hosting.Line(row.Node, row.Path, clock.Now())).Take(LineShown)]
                 : [],
-            row.Way == HostingWay.Bid ? (await Contest.Read(database, id)).View(actor, row) : null,
+            row.Way == HostingMode.Bid ? (await Contest.Read(database, id)).View(actor, row) : null,
             room,
             may
         )

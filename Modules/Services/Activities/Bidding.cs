@@ -38,10 +38,10 @@ public sealed class Bidding(
 
             var changes = new Changes()
                 .Must(
-                    $"update activity set version = version + 1 where id = {id} and state = {ActivityState.Seeking} and way = {HostingWay.Bid} and due_at > {now}"
+                    $"update activity set version = version + 1 where id = {id} and state = {ActivityState.Seeking} and way = {HostingMode.Bid} and due_at > {now}"
                 )
                 .May($"delete from activity_bid where activity = {id} and node = {request.Unit}");
-            return row is not { State: ActivityState.Seeking, Way: HostingWay.Bid } || row.DueAt <= now
+            return row is not { State: ActivityState.Seeking, Way: HostingMode.Bid } || row.DueAt <= now
                     ? ActivityRefusals.BidClosed
                 : request.Text is null ? changes
                 : Texts.Required(() => request.Text) is not { } text ? ActivityRefusals.Text
@@ -96,7 +96,7 @@ public sealed class Bidding(
                     ? row.Becomes(ActivityState.Judging)
                 : await hosting.InviteNext(row, [], now) is { } next
                     ? row.Becomes(ActivityState.Seeking)
-                        .Must($"update activity set way = {HostingWay.Rota} where id = {row.Id}")
+                        .Must($"update activity set way = {HostingMode.Rota} where id = {row.Id}")
                         .Then(next)
                 : HostSearch.Back(row);
             await commands.Run(changes.Must($"update activity set due_at = null where id = {row.Id}"));

@@ -3,11 +3,11 @@ using Platform.Storage;
 
 namespace Modules.Services;
 
-/// <param name="Hosts">Of <see cref="HostingWay.Joint"/>.</param>
-/// <param name="Criteria">Of <see cref="HostingWay.Bid"/>, like <paramref name="Deadline"/>, which is in Unix milliseconds.</param>
+/// <param name="Hosts">Of <see cref="HostingMode.Joint"/>.</param>
+/// <param name="Criteria">Of <see cref="HostingMode.Bid"/>, like <paramref name="Deadline"/>, which is in Unix milliseconds.</param>
 public sealed record SeekHost(
     string? RequestId,
-    [property: JsonRequired] HostingWay Way,
+    [property: JsonRequired] HostingMode Way,
     [Optional] string[]? Hosts,
     [Optional] BidCriterion[]? Criteria,
     [Optional] long? Deadline
@@ -41,11 +41,11 @@ public sealed class HostSearch(
                 .Then(
                     request.Way switch
                     {
-                        HostingWay.Own => Insert(id, row.Node, HostState.Agreed, now)
+                        HostingMode.Own => Insert(id, row.Node, HostState.Agreed, now)
                             .Then(await OpenIfAgreed(row, actor, now)),
-                        HostingWay.Rota => await InviteNext(row, [], now) ?? (Changes)ActivityRefusals.NoUnits,
-                        HostingWay.Joint => await InviteAll(row, actor, request.Hosts ?? [], now),
-                        HostingWay.Bid => Bidding.Call(row, request, now),
+                        HostingMode.Rota => await InviteNext(row, [], now) ?? (Changes)ActivityRefusals.NoUnits,
+                        HostingMode.Joint => await InviteAll(row, actor, request.Hosts ?? [], now),
+                        HostingMode.Bid => Bidding.Call(row, request, now),
                         _ => new Changes(),
                     }
                 ));
@@ -55,7 +55,7 @@ public sealed class HostSearch(
         commands.Run(actor.Member, request.RequestId, $"rethink {id}", async _ => await store.Organised(actor, id)
                 is not { } row
                 ? Rulebook.NotFound
-            : row is not { State: ActivityState.Seeking, Way: not HostingWay.Bid } ? ActivityRefusals.Changed
+            : row is not { State: ActivityState.Seeking, Way: not HostingMode.Bid } ? ActivityRefusals.Changed
             : Back(row).Audit(ActivityActions.Seek, row.Node, id));
 
     /// <summary>A unit claims the activity, or agrees where it was asked.</summary>
@@ -80,7 +80,7 @@ public sealed class HostSearch(
                             $"update activity_host set state = {HostState.Agreed} where activity = {id} and node = {unit} and state = {HostState.Asked}"
                         )
                         .Then(await OpenIfAgreed(row, actor, now))
-                : row.Way == HostingWay.Claim && (await hosts.Below(actor, row.Node)).Any(it => it.Id == unit)
+                : row.Way == HostingMode.Claim && (await hosts.Below(actor, row.Node)).Any(it => it.Id == unit)
                     ? changes.Then(Insert(id, unit, HostState.Agreed, now)).Then(await OpenIfAgreed(row, actor, now))
                 : ActivityRefusals.NotAsked;
         });
@@ -117,7 +117,7 @@ public sealed class HostSearch(
             }
 
             var next =
-                row.Way == HostingWay.Rota ? await InviteNext(row, [.. all.Select(static it => it.Node)], now) : null;
+                row.Way == HostingMode.Rota ? await InviteNext(row, [.. all.Select(static it => it.Node)], now) : null;
             return new Changes()
                 .NotifyWorklist(host.Node)
                 .Audit(ActivityActions.Decline, host.Node, id)

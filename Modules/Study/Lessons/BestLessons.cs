@@ -108,7 +108,7 @@ public sealed class BestLessons(
         );
         foreach (var author in new[] { lesson.Member, lesson.TextMember }.OfType<string>())
         {
-            changes.May(new Word(author, Urgency.Soon, now).Line).Push(author, LessonRules.Notice, lesson.Id);
+            changes.May(new Notification(author, Urgency.Soon, now).Line).Push(author, LessonRules.Notice, lesson.Id);
         }
 
         return changes;

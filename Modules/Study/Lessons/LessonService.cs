@@ -133,7 +133,7 @@ public sealed class LessonService(
                 : (
                     lesson.Member == actor.Member
                         ? new Changes()
-                        : new Changes().May(new Word(lesson.Member, Urgency.Soon, now).Line)
+                        : new Changes().May(new Notification(lesson.Member, Urgency.Soon, now).Line)
                 )
                     .Must(
                         $"update lesson set withdrawn_at = {now}, withdrawn_by = {actor.Member}, withdrawn_why = {why} where id = {id} and withdrawn_at is null"

@@ -115,7 +115,7 @@ public sealed partial class Readership(
             : await commands.Run(
                 new Changes()
                     .Row(ReadingRows.Opened, actor.Member, id, request.Version, request.Place, now)
-                    .Row(Word.SeenRow, actor.Member, id, now),
+                    .Row(Notification.SeenRow, actor.Member, id, now),
                 actor.Member
             );
     }

@@ -46,7 +46,7 @@ public sealed class TrainingNotices(HubDatabase database) : IFeature
         var line = $"{TrainingNoticeTarget.Kind}/{now.ToUnixTimeMilliseconds()}";
         Sql people = $"select id as member from member where id in ({members})";
         return new Changes()
-            .May(InboxLines.Add(people, line, Urgency.Soon, Word.Place, now))
+            .May(InboxLines.Add(people, line, Urgency.Soon, Notification.Place, now))
             .May(
                 $"""
                 insert into training_notice (member, subject, kind, at) select id, {subject}, {kind}, {now} from member

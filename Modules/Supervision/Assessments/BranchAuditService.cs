@@ -53,7 +53,7 @@ public sealed class BranchAuditService(
                 ? refusal
                 : told.Append(request.Auditor!)
                     .Aggregate(Oversight.Notify([id], request.Auditor!), (all, member) =>
-                        all.May(new Word(member, Urgency.Digest, now, AuditNoticeTarget.Kind).Line)
+                        all.May(new Notification(member, Urgency.Digest, now, AuditNoticeTarget.Kind).Line)
                     )
                     .Must(Announced(audit, id, request.Auditor!, request.Day!.Value, actor.Member, now))
                     .May(AssessmentService.Settled(id))

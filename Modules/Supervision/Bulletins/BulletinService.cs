@@ -143,7 +143,7 @@ public sealed class BulletinService(
         {
             changes.Push(person.Member, Notice, row.Id);
             changes
-                .May(new Word(person.Member, Urgency.Soon, now, BulletinNoticeTarget.Kind).Line)
+                .May(new Notification(person.Member, Urgency.Soon, now, BulletinNoticeTarget.Kind).Line)
                 .May(
                     $"""
                     insert into bulletin_name (bulletin, member, name, at)

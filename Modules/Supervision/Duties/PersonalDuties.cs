@@ -161,7 +161,7 @@ public sealed class PersonalDuties(
 
             return Changed(branch.Id, member, forYear ?? day.Year)
                 .Audit(DutyActions.Talk, member)
-                .May(new Word(member, Urgency.Never, now).Line)
+                .May(new Notification(member, Urgency.Never, now).Line)
                 .Must(
                     $"""
                     insert into talk (id, node, officer, member, day, at, for_year, note)

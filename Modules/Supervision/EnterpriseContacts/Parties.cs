@@ -23,7 +23,7 @@ public sealed class Parties(OfficeService offices, Responsible responsible) : IF
 
     /// <summary>Tells a member's open pages, and writes a line into their inbox.</summary>
     internal static Changes Call(string member, string id, DateTimeOffset now) =>
-        new Changes().Push(member, Notice, id).May(new Word(member, Urgency.Soon, now).Line);
+        new Changes().Push(member, Notice, id).May(new Notification(member, Urgency.Soon, now).Line);
 
     /// <summary>Tells open pages and desks.</summary>
     internal static Changes Notify(IEnumerable<string?> members, string id) =>

@@ -113,7 +113,7 @@ public sealed class TaskReminders(
         foreach (var member in told.Distinct())
         {
             changes
-                .May(new Word(member, Urgency.Digest, now, TaskNoticeTarget.Kind).Line)
+                .May(new Notification(member, Urgency.Digest, now, TaskNoticeTarget.Kind).Line)
                 .Push(member, Oversight.Notice, it.Node)
                 .May(
                     $"insert into task_reminder (member, measure, kind, deadline, at) values ({member}, {it.Id}, {kind}, {it.Deadline}, {now}) on conflict do nothing"

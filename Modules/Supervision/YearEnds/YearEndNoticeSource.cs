@@ -34,7 +34,7 @@ public sealed class YearEndNoticeSource(HubDatabase database, RectificationQueri
 
     internal static Changes Notify(string[] members, DateTimeOffset now) =>
         InboxLines
-            .AddForEach(members, $"{Word.Place}/{now.Ms()}", Urgency.Soon, Word.Place, now)
+            .AddForEach(members, $"{Notification.Place}/{now.Ms()}", Urgency.Soon, Notification.Place, now)
             .NotifyEach([.. members.Select(static it => new MemberNotice(it, new Notice(NoticeKinds.Me, it)))]);
 
     private static Sql Reminders(NoticeRequest request) =>

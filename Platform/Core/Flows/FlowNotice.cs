@@ -34,7 +34,7 @@ public sealed record FlowNotice(Flow Flow, FlowEvent Event, string Title, string
             .Insert($"flow_notice (id, member, flow, event, title, note, page, at)", told, member =>
                 $"{Ids.New("fn-")}, {member}, {Flow}, {Event}, {Title}, {Note ?? ""}, {Page}, {now}"
             )
-            .Then(InboxLines.AddForEach(told, $"{Word.Place}/{now.Ms()}", Urgency.Soon, Word.Place, now))
+            .Then(InboxLines.AddForEach(told, $"{Notification.Place}/{now.Ms()}", Urgency.Soon, Notification.Place, now))
             .NotifyEach([.. told.Select(static it => new MemberNotice(it, new Notice(NoticeKinds.Flow, it)))]);
     }
 }

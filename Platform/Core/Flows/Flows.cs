@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Platform.Core;
 
 /// <summary>What the asker can do where nobody in Hub can decide. Words of the protocol.</summary>
-public enum WayOn
+public enum Recourse
 {
     /// <summary>The level above is outside Hub. It decides on paper, and the root's officers record that.</summary>
     Outside,
@@ -25,7 +25,7 @@ public sealed record FlowRule(WorkItemKind? Line, Role[] Posts)
     /// <summary>The search begins above the organisation. The root stands in for the level above it.</summary>
     public bool IsForLevelAbove { get; init; }
 
-    public WayOn IfNobody { get; init; } = WayOn.Outside;
+    public Recourse IfNobody { get; init; } = Recourse.Outside;
 }
 
 /// <summary>Who decides each <see cref="Flow"/>, and the rule for requests that nobody in Hub can decide.</summary>
@@ -49,16 +49,16 @@ public static class Flows
             Flow.Transfer => new(WorkItemKind.Transfer, Keepers),
             Flow.Card => new(WorkItemKind.Card, Keepers),
             Flow.Declaration => new(WorkItemKind.Declaration, Keepers),
-            Flow.Identity => new(WorkItemKind.Identity, [.. Leaders, Role.Finance]) { IfNobody = WayOn.Operator },
-            Flow.VirtualJoin => new(Line: null, [Role.Secretary, Role.GroupLeader]) { IfNobody = WayOn.Appoint },
+            Flow.Identity => new(WorkItemKind.Identity, [.. Leaders, Role.Finance]) { IfNobody = Recourse.Operator },
+            Flow.VirtualJoin => new(Line: null, [Role.Secretary, Role.GroupLeader]) { IfNobody = Recourse.Appoint },
             Flow.Proposal => new(WorkItemKind.Proposal, Rights.ModeratorRoles),
             Flow.Question => new(Line: null, Rights.ModeratorRoles),
             Flow.MessageAppeal => new(WorkItemKind.Flags, Rights.ModeratorRoles),
             Flow.OpinionDispute => new(WorkItemKind.Opinion, Rights.ModeratorRoles),
             Flow.Voiding => Above(line: null, Keepers),
-            Flow.Consultation => new(WorkItemKind.Consultation, Rights.DeskRoles) { IfNobody = WayOn.Hotline },
-            Flow.Suggestion or Flow.Mediation => new(WorkItemKind.Case, Rights.DeskRoles) { IfNobody = WayOn.Hotline },
-            Flow.Appeal => Above(WorkItemKind.Case, Rights.DeskRoles) with { IfNobody = WayOn.Hotline },
+            Flow.Consultation => new(WorkItemKind.Consultation, Rights.DeskRoles) { IfNobody = Recourse.Hotline },
+            Flow.Suggestion or Flow.Mediation => new(WorkItemKind.Case, Rights.DeskRoles) { IfNobody = Recourse.Hotline },
+            Flow.Appeal => Above(WorkItemKind.Case, Rights.DeskRoles) with { IfNobody = Recourse.Hotline },
             Flow.Lesson => Above(WorkItemKind.Lesson, Publishers),
             Flow.Article => new(WorkItemKind.Study, Publishers),
             Flow.DuesRequest => new(WorkItemKind.Dues, Leaders),
@@ -72,7 +72,7 @@ public static class Flows
             Flow.Candidates => Above(WorkItemKind.Candidates, Keepers),
             Flow.Elected => Above(WorkItemKind.Elected, Keepers),
             Flow.Grade => new(WorkItemKind.Evaluation, Rights.CommitteeRoles),
-            Flow.Activity => new(WorkItemKind.Activity, Organisers) { IfNobody = WayOn.Appoint },
+            Flow.Activity => new(WorkItemKind.Activity, Organisers) { IfNobody = Recourse.Appoint },
             Flow.Finding => Above(WorkItemKind.Finding, Keepers),
             Flow.Claim => new(WorkItemKind.Claim, Keepers),
             Flow.ChatAppeal => Above(WorkItemKind.Chat, Rights.ModeratorRoles),

@@ -8,7 +8,7 @@ namespace Platform.Core;
 public interface INoticeSource
 {
     /// <summary>
-    /// It sets <see cref="NoticeView.New"/> itself. Otherwise an unread <see cref="Word"/> of the same moment does.
+    /// It sets <see cref="NoticeView.New"/> itself. Otherwise an unread <see cref="Notification"/> of the same moment does.
     /// </summary>
     bool KnowsUnread => false;
 

@@ -27,12 +27,12 @@ public sealed class Addresses(
 
     /// <summary>Sends a code to a mail address, or to the phone that the roster has for the member.</summary>
     /// <returns>Why not, and how long to wait where that helps.</returns>
-    public async Task<(Refusal? Refusal, TimeSpan? Wait)> RequestCode(string member, Way channel, string? typed)
+    public async Task<(Refusal? Refusal, TimeSpan? Wait)> RequestCode(string member, DeliveryChannel channel, string? typed)
     {
         var address = channel switch
         {
-            Way.Mail when mail.IsOn => Mail.Read(typed),
-            Way.Sms when sms.IsOn => Sms.Read(
+            DeliveryChannel.Mail when mail.IsOn => Mail.Read(typed),
+            DeliveryChannel.Sms when sms.IsOn => Sms.Read(
                 await database.First<string>($"select phone from member where id = {member}")
             ),
             _ => null,
@@ -40,7 +40,7 @@ public sealed class Addresses(
         return address is null ? (AddressRefusals.Shape, null) : await Send(member, channel, address);
     }
 
-    internal async Task<(Refusal? Refusal, TimeSpan? Wait)> Send(string member, Way channel, string address)
+    internal async Task<(Refusal? Refusal, TimeSpan? Wait)> Send(string member, DeliveryChannel channel, string address)
     {
         var (code, now) = (
             RandomNumberGenerator.GetInt32(1_000_000).ToString("D6", CultureInfo.InvariantCulture),
@@ -73,13 +73,13 @@ public sealed class Addresses(
             );
         }
 
-        if (channel == Way.Sms && await sms.Left() == 0)
+        if (channel == DeliveryChannel.Sms && await sms.Left() == 0)
         {
             return (Rulebook.TooMany, calendar.At(calendar.DateOf(now).AddDays(1), TimeOnly.MinValue) - now);
         }
 
         var sent =
-            channel == Way.Sms
+            channel == DeliveryChannel.Sms
                 ? await sms.Send($"code/{member}/{now.ToUnixTimeMilliseconds()}", address, SmsText.Code(code))
                     is { Outcome: Outcome.Sent or Outcome.Unknown }
                 : (
@@ -95,14 +95,14 @@ public sealed class Addresses(
     }
 
     /// <summary>Links the address if this is the code that was sent there.</summary>
-    public async Task<Refusal?> Confirm(string member, Way channel, string? code) =>
+    public async Task<Refusal?> Confirm(string member, DeliveryChannel channel, string? code) =>
         await Try(member, channel, code) is { } right ? await Link(right, new Changes()) : AccountRefusals.AddressCode;
 
     /// <param name="also">Is committed with it.</param>
     internal async Task<Refusal?> Link(RightCode right, Changes also)
     {
         var (member, channel) = (right.Member, right.Channel);
-        DateTimeOffset? until = channel == Way.Sms ? clock.Now().AddMonths((await policies.Now()).ProofMonths) : null;
+        DateTimeOffset? until = channel == DeliveryChannel.Sms ? clock.Now().AddMonths((await policies.Now()).ProofMonths) : null;
         // Whoever had it before has it no more. A member who hides the membership and names an address has chosen it.
         var refusal = await commands.Run(
             new Changes()
@@ -129,7 +129,7 @@ public sealed class Addresses(
     /// Counts a try at the member's latest code, which is valid for five minutes and five tries. Null unless it is
     /// right.
     /// </summary>
-    internal async Task<RightCode?> Try(string member, Way channel, string? code) =>
+    internal async Task<RightCode?> Try(string member, DeliveryChannel channel, string? code) =>
         await database.First<(string Address, string Hash, DateTimeOffset At)?>(
             $"""
             select address, hash, at from address_code where member = {member} and channel = {channel}
@@ -156,7 +156,7 @@ public sealed class Addresses(
         $"(proven_until > {now} and exists (select 1 from member m where m.id = contact.member and m.phone = contact.address))";
 
     /// <summary>From now on nothing goes there.</summary>
-    public Task<Refusal?> Forget(string member, Way channel) =>
+    public Task<Refusal?> Forget(string member, DeliveryChannel channel) =>
         commands.Run(
             (
                 Enum.TryParse<Provider>(channel.ToString(), out var messenger)
@@ -164,7 +164,7 @@ public sealed class Addresses(
                     : new Changes()
             )
                 .May($"delete from contact where member = {member} and channel = {channel}")
-                .May($"delete from push_browser where member = {member} and {channel} = {Way.WebPush}")
+                .May($"delete from push_browser where member = {member} and {channel} = {DeliveryChannel.WebPush}")
                 .Audit(AccountActions.Unlink, member, channel.ToString()),
             member
         );

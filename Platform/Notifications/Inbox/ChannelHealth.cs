@@ -7,7 +7,7 @@ namespace Platform.Notifications;
 /// <summary>How a channel did within the last day. People whom the provider does not know are no failure of the channel.</summary>
 /// <param name="Why">What the provider said last when it took no message: a code, and what belongs to it.</param>
 [method: ExplicitConstructor]
-public sealed record ChannelFigures(Way Channel, long Tried, long Failed, DateTimeOffset? FailedAt, string? Why)
+public sealed record ChannelFigures(DeliveryChannel Channel, long Tried, long Failed, DateTimeOffset? FailedAt, string? Why)
 {
     /// <summary>For 钉钉: Hub's calls of this calendar month that count against the company's quota.</summary>
     public long? CallsThisMonth { get; init; }
@@ -74,7 +74,7 @@ public sealed class ChannelHealth(
     }
 
     /// <summary>Operators are told once of each time in which a channel fails.</summary>
-    internal async Task Note(Way way, int tried, int failed, string? why)
+    internal async Task Note(DeliveryChannel way, int tried, int failed, string? why)
     {
         var now = clock.Now();
         var minute = now.AddTicks(-(now.Ticks % TimeSpan.TicksPerMinute));
@@ -98,20 +98,20 @@ public sealed class ChannelHealth(
         }
     }
 
-    public bool ReachesClosedPhones => sms.IsOn || channels.Any(static it => it.IsOn && it.Way != Way.WebPush);
+    public bool ReachesClosedPhones => sms.IsOn || channels.Any(static it => it.IsOn && it.Way != DeliveryChannel.WebPush);
 
-    private static (string Zh, string En) NameOf(Way way) =>
+    private static (string Zh, string En) NameOf(DeliveryChannel way) =>
         way switch
         {
-            Way.WeCom => ("企业微信", "WeCom"),
-            Way.DingTalk => ("钉钉", "DingTalk"),
-            Way.Feishu => ("飞书", "Feishu"),
-            Way.WebPush => ("浏览器推送", "web push"),
-            Way.Mail => ("邮件", "mail"),
+            DeliveryChannel.WeCom => ("企业微信", "WeCom"),
+            DeliveryChannel.DingTalk => ("钉钉", "DingTalk"),
+            DeliveryChannel.Feishu => ("飞书", "Feishu"),
+            DeliveryChannel.WebPush => ("浏览器推送", "web push"),
+            DeliveryChannel.Mail => ("邮件", "mail"),
             _ => ("短信", "SMS"),
         };
 
-    private Task<DateTimeOffset?> FailingSince(Way way) =>
+    private Task<DateTimeOffset?> FailingSince(DeliveryChannel way) =>
         database.First<DateTimeOffset?>(
             $"""
             select min(at) from channel_minute where channel = {way} and at > coalesce(
@@ -119,9 +119,9 @@ public sealed class ChannelHealth(
             """
         );
 
-    private IEnumerable<Way> On() =>
+    private IEnumerable<DeliveryChannel> On() =>
         [
             .. channels.Where(static it => it.IsOn).Select(static it => it.Way).Order(),
-            .. sms.IsOn ? [Way.Sms] : (Way[])[],
+            .. sms.IsOn ? [DeliveryChannel.Sms] : (DeliveryChannel[])[],
         ];
 }

@@ -35,7 +35,7 @@ public sealed class Dispatcher(
 
     /// <summary>After this time, a message that has not been sent is due again.</summary>
     private static readonly TimeSpan SetAside = TimeSpan.FromMinutes(1);
-    private readonly Dictionary<Way, (IChannel Channel, SemaphoreSlim Free)> _channels = channels.ToDictionary(
+    private readonly Dictionary<DeliveryChannel, (IChannel Channel, SemaphoreSlim Free)> _channels = channels.ToDictionary(
         static channel => channel.Way,
         static channel => (channel, new SemaphoreSlim(Beside))
     );
@@ -169,7 +169,7 @@ public sealed class Dispatcher(
                             then 1 else 0 end as silent
                     from contact c
                     where c.member in {lines.Select(static line => line.Member).Distinct().ToArray()}) known
-                where not (channel in {Ways.Employers}) or chosen = 1 or silent = 0
+                where not (channel in {DeliveryChannels.Employers}) or chosen = 1 or silent = 0
                 """
             )
         ).Where(contact => !isHeld && _channels.TryGetValue(contact.Channel, out var way) && way.Channel.IsOn).ToLookup(static contact => contact.Member);
@@ -247,8 +247,8 @@ public sealed class Dispatcher(
         [
             .. lines.Where(line =>
                 sms.IsOn
-                && Word.IsOfReset(line.Event)
-                && past[(line.Member, line.Event, Way.Sms)].All(static outcome => outcome == Outcome.Away)
+                && Notification.IsOfReset(line.Event)
+                && past[(line.Member, line.Event, DeliveryChannel.Sms)].All(static outcome => outcome == Outcome.Away)
             ),
         ];
         await Task.WhenAll(Carry(grains, now, letters), Text(grains, texts, now));
@@ -385,7 +385,7 @@ public sealed class Dispatcher(
     }
 
     [method: ExplicitConstructor]
-    private sealed record Past(string Member, string Event, Way Channel, Outcome Outcome);
+    private sealed record Past(string Member, string Event, DeliveryChannel Channel, Outcome Outcome);
 
     /// <summary>What becomes of a letter after an attempt.</summary>
     private enum Fate

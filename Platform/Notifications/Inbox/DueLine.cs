@@ -21,7 +21,7 @@ internal sealed record DueLine(
     DateTimeOffset? Behind,
     int Sent,
     DateTimeOffset? LastAt,
-    Way? Tried,
+    DeliveryChannel? Tried,
     int? Tries,
     int? FoundersToday,
     GatheringType? Type,

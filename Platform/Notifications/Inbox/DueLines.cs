@@ -39,7 +39,7 @@ public sealed class DueLines(
                         and o.at < i.at) end as behind,
                 (select count(distinct r.at) from reach r where r.member = i.member and r.place = i.place
                     and g.id is not null and (r.outcome = 'Sent' or (r.outcome = 'Unknown'
-                    and r.channel = {Way.Sms}))) as sent,
+                    and r.channel = {DeliveryChannel.Sms}))) as sent,
                 (select max(r.at) from reach r where r.member = i.member and r.outcome = 'Sent') as last_at,
                 (select r.channel from reach r join contact c on c.member = r.member and c.channel = r.channel
                     where r.member = i.member and r.event = i.event and r.outcome = 'Unknown'
@@ -58,7 +58,7 @@ public sealed class DueLines(
         );
     }
 
-    internal async Task Attempt(IReadOnlyCollection<DueMessage> letters, Way way, DateTimeOffset now)
+    internal async Task Attempt(IReadOnlyCollection<DueMessage> letters, DeliveryChannel way, DateTimeOffset now)
     {
         foreach (
             var (line, members) in ByEvent(
@@ -90,7 +90,7 @@ public sealed class DueLines(
         }
     }
 
-    internal async Task Settle(IEnumerable<DueMessage> letters, Way way, DateTimeOffset now, Outcome outcome)
+    internal async Task Settle(IEnumerable<DueMessage> letters, DeliveryChannel way, DateTimeOffset now, Outcome outcome)
     {
         foreach (var (line, members) in ByEvent(letters.SelectMany(static letter => letter.Lines)))
         {

@@ -18,4 +18,4 @@ internal sealed record DueMessage(MessageCard Card, DueLine[] Lines, ChannelAddr
 }
 
 [method: ExplicitConstructor]
-internal sealed record ChannelAddress(Way Channel, string Address, string Member, bool Silent = false);
+internal sealed record ChannelAddress(DeliveryChannel Channel, string Address, string Member, bool Silent = false);

@@ -1,15 +1,15 @@
 namespace Platform.Notifications;
 
 /// <summary>What ways have in common.</summary>
-public static class Ways
+public static class DeliveryChannels
 {
     /// <summary>Those on which an employer may look on.</summary>
     public static readonly string[] Employers =
     [
-        nameof(Way.WeCom),
-        nameof(Way.DingTalk),
-        nameof(Way.Feishu),
-        nameof(Way.Mail),
+        nameof(DeliveryChannel.WeCom),
+        nameof(DeliveryChannel.DingTalk),
+        nameof(DeliveryChannel.Feishu),
+        nameof(DeliveryChannel.Mail),
     ];
 }
 
@@ -101,7 +101,7 @@ public sealed record Delivery(IReadOnlyDictionary<string, Miss> Missed, DateTime
 /// </summary>
 public interface IChannel
 {
-    Way Way { get; }
+    DeliveryChannel Way { get; }
 
     /// <summary>It has been set up.</summary>
     bool IsOn { get; }

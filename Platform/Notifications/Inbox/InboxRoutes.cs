@@ -42,10 +42,10 @@ public sealed class InboxRoutes : IRoutes
         // Which channels have been set up: there is no button for others.
         api.MapLazyGet("/channels", static (IEnumerable<IChannel> channels, Sms sms) =>
             Answers.Ok(
-                (Way[])
+                (DeliveryChannel[])
                     [
                         .. channels.Where(static channel => channel.IsOn).Select(static channel => channel.Way).Order(),
-                        .. sms.IsOn ? [Way.Sms] : (Way[])[],
+                        .. sms.IsOn ? [DeliveryChannel.Sms] : (DeliveryChannel[])[],
                     ]
             )
         );
@@ -78,16 +78,16 @@ public sealed class InboxRoutes : IRoutes
 public sealed record InboxReadRequest(string? Place, [Optional] long? Until);
 
 /// <summary>Asks for a code, to show that a mail address (<paramref name="Address"/>) or the phone on the roster is one's own.</summary>
-public sealed record CodeRequest(Way Channel, [Optional] string? Address);
+public sealed record CodeRequest(DeliveryChannel Channel, [Optional] string? Address);
 
 /// <summary>The code that came there.</summary>
-public sealed record ConfirmRequest(Way Channel, string? Code);
+public sealed record ConfirmRequest(DeliveryChannel Channel, string? Code);
 
 /// <summary>Messages shall go to this account, although the employer may look on.</summary>
-public sealed record ChooseRequest(Way Channel);
+public sealed record ChooseRequest(DeliveryChannel Channel);
 
 /// <summary>Nothing more shall go to this account.</summary>
-public sealed record ForgetRequest(Way Channel);
+public sealed record ForgetRequest(DeliveryChannel Channel);
 
 /// <summary>The hub's public key, to which a browser binds its subscription.</summary>
 public sealed record PushKey(string Key);

@@ -26,13 +26,13 @@ public sealed record MutedPlace(string Id, string Name);
 /// <summary>Somebody's account on a channel.</summary>
 /// <param name="Silent">Nothing goes there: the membership is not public, and the employer may look on.</param>
 [method: ExplicitConstructor]
-public sealed record OwnAccount(Way Channel, string Address, bool Silent);
+public sealed record OwnAccount(DeliveryChannel Channel, string Address, bool Silent);
 
 /// <summary>An attempt to reach somebody.</summary>
 /// <param name="Times">It was made so often, with the same outcome.</param>
 /// <param name="About">The topic or title of what it told of; empty for what has none.</param>
 [method: ExplicitConstructor]
-public sealed record Attempt(DateTimeOffset At, Way Channel, Outcome Outcome, int Times, string About);
+public sealed record Attempt(DateTimeOffset At, DeliveryChannel Channel, Outcome Outcome, int Times, string About);
 
 /// <summary>What became of it. The names are stored.</summary>
 public enum Outcome
@@ -89,7 +89,7 @@ public sealed class InboxService(
         ).GroupBy(static it => it.Member).ToDictionary(static it => it.Key, static it => it.ToArray()));
 
     /// <summary>The member wants messages on this channel, although the employer may look on.</summary>
-    public Task<Refusal?> Choose(string member, Way channel) =>
+    public Task<Refusal?> Choose(string member, DeliveryChannel channel) =>
         commands.Run(
             new Changes()
                 .May($"update contact set chosen = 1 where member = {member} and channel = {channel}")
@@ -111,12 +111,12 @@ public sealed class InboxService(
                 .. (
                     await database.Query<OwnAccount>(
                         $"""
-                        select channel, case when channel = {Way.WebPush} then '' else address end as address,
-                            case when channel in {Ways.Employers} and chosen = 0 and exists (select 1 from privacy p
+                        select channel, case when channel = {DeliveryChannel.WebPush} then '' else address end as address,
+                            case when channel in {DeliveryChannels.Employers} and chosen = 0 and exists (select 1 from privacy p
                                 where p.member = contact.member and p.audience = 'Nobody')
                                 then 1 else 0 end as silent
                         from contact
-                        where member = {member} and (channel <> {Way.Sms} or {Addresses.IsProven(clock.Now())})
+                        where member = {member} and (channel <> {DeliveryChannel.Sms} or {Addresses.IsProven(clock.Now())})
                         """,
                         cancellation
                     )

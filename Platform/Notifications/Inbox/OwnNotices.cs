@@ -58,7 +58,7 @@ public sealed class OwnNotices(
     private async Task<HashSet<DateTimeOffset>> Unread(string member, CancellationToken cancellation) =>
         (
             await database.Query<DateTimeOffset>(
-                $"select at from inbox where member = {member} and place = {Word.Place} and read_at is null",
+                $"select at from inbox where member = {member} and place = {Notification.Place} and read_at is null",
                 cancellation
             )
         ).ToHashSet();

@@ -18,7 +18,7 @@ public sealed class PhoneChanges(HubDatabase database, Addresses addresses, Sms 
         }
 
         return Sms.Read(RosterWords.ToTypedPhone(typed)) is { } phone
-            ? await addresses.Send(member, Way.Sms, phone)
+            ? await addresses.Send(member, DeliveryChannel.Sms, phone)
             : (AddressRefusals.Mobile, null);
     }
 
@@ -29,7 +29,7 @@ public sealed class PhoneChanges(HubDatabase database, Addresses addresses, Sms 
             return refusal;
         }
 
-        if (await addresses.Try(member, Way.Sms, code) is not { } right)
+        if (await addresses.Try(member, DeliveryChannel.Sms, code) is not { } right)
         {
             return AccountRefusals.AddressCode;
         }

@@ -20,7 +20,7 @@ public sealed class PhoneResets(HubDatabase database, Addresses addresses, TimeP
         {
             if (await Owner(phone) is { } member)
             {
-                await addresses.RequestCode(member, Way.Sms, typed: null);
+                await addresses.RequestCode(member, DeliveryChannel.Sms, typed: null);
             }
         }
         catch (Exception fault)
@@ -32,7 +32,7 @@ public sealed class PhoneResets(HubDatabase database, Addresses addresses, TimeP
     /// <summary>Counts a try. Null unless it is the code that was sent to this phone.</summary>
     public async Task<RightCode?> Try(string phone, string? code) =>
         await Owner(phone) is { } member
-        && await addresses.Try(member, Way.Sms, code) is { } right
+        && await addresses.Try(member, DeliveryChannel.Sms, code) is { } right
         && right.Address == phone
             ? right
             : null;
@@ -41,7 +41,7 @@ public sealed class PhoneResets(HubDatabase database, Addresses addresses, TimeP
         database.First<string>(
             $"""
             select member from contact
-            where channel = {Way.Sms} and address = {phone} and {Addresses.IsProven(clock.Now())}
+            where channel = {DeliveryChannel.Sms} and address = {phone} and {Addresses.IsProven(clock.Now())}
                 and (select count(*) from member where phone = {phone}) = 1
             """
         );

@@ -31,7 +31,7 @@ public sealed class SmsDispatch(
         var phones = (
             await database.Query<ChannelAddress>(
                 $"""
-                select {Way.Sms} as channel, phone as address, id as member from member
+                select {DeliveryChannel.Sms} as channel, phone as address, id as member from member
                 where id in {lines.Select(static line => line.Member).Distinct().ToArray()} and phone is not null
                 """
             )
@@ -49,7 +49,7 @@ public sealed class SmsDispatch(
                 await database.Query<(string Event, string Phone)>(
                     $"""
                     select r.event, m.phone from reach r join member m on m.id = r.member
-                    where r.at >= {lines.Min(static line => line.At)} and r.channel = {Way.Sms}
+                    where r.at >= {lines.Min(static line => line.At)} and r.channel = {DeliveryChannel.Sms}
                         and r.outcome in ('Sent', 'Unknown')
                         and r.event in {lines.Select(static line => line.Event).Distinct().ToArray()}
                     """
@@ -68,8 +68,8 @@ public sealed class SmsDispatch(
                     )
                 );
             letters = [.. people[false].Take(await sms.Left())];
-            await queue.Attempt([.. letters, .. people[true]], Way.Sms, now);
-            await queue.Settle(people[true], Way.Sms, now, Outcome.Sent);
+            await queue.Attempt([.. letters, .. people[true]], DeliveryChannel.Sms, now);
+            await queue.Settle(people[true], DeliveryChannel.Sms, now, Outcome.Sent);
         }
         finally
         {
@@ -87,7 +87,7 @@ public sealed class SmsDispatch(
                     phones[line.Member]!,
                     SmsText.Summons(cards.TimeOf(line), new Uri(hub.Value.Url, letter.Card.Path))
                 );
-                await queue.Settle([letter], Way.Sms, now, outcome ?? Outcome.Away);
+                await queue.Settle([letter], DeliveryChannel.Sms, now, outcome ?? Outcome.Away);
                 if (outcome is null)
                 {
                     // It was not sent, so it may go out later.
@@ -95,7 +95,7 @@ public sealed class SmsDispatch(
                 }
 
                 await health.Note(
-                    Way.Sms,
+                    DeliveryChannel.Sms,
                     1,
                     outcome == Outcome.Sent || error?.Kind == ProviderErrorKind.Individual ? 0 : 1,
                     error?.Code

@@ -48,7 +48,7 @@ public sealed class DingTalk(
     private readonly SlidingBudget _people = new(5_000, TimeSpan.FromSeconds(65));
     private readonly DingTalkOptions _app = options.Value;
 
-    public override Way Way => Way.DingTalk;
+    public override DeliveryChannel Way => DeliveryChannel.DingTalk;
 
     public override int AtOnce => 100;
 

@@ -72,7 +72,7 @@ public sealed class Feishu(
     private readonly CallPace _summonses = new(40, TimeSpan.FromSeconds(1.1), clock);
     private readonly SlidingBudget _branches = new(500, TimeSpan.FromMinutes(1));
 
-    public override Way Way => Way.Feishu;
+    public override DeliveryChannel Way => DeliveryChannel.Feishu;
 
     public override int AtOnce => 200;
 

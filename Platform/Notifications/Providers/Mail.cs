@@ -77,7 +77,7 @@ public sealed class Mail(
     private static readonly ProviderUse Use = new("Mail", "邮件", "Mail");
     private DateTimeOffset _until;
 
-    public Way Way => Way.Mail;
+    public DeliveryChannel Way => DeliveryChannel.Mail;
 
     public bool IsOn => options.Value.Host.Length > 0;
 

@@ -35,7 +35,7 @@ public abstract class Messenger : IChannel, IProvider, ITriable
         _token = new AppToken(FetchToken, clock);
     }
 
-    public abstract Way Way { get; }
+    public abstract DeliveryChannel Way { get; }
 
     public Provider Provider => Enum.Parse<Provider>(Way.ToString());
 

@@ -16,7 +16,7 @@ public sealed class MeteredCalls(
 {
     private string Month => calendar.DateOf(clock.Now()).ToString("yyyy-MM", CultureInfo.InvariantCulture);
 
-    internal async Task Count(Way way)
+    internal async Task Count(DeliveryChannel way)
     {
         Sql count = $"""
             insert into metered_calls (channel, month, calls) values ({way}, {Month}, 1)
@@ -33,8 +33,8 @@ public sealed class MeteredCalls(
     }
 
     /// <summary>Null for a channel whose calls are not counted.</summary>
-    internal async Task<long?> ThisMonth(Way way, CancellationToken cancellation) =>
-        way != Way.DingTalk || database is null
+    internal async Task<long?> ThisMonth(DeliveryChannel way, CancellationToken cancellation) =>
+        way != DeliveryChannel.DingTalk || database is null
             ? null
             : await database.First<long>(
                 $"select calls from metered_calls where channel = {way} and month = {Month}",

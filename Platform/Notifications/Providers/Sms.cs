@@ -53,8 +53,8 @@ public sealed partial class Sms(
         var used = await database.First<int>(
             $"""
             select (select count(*) from (select distinct member, at from reach where at >= {today}
-                and channel = {Way.Sms} and outcome in ('Sent', 'Unknown')) sent)
-                + (select count(*) from address_code where at >= {today} and channel = {Way.Sms})
+                and channel = {DeliveryChannel.Sms} and outcome in ('Sent', 'Unknown')) sent)
+                + (select count(*) from address_code where at >= {today} and channel = {DeliveryChannel.Sms})
             """
         );
         var daily = (await policies.Now()).Sms ?? Settings.Daily;

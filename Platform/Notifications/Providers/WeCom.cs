@@ -42,7 +42,7 @@ public sealed class WeCom(
     private const int TitleBytes = 128;
     private readonly WeComOptions _app = options.Value;
 
-    public override Way Way => Way.WeCom;
+    public override DeliveryChannel Way => DeliveryChannel.WeCom;
 
     public override int AtOnce => 1_000;
 

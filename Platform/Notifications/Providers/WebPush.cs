@@ -74,7 +74,7 @@ public sealed class WebPush(
     private readonly PushServiceClient _service = new(outside.Http) { AutoRetryAfter = false };
     private VapidAuthentication? _hub;
 
-    public Way Way => Way.WebPush;
+    public DeliveryChannel Way => DeliveryChannel.WebPush;
 
     /// <summary>Nothing is called before somebody asks for it in their browser.</summary>
     public bool IsOn => true;
@@ -176,7 +176,7 @@ public sealed class WebPush(
     {
         Sql key = $"delete from push_key";
         Sql browsers = $"delete from push_browser";
-        Sql contacts = $"delete from contact where channel = {Way.WebPush}";
+        Sql contacts = $"delete from contact where channel = {DeliveryChannel.WebPush}";
         return [key, browsers, contacts];
     }
 

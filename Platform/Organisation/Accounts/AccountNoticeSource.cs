@@ -15,7 +15,7 @@ public sealed class AccountNoticeSource(HubDatabase database) : IFeature, INotic
             $"audit a where a.subject = {request.Member} and {IsChange} and a.at > {request.Since}",
             $"factor_duty where member = {request.Member}",
             $"({Passwordless(request.Member)}) sessions",
-            $"inbox where member = {request.Member} and place = {Word.Place} and at > {request.Since}"
+            $"inbox where member = {request.Member} and place = {Notification.Place} and at > {request.Since}"
         );
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)

@@ -28,6 +28,6 @@ public static class AccountRows
         $"delete from contact where member in {members} and channel in {channels}";
 
     /// <summary>Links an address from the company's directory, unless there is one.</summary>
-    public static Sql LinkListed(string member, Way channel, string address) =>
+    public static Sql LinkListed(string member, DeliveryChannel channel, string address) =>
         $"insert into contact (channel, address, member, vouches, listed) values ({channel}, {address}, {member}, 0, 1) on conflict do nothing";
 }

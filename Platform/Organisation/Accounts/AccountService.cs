@@ -261,7 +261,7 @@ public sealed class AccountService(HubDatabase database) : IFeature
                 );
                 await transaction.Execute($"delete from slip where member = {member}");
                 // The phone may be what was lost or stolen.
-                await transaction.Execute($"delete from contact where member = {member} and channel = {Way.Sms}");
+                await transaction.Execute($"delete from contact where member = {member} and channel = {DeliveryChannel.Sms}");
                 return await ShutOut(connection, transaction, member, record, cancellation);
             },
             cancellation
@@ -311,7 +311,7 @@ public sealed class AccountService(HubDatabase database) : IFeature
     {
         await Disown(transaction, member);
         var ended = await transaction.Query<string>($"delete from session where member = {member} returning id");
-        await transaction.Execute(new Word(member, Urgency.Security, record.At) { IsReset = true }.Line);
+        await transaction.Execute(new Notification(member, Urgency.Security, record.At) { IsReset = true }.Line);
         await AuditRows.AppendAsync(database, connection, transaction, [record], cancellation);
         return ended;
     }

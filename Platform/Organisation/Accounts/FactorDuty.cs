@@ -74,7 +74,7 @@ public sealed class FactorDuty(
                 is not null
             )
             {
-                changes.May(new Word(member, Urgency.Soon, now, FactorNoticeTarget.Kind).Line);
+                changes.May(new Notification(member, Urgency.Soon, now, FactorNoticeTarget.Kind).Line);
             }
         }
 

@@ -160,7 +160,7 @@ public sealed class Identities(
                         """
                     )
                     .Then(Doubt(member, $"entered_by is not null"))
-                    .May(new Word(member, Urgency.Security, now).Line)
+                    .May(new Notification(member, Urgency.Security, now).Line)
                     .Audit(AccountActions.StaffNumber, member);
         });
 
@@ -257,7 +257,7 @@ public sealed class Identities(
         {
             // As with a code: the officer may have entered their own.
             await IdentityLock.AfterNewCodes(database, transaction, [member.Id], officer, now);
-            await transaction.Execute(new Word(member.Id, Urgency.Security, now).Line);
+            await transaction.Execute(new Notification(member.Id, Urgency.Security, now).Line);
         }
 
         await AuditRows.AppendAsync(

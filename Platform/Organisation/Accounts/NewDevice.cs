@@ -19,13 +19,13 @@ public sealed record NewDevice(string Event, DateTimeOffset At)
     {
         var line = $"{Kind}{session.At.ToUnixTimeMilliseconds()}/{session.Device}";
         Sql members = $"select member from session where member = {member} limit 1";
-        return InboxLines.Add(members, line, Urgency.Security, Word.Place, session.At);
+        return InboxLines.Add(members, line, Urgency.Security, Notification.Place, session.At);
     }
 
     internal static Sql Of(string member, DateTimeOffset since) =>
         $"""
             select event, at from inbox
-            where member = {member} and place = {Word.Place} and event like {Kind + "%"} and at > {since}
+            where member = {member} and place = {Notification.Place} and event like {Kind + "%"} and at > {since}
             order by at desc
             """;
 }

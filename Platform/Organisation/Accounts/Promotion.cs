@@ -16,7 +16,7 @@ internal static class Promotion
             .May(
                 $"""
                 update contact set proven_until = null
-                where member = {member} and channel = {Way.Sms}
+                where member = {member} and channel = {DeliveryChannel.Sms}
                     and exists (select 1 from member m where m.id = {member}
                     and {Below($"m.phone_by", node, orBeside: true)})
                 """

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Platform.Organisation;
 
 /// <summary>A code that was typed correctly.</summary>
-public sealed record RightCode(string Member, Way Channel, string Address, DateTimeOffset SentAt)
+public sealed record RightCode(string Member, DeliveryChannel Channel, string Address, DateTimeOffset SentAt)
 {
     public const int MaxTries = 5;
 

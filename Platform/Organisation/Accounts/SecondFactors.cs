@@ -276,7 +276,7 @@ public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IF
     )
     {
         var now = clock.Now();
-        await transaction.Execute(new Word(member, Urgency.Security, now) { IsReset = actorId != member }.Line);
+        await transaction.Execute(new Notification(member, Urgency.Security, now) { IsReset = actorId != member }.Line);
         await AuditRows.AppendAsync(
             database,
             connection,

@@ -75,12 +75,12 @@ public sealed record DecisionRecord
         string[] told = [.. Members.Where(it => it != actor.Member)];
         changes
             .AuditByDefault(DecisionActions.Record, people[0] ?? Node ?? _subject, $"{_kind}{_remedy}")
-            .Then(InboxLines.AddForEach(told, InboxLine(now), Urgency, Platform.Core.Word.Place, now))
+            .Then(InboxLines.AddForEach(told, InboxLine(now), Urgency, Platform.Core.Notification.Place, now))
             .NotifyEach([.. Members.Select(static it => new MemberNotice(it, new Notice(NoticeKinds.Me, it)))]);
         return Node is null ? changes : changes.NotifyWorklist(Node);
     }
 
-    private static string InboxLine(DateTimeOffset now) => $"{Platform.Core.Word.Place}/{now.Ms()}";
+    private static string InboxLine(DateTimeOffset now) => $"{Platform.Core.Notification.Place}/{now.Ms()}";
 
     private Changes InsertRemedies(string?[] people, Actor actor, string reason, DateTimeOffset now) =>
         new Changes().Insert(
@@ -124,7 +124,7 @@ public sealed record DecisionRecord
             .May(
                 $"insert into amendment_notice (member, amendment, at) select member, {rows[0].Id}, {now} from ({told}) told"
             )
-            .May(InboxLines.Add(told, InboxLine(now), Urgency, Platform.Core.Word.Place, now));
+            .May(InboxLines.Add(told, InboxLine(now), Urgency, Platform.Core.Notification.Place, now));
     }
 }
 

@@ -123,7 +123,7 @@ public sealed class OfficeService(
         var promotion = Promotion.Of(holder!.Member, node, request.Role!.Value);
         return (handsOverRoot ? promotion.Then(vacated) : vacated.Then(promotion))
             .Then(Change(OfficeActions.Appoint, node, holder.Member, request.Role.Value))
-            .May(new Word(holder.Member, Urgency.Soon, now).Line)
+            .May(new Notification(holder.Member, Urgency.Soon, now).Line)
             .Then(IdentityLock.AfterAppointment(holder.Member, actor.Member, now))
             .May(Expire(node, request.Role.Value, now))
             .Must(
@@ -167,7 +167,7 @@ public sealed class OfficeService(
     {
         var own = actor.Member == post.Member;
         return Change(own ? OfficeActions.Resign : OfficeActions.Dismiss, post.Node, post.Member, post.Role)
-            .Then(own ? new Changes() : new Changes().May(new Word(post.Member, Urgency.Soon, now).Line))
+            .Then(own ? new Changes() : new Changes().May(new Notification(post.Member, Urgency.Soon, now).Line))
             .Must(
                 $"""
                 update office set term_until = until, until = {now}, ended_at = {now}, ended_by = {actor.Member},
@@ -214,7 +214,7 @@ public sealed class OfficeService(
                         and since = {term.Since} and ended_at is null
                     """
                 )
-                .May(new Word(term.Member, Urgency.Soon, term.Until).Line);
+                .May(new Notification(term.Member, Urgency.Soon, term.Until).Line);
             foreach (
                 var member in KeeperLine.Nearest(
                     NodePaths.Upwards(term.Path),
@@ -362,7 +362,7 @@ public sealed class OfficeService(
         {
             changes
                 .Then(Change(OfficeActions.Succeeded, node, post.Member, post.Role))
-                .May(new Word(post.Member, Urgency.Soon, now).Line)
+                .May(new Notification(post.Member, Urgency.Soon, now).Line)
                 .Must(
                     $"""
                     update office set until = {now}, ended_at = {now}, ended_why = 'succeeded'
@@ -376,7 +376,7 @@ public sealed class OfficeService(
         {
             changes
                 .Then(Change(OfficeActions.Elected, node, member, role))
-                .May(new Word(member, Urgency.Soon, now).Line)
+                .May(new Notification(member, Urgency.Soon, now).Line)
                 .Then(Promotion.Of(member, node, role))
                 .May(Expire(node, role, now))
                 .Must(

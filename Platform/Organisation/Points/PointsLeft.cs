@@ -12,10 +12,10 @@ public interface IPointChances
 }
 
 /// <summary>A way to earn up to <paramref name="Left"/> more points today, <paramref name="Each"/> at a time.</summary>
-public sealed record WayToEarn(string Rule, string Zh, string En, int Each, int Left, string? Target, string? Title);
+public sealed record EarningOption(string Rule, string Zh, string En, int Each, int Left, string? Target, string? Title);
 
 /// <summary>What a member can still earn today. <paramref name="Left"/> is all ways together, within the caps they share.</summary>
-public sealed record EarnableToday(int Left, WayToEarn[] Ways);
+public sealed record EarnableToday(int Left, EarningOption[] Ways);
 
 /// <summary>Applies the ledger's caps to what there is to do.</summary>
 public sealed class PointsLeft(
@@ -36,7 +36,7 @@ public sealed class PointsLeft(
         var today = calendar.DateOf(clock.Now());
         var rules = await ledger.Rules(cancellation);
         var day = await ledger.Day(actor.Member, today, cancellation);
-        var ways = new List<WayToEarn>();
+        var ways = new List<EarningOption>();
         var capsLeft = new Dictionary<string, int>();
         foreach (var chance in await Chances(actor, today, cancellation))
         {
@@ -51,7 +51,7 @@ public sealed class PointsLeft(
             if (left > 0)
             {
                 capsLeft[PointRules.CapOf(rule.Id)] = capLeft;
-                ways.Add(new WayToEarn(rule.Id, rule.Zh, rule.En, rule.Points, left, chance.Target, chance.Title));
+                ways.Add(new EarningOption(rule.Id, rule.Zh, rule.En, rule.Points, left, chance.Target, chance.Title));
             }
         }
 

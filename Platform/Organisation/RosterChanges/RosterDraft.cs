@@ -175,7 +175,7 @@ public sealed class RosterDraft(Actor actor, DateTimeOffset now)
         var rung = _news.Where(Rings).SelectMany(static it => it.People).Where(it => it != actor.Member).Distinct();
         foreach (var member in rung)
         {
-            Changes.May(new Word(member, Urgency.Soon, now).Line);
+            Changes.May(new Notification(member, Urgency.Soon, now).Line);
         }
 
         var waiting = _news.Count(static it => it.State == RosterChangeState.Waiting);

@@ -5,7 +5,7 @@ using Platform.Storage.Queries;
 namespace Platform.Organisation;
 
 /// <summary>Whom a request waits for: some posts of one organisation, or nobody, and then the way on.</summary>
-public sealed record WaitsFor(string? Node, string? NodeName, Role[] Posts, WayOn? WayOn)
+public sealed record WaitsFor(string? Node, string? NodeName, Role[] Posts, Recourse? WayOn)
 {
     public static WaitsFor Nobody(Flow flow) => new(Node: null, NodeName: null, [], flow.Rule().IfNobody);
 }

@@ -25,10 +25,10 @@ public sealed class LazyRouteTests(HubServer hub) : IClassFixture<HubServer>
     [Fact]
     public void The_way_in_is_compiled_ahead_and_other_routes_are_not()
     {
-        WayIn.Compile(hub.Services);
+        WarmRoutes.Compile(hub.Services);
 
         var compiled = Routes.Where(static it => it.Handler?.IsCompiled == true).Select(static it => it.Path).ToList();
-        Assert.Empty(WayIn.Routes.Append("/api/sign-in").Except(compiled));
+        Assert.Empty(WarmRoutes.Routes.Append("/api/sign-in").Except(compiled));
         Assert.DoesNotContain("/api/transfers", compiled);
     }
 

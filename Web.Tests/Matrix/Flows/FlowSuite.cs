@@ -73,7 +73,7 @@ public abstract class FlowSuite(FlowHub hub)
         var barred = await hub.ActorAsync(play.Values.GetValueOrDefault("except", asker.Member));
         var waits = await WaitsForAsync(flow, barred, play.Values["node"]);
         var before = await LinesAsync(flow, asker, play.Values["node"]);
-        if (waits.WayOn is not (null or WayOn.Outside))
+        if (waits.WayOn is not (null or Recourse.Outside))
         {
             Assert.NotEqual(Reach.Done, (await play.TryAsync(Steps("ask").First())).Reach);
             await play.PlayAsync(Steps("then"));
@@ -93,7 +93,7 @@ public abstract class FlowSuite(FlowHub hub)
             var verdict = await play.TryAsync(line);
             if (verdict.Text.Contains("\"outside\":true", StringComparison.Ordinal))
             {
-                Assert.Equal(WayOn.Outside, waits.WayOn);
+                Assert.Equal(Recourse.Outside, waits.WayOn);
                 await RecordOutsideAsync(play, flow, line);
                 isRecorded = true;
                 continue;

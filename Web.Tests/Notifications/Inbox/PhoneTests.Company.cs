@@ -212,16 +212,16 @@ public sealed partial class PhoneTests
     }
 
     [Theory]
-    [InlineData(Way.WeCom, false)]
-    [InlineData(Way.DingTalk, true)]
-    [InlineData(Way.Feishu, false)]
+    [InlineData(DeliveryChannel.WeCom, false)]
+    [InlineData(DeliveryChannel.DingTalk, true)]
+    [InlineData(DeliveryChannel.Feishu, false)]
     public async Task A_messenger_makes_the_first_link_by_staff_number_and_by_phone_only_if_it_has_verified_that(
-        Way channel,
+        DeliveryChannel channel,
         bool byPhone
     )
     {
-        await AlsoOnAsync(channel == Way.WeCom ? Way.Feishu : channel);
-        Settings.UserIsStaffNumber = channel == Way.WeCom;
+        await AlsoOnAsync(channel == DeliveryChannel.WeCom ? DeliveryChannel.Feishu : channel);
+        Settings.UserIsStaffNumber = channel == DeliveryChannel.WeCom;
         await Database.Execute($"delete from contact");
         await Database.Execute($"update member set staff_number = 'E17' where id = {Tenant.Member.Id}");
         await Database.Execute($"update member set phone = {Mobile} where id = {Tenant.Spare.Id}");

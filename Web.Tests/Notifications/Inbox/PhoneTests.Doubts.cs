@@ -19,7 +19,7 @@ public sealed partial class PhoneTests
     public async Task Of_many_on_feishu_whose_answer_was_lost_only_who_has_not_come_within_a_minute_gets_one_more()
     {
         const int People = 101;
-        await AlsoOnAsync(Way.Feishu);
+        await AlsoOnAsync(DeliveryChannel.Feishu);
         await Database.Execute($"delete from contact");
         var gathering = await hub.OpenAsync();
         await Database.Execute($"delete from inbox");
@@ -27,7 +27,7 @@ public sealed partial class PhoneTests
         // Whoever has a token already.
         await hub
             .Services.GetServices<IChannel>()
-            .Single(static it => it.Way == Way.Feishu)
+            .Single(static it => it.Way == DeliveryChannel.Feishu)
             .Send(["a"], new MessageCard("a", "/", hub.Clock.Now()));
         _provider.Faults = new ProviderFaults(Loses: true);
         await RoundAsync();
@@ -50,7 +50,7 @@ public sealed partial class PhoneTests
     [Fact]
     public async Task A_summons_to_a_branch_on_feishu_is_not_queued_as_a_batch()
     {
-        await AlsoOnAsync(Way.Feishu);
+        await AlsoOnAsync(DeliveryChannel.Feishu);
         await Database.Execute($"delete from contact");
         var gathering = await hub.OpenAsync();
         await Database.Execute($"delete from inbox");
@@ -70,7 +70,7 @@ public sealed partial class PhoneTests
         await Database.Execute(
             $"""
             insert into reach (member, event, place, channel, at, outcome)
-            select member, event, place, {Way.WeCom}, at, {Outcome.Unknown} from inbox where member = {Tenant.Member.Id} and place = {gathering}
+            select member, event, place, {DeliveryChannel.WeCom}, at, {Outcome.Unknown} from inbox where member = {Tenant.Member.Id} and place = {gathering}
             """
         );
 
@@ -135,7 +135,7 @@ public sealed partial class PhoneTests
 
         Assert.Equal(
             "li@example.cn",
-            Assert.Single(await RoundAsync(), static it => it.Channel is Way.Mail or Way.WebPush).User
+            Assert.Single(await RoundAsync(), static it => it.Channel is DeliveryChannel.Mail or DeliveryChannel.WebPush).User
         );
 
         await Database.Execute($"delete from push_browser");
@@ -170,14 +170,14 @@ public sealed partial class PhoneTests
     [Fact]
     public async Task A_provider_that_takes_messages_and_never_answers_is_passed_over_after_two_tries()
     {
-        await AlsoOnAsync(Way.DingTalk, Tenant.Member);
+        await AlsoOnAsync(DeliveryChannel.DingTalk, Tenant.Member);
         // Whoever has a token already.
         await hub
             .Services.GetServices<IChannel>()
-            .Single(static it => it.Way == Way.WeCom)
+            .Single(static it => it.Way == DeliveryChannel.WeCom)
             .Send(["a"], new MessageCard("a", "/", hub.Clock.Now()));
         var before = _provider.Rung.Count;
-        _provider.Faults = new ProviderFaults(Loses: true, Swallows: true, Only: Way.WeCom);
+        _provider.Faults = new ProviderFaults(Loses: true, Swallows: true, Only: DeliveryChannel.WeCom);
         await hub.OpenAsync();
         await RoundAsync();
         Assert.Equal(before, _provider.Rung.Count);
@@ -185,7 +185,7 @@ public sealed partial class PhoneTests
         hub.Clock.Advance(TimeSpan.FromSeconds(10));
 
         var rung = Assert.Single((await RoundAsync()).Skip(before));
-        Assert.Equal((Way.DingTalk, "Member"), (rung.Channel, rung.User));
+        Assert.Equal((DeliveryChannel.DingTalk, "Member"), (rung.Channel, rung.User));
         using var member = await hub.SignInAsync(Tenant.Member);
         Assert.Equal(["dingTalk sent 1", "weCom silent 2"], await LogAsync(member));
     }
@@ -193,7 +193,7 @@ public sealed partial class PhoneTests
     [Fact]
     public async Task People_read_of_every_attempt_to_reach_them_also_of_those_in_vain()
     {
-        await AlsoOnAsync(Way.DingTalk, Tenant.Member, Tenant.Spare);
+        await AlsoOnAsync(DeliveryChannel.DingTalk, Tenant.Member, Tenant.Spare);
         _provider.Faults = new ProviderFaults(Busy: true);
         await hub.OpenAsync();
         for (var minute = 0; minute < 3; minute++)
@@ -202,7 +202,7 @@ public sealed partial class PhoneTests
             hub.Clock.Advance(TimeSpan.FromMinutes(1));
         }
 
-        _provider.Faults = new ProviderFaults(Busy: true, Only: Way.WeCom);
+        _provider.Faults = new ProviderFaults(Busy: true, Only: DeliveryChannel.WeCom);
         await RoundAsync();
 
         using var member = await hub.SignInAsync(Tenant.Member);
@@ -215,7 +215,7 @@ public sealed partial class PhoneTests
         var sms = SmsOn();
         await Database.Execute($"update member set phone = null");
         await Database.Execute($"delete from channel_minute");
-        _provider.Faults = new ProviderFaults(Busy: true, Only: Way.WeCom);
+        _provider.Faults = new ProviderFaults(Busy: true, Only: DeliveryChannel.WeCom);
         await SummonAsync();
         for (var minute = 0; minute < 4; minute++)
         {
@@ -273,7 +273,7 @@ public sealed partial class PhoneTests
         await RoundAsync();
         hub.Clock.Advance(Escalation.SmsAfter);
 
-        Assert.Equal(20, (await RoundAsync()).Count(static it => it.Channel == Way.Sms));
+        Assert.Equal(20, (await RoundAsync()).Count(static it => it.Channel == DeliveryChannel.Sms));
 
         await Database.Execute($"delete from member where id like 'p-%'");
     }
@@ -281,15 +281,15 @@ public sealed partial class PhoneTests
     [Fact]
     public async Task A_way_that_was_taken_back_while_its_answer_was_open_leaves_the_others()
     {
-        await AlsoOnAsync(Way.DingTalk, Tenant.Member);
+        await AlsoOnAsync(DeliveryChannel.DingTalk, Tenant.Member);
         await hub.OpenAsync();
         await Database.Execute($"delete from inbox where member <> {Tenant.Member.Id}");
-        _provider.Faults = new ProviderFaults(Loses: true, Only: Way.WeCom);
+        _provider.Faults = new ProviderFaults(Loses: true, Only: DeliveryChannel.WeCom);
         await RoundAsync();
         await Database.Execute($"delete from contact where channel = 'WeCom'");
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(Way.DingTalk, (await RoundAsync())[^1].Channel);
+        Assert.Equal(DeliveryChannel.DingTalk, (await RoundAsync())[^1].Channel);
     }
 
     [Fact]
@@ -304,14 +304,14 @@ public sealed partial class PhoneTests
             $"insert into privacy (member, audience, changed_at) values ({Tenant.Spare.Id}, 'Nobody', 0) on conflict do nothing"
         );
         await hub.OpenAsync();
-        Assert.DoesNotContain(await RoundAsync(), static it => it.Channel == Way.Mail);
+        Assert.DoesNotContain(await RoundAsync(), static it => it.Channel == DeliveryChannel.Mail);
 
         using var member = await hub.SignInAsync(Tenant.Spare);
         (await member.PostAsync("/api/me/phone/choose", """{"channel":"mail"}""")).Expect(HttpStatusCode.NoContent);
         hub.Clock.Advance(Escalation.Apart);
         await hub.OpenAsync();
 
-        Assert.Single(await RoundAsync(), static it => it.Channel == Way.Mail);
+        Assert.Single(await RoundAsync(), static it => it.Channel == DeliveryChannel.Mail);
     }
 
     private static async Task<IEnumerable<string>> LogAsync(HubCaller member) =>

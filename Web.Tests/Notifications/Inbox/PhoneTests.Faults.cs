@@ -11,7 +11,7 @@ namespace Web.Tests.Notifications;
 public sealed partial class PhoneTests
 {
     private const int MaxRounds = 10;
-    private static readonly Way[] FirstStep = [Way.WeCom, Way.DingTalk, Way.Feishu, Way.WebPush, Way.Mail];
+    private static readonly DeliveryChannel[] FirstStep = [DeliveryChannel.WeCom, DeliveryChannel.DingTalk, DeliveryChannel.Feishu, DeliveryChannel.WebPush, DeliveryChannel.Mail];
     private static readonly ProviderFaults[] Faults =
     [
         new(Hangs: true),
@@ -43,7 +43,7 @@ public sealed partial class PhoneTests
     }
 
     /// <summary>One of them is called by another way; the provider that fails is the others' first.</summary>
-    private async Task PlayAsync(Way way, ProviderFaults fault, Random random)
+    private async Task PlayAsync(DeliveryChannel way, ProviderFaults fault, Random random)
     {
         await Database.Execute($"delete from contact");
         foreach (var person in Branch)
@@ -105,8 +105,8 @@ public sealed partial class PhoneTests
     /// </summary>
     private async Task EverywhereAsync()
     {
-        await AlsoOnAsync(Way.DingTalk);
-        await AlsoOnAsync(Way.Feishu);
+        await AlsoOnAsync(DeliveryChannel.DingTalk);
+        await AlsoOnAsync(DeliveryChannel.Feishu);
         MailOn();
         SmsOn();
         hub.Services.GetRequiredService<IOptions<OutsideOptions>>().Value.Trusted = "127.0.0.1";

@@ -142,9 +142,9 @@ public sealed partial class PhoneTests
     [Fact]
     public async Task A_channel_that_fails_for_five_minutes_is_told_to_operators_once_on_one_that_works()
     {
-        await AlsoOnAsync(Way.DingTalk, Tenant.OfficerAbove);
+        await AlsoOnAsync(DeliveryChannel.DingTalk, Tenant.OfficerAbove);
         await Database.Execute($"delete from channel_minute");
-        _provider.Faults = new ProviderFaults(Stranger: true, Only: Way.WeCom);
+        _provider.Faults = new ProviderFaults(Stranger: true, Only: DeliveryChannel.WeCom);
         await hub.OpenAsync();
         for (var minute = 0; minute < 5; minute++)
         {
@@ -161,7 +161,7 @@ public sealed partial class PhoneTests
         }
 
         var card = Assert.Single(_provider.Rung);
-        Assert.Equal((Way.DingTalk, "Above"), (card.Channel, card.User));
+        Assert.Equal((DeliveryChannel.DingTalk, "Above"), (card.Channel, card.User));
         Assert.EndsWith("/operate", card.Url, StringComparison.Ordinal);
         using var operators = await hub.OperatorAsync();
         await AddressAsync(operators, "weCom", "It");
@@ -170,7 +170,7 @@ public sealed partial class PhoneTests
         await hub.Services.GetRequiredService<Alarms>().Round();
         await Database.Execute($"delete from operator_address");
         var alarm = Assert.Single(_provider.Rung, static it => it.User == "It");
-        Assert.Equal((Way.DingTalk, true), (alarm.Channel, alarm.Url.EndsWith("/admin", StringComparison.Ordinal)));
+        Assert.Equal((DeliveryChannel.DingTalk, true), (alarm.Channel, alarm.Url.EndsWith("/admin", StringComparison.Ordinal)));
         var weCom = (await operators.GetAsync("/api/admin/channels"))
             .Expect(HttpStatusCode.OK)
             .Json.GetProperty("channels")[0];

@@ -14,8 +14,8 @@ public sealed partial class PhoneTests
     [Fact]
     public async Task Whom_one_channel_refuses_the_next_reaches_at_once_and_nobody_gets_a_message_twice()
     {
-        await AlsoOnAsync(Way.DingTalk, Tenant.Spare, Tenant.Member);
-        await AlsoOnAsync(Way.Feishu, Tenant.Spare, Tenant.Officer);
+        await AlsoOnAsync(DeliveryChannel.DingTalk, Tenant.Spare, Tenant.Member);
+        await AlsoOnAsync(DeliveryChannel.Feishu, Tenant.Spare, Tenant.Officer);
         _provider.Faults = new ProviderFaults(Gone: ["Spare"]);
         await hub.OpenAsync();
 
@@ -23,7 +23,7 @@ public sealed partial class PhoneTests
 
         // Gone from all three: somebody has to call.
         Assert.Equal(Everybody.Length - 1, _provider.Rung.Count);
-        Assert.All(_provider.Rung, static it => Assert.Equal(Way.WeCom, it.Channel));
+        Assert.All(_provider.Rung, static it => Assert.Equal(DeliveryChannel.WeCom, it.Channel));
         Assert.Equal(
             ["WeCom", "DingTalk", "Feishu"],
             await Database.Query<string>(
@@ -31,23 +31,23 @@ public sealed partial class PhoneTests
             )
         );
 
-        _provider.Faults = new ProviderFaults(Gone: ["Spare"], Only: Way.WeCom);
+        _provider.Faults = new ProviderFaults(Gone: ["Spare"], Only: DeliveryChannel.WeCom);
         hub.Clock.Advance(Escalation.Apart);
         await hub.OpenAsync();
         await RoundAsync();
 
-        Assert.Equal(Way.DingTalk, Assert.Single(_provider.Rung, static it => it.User == "Spare").Channel);
+        Assert.Equal(DeliveryChannel.DingTalk, Assert.Single(_provider.Rung, static it => it.User == "Spare").Channel);
     }
 
     [Fact]
     public async Task A_provider_that_hangs_delays_no_other_and_who_may_have_its_message_gets_it_nowhere_else()
     {
-        await AlsoOnAsync(Way.Feishu, Tenant.Spare, Tenant.Member);
+        await AlsoOnAsync(DeliveryChannel.Feishu, Tenant.Spare, Tenant.Member);
         await Database.Execute($"delete from contact where channel = 'WeCom' and member = {Tenant.Member.Id}");
         await hub.OpenAsync();
         await RoundAsync();
         var before = _provider.Rung.Count;
-        _provider.Faults = new ProviderFaults(Hangs: true, Only: Way.WeCom);
+        _provider.Faults = new ProviderFaults(Hangs: true, Only: DeliveryChannel.WeCom);
         hub.Clock.Advance(Escalation.Apart);
 
         await hub.OpenAsync();
@@ -65,7 +65,7 @@ public sealed partial class PhoneTests
         await second;
         hub.Clock.Advance(TimeSpan.FromSeconds(10));
         await RoundAsync();
-        Assert.All(_provider.Rung.Skip(before + 2), static it => Assert.Equal(Way.WeCom, it.Channel));
+        Assert.All(_provider.Rung.Skip(before + 2), static it => Assert.Equal(DeliveryChannel.WeCom, it.Channel));
         Assert.Equal(
             Everybody.Length - 1,
             _provider.Rung.Skip(before + 2).Select(static it => it.User).Distinct().Count()
@@ -75,11 +75,11 @@ public sealed partial class PhoneTests
     [Fact]
     public async Task Where_a_provider_takes_no_messages_now_the_next_carries_them()
     {
-        await AlsoOnAsync(Way.DingTalk, Tenant.Member);
-        _provider.Faults = new ProviderFaults(Busy: true, Only: Way.WeCom);
+        await AlsoOnAsync(DeliveryChannel.DingTalk, Tenant.Member);
+        _provider.Faults = new ProviderFaults(Busy: true, Only: DeliveryChannel.WeCom);
         await hub.OpenAsync();
 
-        Assert.Equal(Way.DingTalk, Assert.Single(await RoundAsync()).Channel);
+        Assert.Equal(DeliveryChannel.DingTalk, Assert.Single(await RoundAsync()).Channel);
 
         _provider.Faults = new ProviderFaults();
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -91,9 +91,9 @@ public sealed partial class PhoneTests
     }
 
     [Theory]
-    [InlineData(Way.DingTalk)]
-    [InlineData(Way.Feishu)]
-    public async Task One_tap_leads_into_the_room_from_any_messenger_and_outsiders_stay_out(Way channel)
+    [InlineData(DeliveryChannel.DingTalk)]
+    [InlineData(DeliveryChannel.Feishu)]
+    public async Task One_tap_leads_into_the_room_from_any_messenger_and_outsiders_stay_out(DeliveryChannel channel)
     {
         await AlsoOnAsync(channel, Tenant.Member);
         await Database.Execute($"delete from contact where channel = 'WeCom'");
@@ -116,7 +116,7 @@ public sealed partial class PhoneTests
         for (var nth = 1; nth <= 5; nth++)
         {
             hub.Clock.Advance(TimeSpan.FromMinutes(1));
-            await Database.Execute(new Word(Tenant.Member.Id, Urgency.Security, hub.Clock.Now()).Line);
+            await Database.Execute(new Notification(Tenant.Member.Id, Urgency.Security, hub.Clock.Now()).Line);
             Assert.Equal(nth, (await RoundAsync()).Count);
         }
     }
@@ -168,10 +168,10 @@ public sealed partial class PhoneTests
         }
     }
 
-    private async Task AlsoOnAsync(Way channel, params Person[] people)
+    private async Task AlsoOnAsync(DeliveryChannel channel, params Person[] people)
     {
         var url = new Uri(_app!.Urls.First());
-        MessengerOptions settings = channel == Way.DingTalk ? Of<DingTalkOptions>() : Of<FeishuOptions>();
+        MessengerOptions settings = channel == DeliveryChannel.DingTalk ? Of<DingTalkOptions>() : Of<FeishuOptions>();
         (settings.Base, settings.Secret) = (url, "a-secret");
         Of<FeishuOptions>().Tenant = "demo";
         await Database.Execute(

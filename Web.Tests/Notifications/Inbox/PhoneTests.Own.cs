@@ -37,10 +37,10 @@ public sealed partial class PhoneTests
             await member.PostAsync("/api/me/phone/confirm", $$"""{"channel":"mail","code":"{{mail.Title[4..]}}"}""")
         ).Expect(HttpStatusCode.BadRequest);
 
-        _provider.Faults = new ProviderFaults(Gone: ["Member"], Only: Way.WeCom);
+        _provider.Faults = new ProviderFaults(Gone: ["Member"], Only: DeliveryChannel.WeCom);
         var gathering = await hub.OpenAsync("换届选举");
         await RoundAsync();
-        var summons = Assert.Single(_provider.Rung.Skip(1), static it => it.Channel == Way.Mail);
+        var summons = Assert.Single(_provider.Rung.Skip(1), static it => it.Channel == DeliveryChannel.Mail);
         Assert.Equal($"{hub.Origin}/room/{gathering}", summons.Url);
         (await member.PostAsync("/api/me/phone/forget", """{"channel":"mail"}""")).Expect(HttpStatusCode.NoContent);
         Assert.DoesNotContain(
@@ -66,7 +66,7 @@ public sealed partial class PhoneTests
         var gathering = await hub.OpenAsync();
         await RoundAsync();
 
-        var shown = Assert.Single(_provider.Rung, static it => it.Channel == Way.WebPush);
+        var shown = Assert.Single(_provider.Rung, static it => it.Channel == DeliveryChannel.WebPush);
         Assert.Equal(("li", $"/room/{gathering}"), (shown.User, shown.Url));
         var (seconds, topic) = Assert.Single(_provider.Push.Told);
         Assert.Matches("^[A-Za-z0-9_-]{32}$", topic);
@@ -115,21 +115,21 @@ public sealed partial class PhoneTests
         await RoundAsync();
         hub.Clock.Advance(Escalation.SmsAfter);
         await RoundAsync();
-        Assert.DoesNotContain(_provider.Rung, static it => it.Channel == Way.Sms);
+        Assert.DoesNotContain(_provider.Rung, static it => it.Channel == DeliveryChannel.Sms);
 
         // Nothing else reaches this member.
         var gathering = await SummonAsync();
         await RoundAsync();
         hub.Clock.Advance(Escalation.SmsAfter - TimeSpan.FromSeconds(5));
         await RoundAsync();
-        Assert.DoesNotContain(_provider.Rung, static it => it.Channel == Way.Sms);
+        Assert.DoesNotContain(_provider.Rung, static it => it.Channel == DeliveryChannel.Sms);
         hub.Clock.Advance(TimeSpan.FromSeconds(6));
         await RoundAsync();
-        var text = Assert.Single(_provider.Rung, static it => it.Channel == Way.Sms);
+        var text = Assert.Single(_provider.Rung, static it => it.Channel == DeliveryChannel.Sms);
         Assert.Equal(("13800138000", $"{hub.Origin}/room/{gathering}"), (text.User, text.Url));
 
         // No clear answer: it may have gone out.
-        _provider.Faults = new ProviderFaults(Busy: true, Only: Way.Sms);
+        _provider.Faults = new ProviderFaults(Busy: true, Only: DeliveryChannel.Sms);
         await SummonAsync();
         await RoundAsync();
         for (var nth = 0; nth < 3; nth++)

@@ -56,9 +56,9 @@ public sealed partial class PhoneTests
     [Fact]
     public async Task One_failure_on_a_healthy_channel_has_nobody_else_called_twice()
     {
-        await AlsoOnAsync(Way.Feishu, Branch);
+        await AlsoOnAsync(DeliveryChannel.Feishu, Branch);
         await Database.Execute($"delete from contact where channel = 'WeCom'");
-        await hub.Services.GetRequiredService<ChannelHealth>().Note(Way.Feishu, tried: 100, failed: 0, why: null);
+        await hub.Services.GetRequiredService<ChannelHealth>().Note(DeliveryChannel.Feishu, tried: 100, failed: 0, why: null);
         _provider.Faults = new ProviderFaults(Refuses: new() { ["Member"] = "500" });
         await hub.OpenAsync();
         Assert.Equal(Branch.Length - 1, (await RoundAsync()).Count);
@@ -74,7 +74,7 @@ public sealed partial class PhoneTests
     [Fact]
     public async Task DingTalk_asks_for_consent_only_from_somebody_who_is_not_signed_in()
     {
-        await AlsoOnAsync(Way.DingTalk, Tenant.Member);
+        await AlsoOnAsync(DeliveryChannel.DingTalk, Tenant.Member);
         using var phone = new Phone("Member", _app!.Urls.First());
         await phone.TapAsync($"{hub.Origin}/api/sign-in/dingtalk?to=/points");
         Assert.Equal(Tenant.Member.Id, await phone.WhoAsync(hub.Origin));
@@ -111,7 +111,7 @@ public sealed partial class PhoneTests
     {
         await OnlyBySmsAsync(provider, _app!.Urls.First());
 
-        var (refusal, _) = await hub.Services.GetRequiredService<Addresses>().RequestCode(Branch[0].Id, Way.Sms, typed: null);
+        var (refusal, _) = await hub.Services.GetRequiredService<Addresses>().RequestCode(Branch[0].Id, DeliveryChannel.Sms, typed: null);
 
         Assert.Null(refusal);
         Assert.Matches(@"^【党建平台】验证码 \d{6}，", Assert.Single(_provider.Rung).Title);
@@ -144,7 +144,7 @@ public sealed partial class PhoneTests
     {
         await using var listener = await Listener.StartAsync(_ => Results.Text(ok, "application/json"));
         await OnlyBySmsAsync(provider, listener.Url, "Sms:Sign=党建 (A)*~+", $"Sms:Gateway={listener.Url}");
-        await hub.Services.GetRequiredService<Addresses>().RequestCode(Branch[0].Id, Way.Sms, typed: null);
+        await hub.Services.GetRequiredService<Addresses>().RequestCode(Branch[0].Id, DeliveryChannel.Sms, typed: null);
 
         var opinion = await SecondOpinion.AskAsync(
             "sms.mjs",

@@ -302,15 +302,15 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
     public async Task A_new_sign_in_code_is_one_line_that_rings_on_every_channel_the_member_has()
     {
         MailOn();
-        await AlsoOnAsync(Way.DingTalk, Tenant.NonRegistered);
+        await AlsoOnAsync(DeliveryChannel.DingTalk, Tenant.NonRegistered);
         await Database.Execute(
             $"insert into contact (channel, address, member) values ('Mail', 'letter@example.cn', {Tenant.NonRegistered.Id})"
         );
         using var officer = await hub.SignInAsync(Tenant.Officer);
-        _provider.Faults = new ProviderFaults(Busy: true, Only: Way.DingTalk);
+        _provider.Faults = new ProviderFaults(Busy: true, Only: DeliveryChannel.DingTalk);
         (await officer.PostAsync($"/api/members/{Tenant.NonRegistered.Id}/code")).Expect(HttpStatusCode.OK);
 
-        Assert.Equal([Way.WeCom, Way.Mail], (await RoundAsync()).Select(static it => it.Channel).Order());
+        Assert.Equal([DeliveryChannel.WeCom, DeliveryChannel.Mail], (await RoundAsync()).Select(static it => it.Channel).Order());
 
         // The third follows once it works again, and then nothing more.
         _provider.Faults = new ProviderFaults();
@@ -320,7 +320,7 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
             await RoundAsync();
         }
 
-        Assert.Equal([Way.WeCom, Way.DingTalk, Way.Mail], _provider.Rung.Select(static it => it.Channel).Order());
+        Assert.Equal([DeliveryChannel.WeCom, DeliveryChannel.DingTalk, DeliveryChannel.Mail], _provider.Rung.Select(static it => it.Channel).Order());
         Assert.Equal(
             1,
             await Database.First<long>($"select count(*) from inbox where member = {Tenant.NonRegistered.Id}")

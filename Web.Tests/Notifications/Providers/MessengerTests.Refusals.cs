@@ -12,10 +12,10 @@ public sealed partial class MessengerTests
     private string Log => _providers.Logs.Text;
 
     [Theory]
-    [InlineData(Way.WeCom)]
-    [InlineData(Way.DingTalk)]
-    [InlineData(Way.Feishu)]
-    public async Task A_token_is_renewed_before_it_ends_so_that_no_call_is_refused(Way channel)
+    [InlineData(DeliveryChannel.WeCom)]
+    [InlineData(DeliveryChannel.DingTalk)]
+    [InlineData(DeliveryChannel.Feishu)]
+    public async Task A_token_is_renewed_before_it_ends_so_that_no_call_is_refused(DeliveryChannel channel)
     {
         var messenger = Client(channel);
         for (var nth = 0; nth < 4; nth++)
@@ -101,7 +101,7 @@ public sealed partial class MessengerTests
     {
         foreach (var person in People(5_000))
         {
-            _provider.Ring(Way.DingTalk, person, "earlier", "");
+            _provider.Ring(DeliveryChannel.DingTalk, person, "earlier", "");
         }
 
         var delivery = await DingTalk().Send(["a"], Summons);
@@ -216,11 +216,11 @@ public sealed partial class MessengerTests
 
     private int TokenCalls() => _provider.Calls.Count(static call => call.Contains("token", StringComparison.Ordinal));
 
-    private Messenger Client(Way channel) =>
+    private Messenger Client(DeliveryChannel channel) =>
         channel switch
         {
-            Way.WeCom => WeCom(),
-            Way.DingTalk => DingTalk(),
+            DeliveryChannel.WeCom => WeCom(),
+            DeliveryChannel.DingTalk => DingTalk(),
             _ => Feishu(),
         };
 

@@ -123,7 +123,7 @@ public sealed partial class MessengerTests : IAsyncLifetime
     {
         for (var nth = 0; nth < 500; nth++)
         {
-            _provider.Ring(Way.DingTalk, "a", $"{nth}", "");
+            _provider.Ring(DeliveryChannel.DingTalk, "a", $"{nth}", "");
         }
 
         Assert.Equal([("a", Miss.Dropped)], Missed(await DingTalk().Send(["a", "b"], Summons)));
@@ -258,11 +258,11 @@ public sealed partial class MessengerTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(Way.DingTalk)]
-    [InlineData(Way.Feishu)]
-    public async Task A_token_that_ran_out_is_fetched_anew_once(Way channel)
+    [InlineData(DeliveryChannel.DingTalk)]
+    [InlineData(DeliveryChannel.Feishu)]
+    public async Task A_token_that_ran_out_is_fetched_anew_once(DeliveryChannel channel)
     {
-        Messenger messenger = channel == Way.DingTalk ? DingTalk() : Feishu();
+        Messenger messenger = channel == DeliveryChannel.DingTalk ? DingTalk() : Feishu();
         await messenger.Send(["a"], Summons);
         _provider.Faults = new ProviderFaults(Expired: true);
 
@@ -274,11 +274,11 @@ public sealed partial class MessengerTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(Way.DingTalk)]
-    [InlineData(Way.Feishu)]
-    public async Task Whoever_holds_the_phone_is_known_by_a_Chinese_name_too(Way channel)
+    [InlineData(DeliveryChannel.DingTalk)]
+    [InlineData(DeliveryChannel.Feishu)]
+    public async Task Whoever_holds_the_phone_is_known_by_a_Chinese_name_too(DeliveryChannel channel)
     {
-        Messenger messenger = channel == Way.DingTalk ? DingTalk() : Feishu();
+        Messenger messenger = channel == DeliveryChannel.DingTalk ? DingTalk() : Feishu();
 
         Assert.Equal("顾心萱", (await messenger.Who(await CodeAsync(messenger, "顾心萱"), ""))?.Subject);
     }

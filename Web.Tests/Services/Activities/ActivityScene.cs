@@ -75,7 +75,7 @@ public sealed record ActivityScene(string Id, string Picture, DateTimeOffset Now
         {
             "/activities" => new ProposeActivity(request, Tenant.Branch, Plan),
             "/activities/{id}" => new ChangeActivity(request, 0, Plan),
-            "/activities/{id}/seek" => new SeekHost(request, HostingWay.Claim),
+            "/activities/{id}/seek" => new SeekHost(request, HostingMode.Claim),
             "/projects" => new OfferProject(request, Tenant.Branch, Project),
             "/volunteering/stints" => new ReportStint(request, "b-none", Facts),
             "/volunteering/confirmations" => new EnterStints(request, Id, [Tenant.Member.Id], Facts),

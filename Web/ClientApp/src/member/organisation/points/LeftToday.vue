@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { watch } from 'vue'
-import type { WayToEarn } from '@/shared/api/schema'
+import type { EarningOption } from '@/shared/api/schema'
 import Icon from '@/shared/components/Icon.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useEvent } from '@/shared/live/useEvent'
@@ -19,7 +19,7 @@ watch(
 useEvent('news', () => void load())
 useEvent('study', () => void load())
 
-function pathOf({ rule, target }: WayToEarn): string {
+function pathOf({ rule, target }: EarningOption): string {
   if (rule === 'quiz') return '/study/quiz'
   if (rule === 'caught-up') return `/minutes/${target}`
   if (target?.startsWith('s-')) return `/study/${target}`

@@ -6,7 +6,7 @@ import type {
   BeginTransfer,
   BeginUnit,
   ContactField,
-  OutreachWay,
+  OutreachMethod,
   PaperSlot,
   TransferReason,
 } from '@/shared/api/schema'
@@ -16,7 +16,7 @@ import type { Relation } from '@/shared/api/wire'
 export type {
   Card,
   CardPageView as CardPage,
-  OutreachWay as Way,
+  OutreachMethod as Way,
   OwnTransfersView as OwnTransfers,
   PaperSlot as Slot,
   PocketLetter,
@@ -40,7 +40,7 @@ export const CONTACT = Object.keys({ phone: 0, address: 0 } satisfies Record<
   ContactField,
   0
 >) as ContactField[]
-export const WAYS: OutreachWay[] = ['visit', 'call', 'message']
+export const WAYS: OutreachMethod[] = ['visit', 'call', 'message']
 export type PocketRelation = Extract<Relation, 'pocket' | 'temporaryLetter' | 'unknown'>
 
 export const readOwnTransfers = () => get('/api/transfers')
@@ -58,12 +58,12 @@ export const putPaper = (id: string, slot: PaperSlot, media: string) =>
   post('/api/transfers/{id}/papers', { slot, media }, { id })
 export const checkPaper = (id: string, slot: PaperSlot, accepted: boolean, why: string) =>
   post('/api/transfers/{id}/papers/check', { slot, accepted, why }, { id })
-export const reachOut = (id: string, way: OutreachWay, note: string) =>
+export const reachOut = (id: string, way: OutreachMethod, note: string) =>
   post('/api/transfers/{id}/outreach', { way, note }, { id })
 export const readPocket = (node?: string) => get('/api/transfers/pocket', { node })
 export const readPocketPeople = (node: string, relation?: PocketRelation, after?: string) =>
   get('/api/transfers/pocket/people', { node, relation, after })
-export const noteOutreach = (member: string, way: OutreachWay, note: string) =>
+export const noteOutreach = (member: string, way: OutreachMethod, note: string) =>
   post('/api/members/{id}/outreach', { way, note }, { id: member })
 export const invite = (member: string, target?: string) =>
   post('/api/members/{id}/invitation', { target }, { id: member })

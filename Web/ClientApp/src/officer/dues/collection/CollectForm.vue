@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { post } from '@/shared/api/http'
-import type { DuesWay, SheetPerson } from '@/shared/api/schema'
+import type { DuesPaymentMethod, SheetPerson } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import BigAmount from '@/member/dues/BigAmount.vue'
 import { today, useMoney } from '@/member/dues/money'
@@ -13,7 +13,7 @@ import { totalOf } from './sheet'
 const props = defineProps<{ id: string; people: SheetPerson[] }>()
 const emit = defineEmits<{ done: [sentence: string]; stale: [] }>()
 const { t, amount } = useMoney()
-const way = ref<NonNullable<DuesWay>>('transfer')
+const way = ref<NonNullable<DuesPaymentMethod>>('transfer')
 const day = ref(today())
 // Undefined until the hub has asked.
 const isAnother = ref<boolean>()

@@ -1,7 +1,7 @@
 namespace Platform.Core;
 
 /// <summary>The ways to people's pockets, in the order in which they are tried. The names are stored.</summary>
-public enum Way
+public enum DeliveryChannel
 {
     WeCom,
     DingTalk,

@@ -9,7 +9,7 @@ namespace Web.Tests.Browser;
 
 /// <summary>What a page asks of the hub between a summons and the sound. <c>./hub bench rush</c> takes the times.</summary>
 [Trait("Category", "Browser")]
-public sealed class WayInTests(CrowdedHub hub) : IClassFixture<CrowdedHub>, IAsyncLifetime
+public sealed class WarmRoutesTests(CrowdedHub hub) : IClassFixture<CrowdedHub>, IAsyncLifetime
 {
     private readonly ConcurrentQueue<string> _requests = new();
     private readonly ConcurrentQueue<string> _calls = new();

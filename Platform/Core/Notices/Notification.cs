@@ -10,7 +10,7 @@ namespace Platform.Core;
 /// <param name="Kind">
 /// A kind with a condition, where it asks for something that may be done before the phone rings.
 /// </param>
-public sealed record Word(string Member, Urgency Urgency, DateTimeOffset At, string Kind = Word.Place)
+public sealed record Notification(string Member, Urgency Urgency, DateTimeOffset At, string Kind = Notification.Place)
 {
     public const string Place = "me";
 

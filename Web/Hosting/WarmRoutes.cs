@@ -8,7 +8,7 @@ namespace Web.Hosting;
 /// <summary>
 /// The routes between a tap on a summons and a seat. They are compiled after the start, so that no crowd waits for that.
 /// </summary>
-public static class WayIn
+public static class WarmRoutes
 {
     internal static readonly string[] Routes =
     [
