@@ -160,7 +160,7 @@ public sealed class RightsMatrixTests
         .. Of("inside, and the electorate of the poll", typeof(Vote)),
         .. Of(
             "inside, and on the roster",
-            typeof(LookAtRound),
+            typeof(ViewRound),
             typeof(GiveOpinion),
             typeof(JoinOpinion),
             typeof(WithdrawOpinion),

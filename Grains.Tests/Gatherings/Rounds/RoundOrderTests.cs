@@ -152,7 +152,7 @@ public sealed class RoundOrderTests
             else if (
                 choice is 4 or 5
                 && !Held.ContainsKey(person)
-                && Do(new LookAtRound(who, 1, text))!.Alike is [var alike, ..]
+                && Do(new ViewRound(who, 1, text))!.Alike is [var alike, ..]
             )
             {
                 Assert.NotNull(Do(new JoinOpinion(who, 1, alike.Id)));
@@ -160,7 +160,7 @@ public sealed class RoundOrderTests
             }
             else if (choice == 6 && Held.Remove(person))
             {
-                Do(new WithdrawOpinion(who, 1, Do(new LookAtRound(who, 1))!.Own!.Id));
+                Do(new WithdrawOpinion(who, 1, Do(new ViewRound(who, 1))!.Own!.Id));
             }
             else if (choice > 6)
             {

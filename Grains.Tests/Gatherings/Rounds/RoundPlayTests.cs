@@ -67,7 +67,7 @@ public sealed class RoundPlayTests
     {
         Write(4);
         Assert.Empty(JudgeAll(20));
-        Assert.Empty(Do(new LookAtRound(Person(20), 1, "意见1")).Alike!);
+        Assert.Empty(Do(new ViewRound(Person(20), 1, "意见1")).Alike!);
 
         Array.ForEach([4, 5], n => Do(Opinion(n)));
         Assert.Equal(5, JudgeAll(20).Count);
@@ -177,15 +177,15 @@ public sealed class RoundPlayTests
         Assert.Equal("opinion.key", Refused(new GiveOpinion(Person(5), 1, "c-1", "太短的 key")));
 
         Assert.All(["末班车能不能推迟", "末班车", "加开夜里的末班车，上晚班的同事回不了家"], (string typed) =>
-            Assert.Equal(bus, Assert.Single(Do(new LookAtRound(Person(5), 1, typed)).Alike!).Id)
+            Assert.Equal(bus, Assert.Single(Do(new ViewRound(Person(5), 1, typed)).Alike!).Id)
         );
-        Assert.Empty(Do(new LookAtRound(Person(5), 1, "晚班没有热饭")).Alike!);
+        Assert.Empty(Do(new ViewRound(Person(5), 1, "晚班没有热饭")).Alike!);
         Assert.True(Do(new JoinOpinion(Person(5), 1, bus)).Own!.Joined);
         Assert.DoesNotContain(bus, JudgeAll(5));
 
         Assert.Null(Do(new WithdrawOpinion(Person(4), 1, bus)).Own);
         Assert.Null(Do(Opinion(4, "末班车推迟到十点四十五，等一等晚班。")).Own);
-        Assert.False(Do(new LookAtRound(Person(5), 1)).Own!.Withdrawn);
+        Assert.False(Do(new ViewRound(Person(5), 1)).Own!.Withdrawn);
         Assert.Contains(bus, JudgeAll(6));
 
         Assert.Null(Do(new WithdrawOpinion(Person(5), 1, bus)).Own);
@@ -213,7 +213,7 @@ public sealed class RoundPlayTests
         _play = NewPlay(box, seed: 2);
         Assert.Equal(agreeing.Length, seal.Length);
         Assert.Equal(seal, box.Seal());
-        Assert.Equal(hand, Do(new LookAtRound(Person(7), 1)));
+        Assert.Equal(hand, Do(new ViewRound(Person(7), 1)));
     }
 
     /// <param name="hurries">Everybody judges as early as Hub lets them, in place of all through the five minutes.</param>

@@ -170,7 +170,7 @@ public sealed class OpinionRounds(Room room)
             return Refuse(RoundRefusals.Over);
         }
 
-        if (!MayTakePart(who) && !(move is LookAtRound && room.IsOfficer(move.Actor)))
+        if (!MayTakePart(who) && !(move is ViewRound && room.IsOfficer(move.Actor)))
         {
             return Refuse(RoundRefusals.NotOnRoster);
         }

@@ -69,7 +69,7 @@ public abstract record RoundMove(Actor Actor, [property: Id(0)] int Round) : Roo
 /// <summary>Changes nothing.</summary>
 /// <param name="Typed">The answer has the opinions that are like this text.</param>
 [GenerateSerializer, Immutable, Alias("look-at-round")]
-public sealed record LookAtRound(Actor Actor, int Round, [property: Id(0)] string Typed = "") : RoundMove(Actor, Round);
+public sealed record ViewRound(Actor Actor, int Round, [property: Id(0)] string Typed = "") : RoundMove(Actor, Round);
 
 /// <param name="Key">Random, and kept by the device: it answers a retry, and later proves the authorship.</param>
 [GenerateSerializer, Immutable, Alias("give-opinion")]

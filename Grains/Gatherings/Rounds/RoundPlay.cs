@@ -46,7 +46,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
             Seal(draft);
         }
 
-        var alike = move is LookAtRound { Typed.Length: > 0 } look ? Alike(look.Typed) : null;
+        var alike = move is ViewRound { Typed.Length: > 0 } look ? Alike(look.Typed) : null;
         return Done with { At = draft.At, Hand = HandOf(player) with { Alike = alike } };
     }
 

@@ -27,7 +27,7 @@ public sealed record AuditEntry(
 
 /// <summary>A look at a list with the member on it: who, in which way, at which gathering's or organisation's list.</summary>
 [method: ExplicitConstructor]
-public sealed record AuditLook(
+public sealed record AccessLogEntry(
     [property: JsonIgnore] long Id,
     long At,
     [property: NamesInText("Actor")] string By,
@@ -135,14 +135,14 @@ public sealed class AuditQueries(HubDatabase database, IEnumerable<IAuditSource>
             : null;
 
     /// <summary>Looks of others at lists with the member on them, newest first, as far as they can be told.</summary>
-    public Task<IReadOnlyList<AuditLook>> LooksAtAsync(
+    public Task<IReadOnlyList<AccessLogEntry>> LooksAtAsync(
         string member,
         long? before,
         int count,
         CancellationToken cancellation
     ) =>
         // A list is looked at by its gathering or by its organisation; of both the member was on the list.
-        database.Query<AuditLook>(
+        database.Query<AccessLogEntry>(
             $"""
             with recursive mine (id, parent) as (
                 select n.id, n.parent from node n join member m on m.node = n.id where m.id = {member}

@@ -70,7 +70,7 @@ public sealed class AuditRoutes : IRoutes
             return Rulebook.Invalid;
         }
 
-        showing.LookAt([row.Id], kind);
+        showing.LogAccessTo([row.Id], kind);
 
         var entries = await audit.OfSubtreeAsync(acting, row.Path, kind ?? "", from, to, position, cancellation);
         var nodes = await audit.NodesAsync(own, cancellation);
@@ -107,7 +107,7 @@ public sealed class AuditRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<LooksView>> Looks(
+    private static async Task<Answer<AccessLogView>> Looks(
         HttpContext context,
         AuditQueries audit,
         long? before = null,
@@ -115,7 +115,7 @@ public sealed class AuditRoutes : IRoutes
     )
     {
         var looks = await audit.LooksAtAsync(context.User.Member(), before, MaxLooks, cancellation);
-        return new LooksView(looks, looks.Count == MaxLooks ? looks[^1].Id : null);
+        return new AccessLogView(looks, looks.Count == MaxLooks ? looks[^1].Id : null);
     }
 
     // Of members whom the reader may not see by name neither name nor id is told.
@@ -148,4 +148,4 @@ public sealed record AuditPageView(
 );
 
 /// <summary>Who looked at lists with the member on them, newest first.</summary>
-public sealed record LooksView(IReadOnlyList<AuditLook> Looks, long? Next);
+public sealed record AccessLogView(IReadOnlyList<AccessLogEntry> Looks, long? Next);

@@ -90,7 +90,7 @@ public sealed class DirectoryRoutes : IRoutes
     private static async Task<Answer<DepartedOfficer[]>> Officers(Acting acting, PausedOfficers officers, Showing showing)
     {
         var found = await officers.Of(acting);
-        showing.LookAt(found.Select(static it => it.Member).Except([acting.Actor.Member]));
+        showing.LogAccessTo(found.Select(static it => it.Member).Except([acting.Actor.Member]));
 
         return found;
     }
@@ -104,7 +104,7 @@ public sealed class DirectoryRoutes : IRoutes
     )
     {
         var found = await leavers.Of(acting, kept, cancellation);
-        showing.LookAt(found.Select(static it => it.Node));
+        showing.LogAccessTo(found.Select(static it => it.Node));
 
         return Answers.Ok(found);
     }

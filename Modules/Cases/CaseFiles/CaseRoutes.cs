@@ -85,7 +85,7 @@ public sealed class CaseRoutes : IRoutes
     ) =>
         await cases.Open(CaseCaller.Of(acting), id, cancellation) is not { } file
             ? Rulebook.NotFound
-            : showing.Look(CaseView.Of(file), file.AtDesk ? file.Row.Node : null, id);
+            : showing.WithAccessLog(CaseView.Of(file), file.AtDesk ? file.Row.Node : null, id);
 }
 
 public sealed record OwnCasesView(CaseSummary[] Items);

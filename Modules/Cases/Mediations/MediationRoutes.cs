@@ -60,7 +60,7 @@ public sealed class MediationRoutes : IRoutes
     ) =>
         await mediations.Namesakes(acting, id, side, cancellation) is not var (node, people)
             ? Rulebook.NotFound
-            : showing.Look(new NamesakesView(people), node, id);
+            : showing.WithAccessLog(new NamesakesView(people), node, id);
 }
 
 public sealed record MediationStepByCode(string? Code, TakeMediationStep? Step);

@@ -41,5 +41,5 @@ public sealed class PeerRoutes : IRoutes
     ) =>
         await cards.List(acting, q, int.TryParse(after, out var skip) ? Math.Max(0, skip) : 0, cancellation) is not { } view
             ? PeerRefusals.SecretaryOnly
-            : showing.Look(view, view.Items.Length > 0 ? PeerCards.PostOf(acting)!.Node : null);
+            : showing.WithAccessLog(view, view.Items.Length > 0 ? PeerCards.PostOf(acting)!.Node : null);
 }

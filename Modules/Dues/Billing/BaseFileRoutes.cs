@@ -39,7 +39,7 @@ public sealed class BaseFileRoutes : IRoutes
             return Answers.Refused(Rulebook.NotFound);
         }
 
-        showing.LookAt([""]);
+        showing.LogAccessTo([""]);
 
         using var file = new MemoryStream();
         using (var workbook = new WorkbookWriter(file, "基数"))

@@ -87,7 +87,7 @@ public sealed class FundRoutes : IRoutes
             return Answers.Refused(Rulebook.NotFound);
         }
 
-        showing.LookAt([""], $"{month:yyyy-MM}");
+        showing.LogAccessTo([""], $"{month:yyyy-MM}");
 
         var file = spool.Create();
         response.RegisterForDisposeAsync(file);
@@ -124,7 +124,7 @@ public sealed class FundRoutes : IRoutes
             return Answers.Refused(Rulebook.NotFound);
         }
 
-        showing.LookAt([""], $"{report.Year}");
+        showing.LogAccessTo([""], $"{report.Year}");
 
         var file = spool.Create();
         response.RegisterForDisposeAsync(file);

@@ -59,7 +59,7 @@ public sealed class EvaluationFileRoutes : IRoutes
     {
         var evaluation = view.Evaluation;
         // A member gets only their own form.
-        showing.LookAt(view.People is [] or [_] ? [] : [evaluation.Node], evaluation.Id);
+        showing.LogAccessTo(view.People is [] or [_] ? [] : [evaluation.Node], evaluation.Id);
 
         return new Download(
             TypedResults.File(await HeavyWork.Write(write), WordWriter.ContentType),

@@ -9,7 +9,7 @@ internal static class EvaluationForms
     public static void Write(Stream file, EvaluationView view, EvaluatedPerson[] people)
     {
         var title = $"{view.Evaluation.Year}年度民主评议党员登记表";
-        using var word = new WordWriter(file, WordLook.Record, title, "");
+        using var word = new WordWriter(file, WordLayout.Record, title, "");
         foreach (var person in people)
         {
             word.OnNewPage(WordStyle.Title, title);

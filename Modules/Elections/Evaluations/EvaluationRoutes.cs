@@ -81,6 +81,6 @@ public sealed class EvaluationRoutes : IRoutes
     {
         var view = await queries.Read(acting, id);
         var showsGrades = view is { Lines.Length: > 0, Evaluation.Stage: not EvaluationStage.Rating };
-        return Answers.Found(showing.Look(view, showsGrades ? view!.Evaluation.Node : null, id));
+        return Answers.Found(showing.WithAccessLog(view, showsGrades ? view!.Evaluation.Node : null, id));
     }
 }

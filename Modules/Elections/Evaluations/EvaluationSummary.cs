@@ -11,7 +11,7 @@ public static class EvaluationSummary
     public static void WriteAlone(Stream file, EvaluationView view)
     {
         var title = $"{view.Evaluation.Year}年度民主评议党员汇总表";
-        using var word = new WordWriter(file, WordLook.Record, title, EvaluationWords.DraftMark(view) ?? "");
+        using var word = new WordWriter(file, WordLayout.Record, title, EvaluationWords.DraftMark(view) ?? "");
         word.Text(WordStyle.Title, title);
         Write(word, view);
         word.Text(WordStyle.Signature, $"\n党支部书记（签字）＿＿＿＿＿＿　{EvaluationWords.BlankDate}");

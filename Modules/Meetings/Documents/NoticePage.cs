@@ -11,7 +11,7 @@ internal static class NoticePage
         var (charter, terms) = (meeting.Charter, meeting.Terms);
         var (kind, people) = (charter.Type.Word(), PeopleOf(charter));
         var title = $"关于{(IsActivity(charter.Type) ? "开展" : "召开")}{kind}的通知";
-        using var word = new WordWriter(file, WordLook.Official, title, "");
+        using var word = new WordWriter(file, WordLayout.Official, title, "");
         word.Text(WordStyle.Letterhead, charter.NodeName);
         word.Text(WordStyle.Title, title);
         word.Text(WordStyle.Mark, MarkOf(meeting, calendar));

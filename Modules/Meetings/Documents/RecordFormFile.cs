@@ -123,7 +123,7 @@ internal static class RecordFormFile
     /// <summary>A form to begin with.</summary>
     public static void WriteSample(Stream file)
     {
-        using var word = new WordWriter(file, WordLook.Record, "会议记录模板", "");
+        using var word = new WordWriter(file, WordLayout.Record, "会议记录模板", "");
         word.Text(WordStyle.Title, "{{组织名称}}{{会议类型}}记录");
         word.Text(WordStyle.Subtitle, "{{会议编号}}");
         word.Facts([

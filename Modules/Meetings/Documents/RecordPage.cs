@@ -11,7 +11,7 @@ public static class RecordPage
     public static void WriteAlone(Stream file, PrintedRecord record, IReadOnlyList<DrawnPhoto> photos)
     {
         var title = $"{record.Organisation}{record.Kind}记录";
-        using var word = new WordWriter(file, WordLook.Record, title, record.IsDraft ? "草稿，尚未签署" : "");
+        using var word = new WordWriter(file, WordLayout.Record, title, record.IsDraft ? "草稿，尚未签署" : "");
         word.Text(WordStyle.Title, title);
         word.Text(WordStyle.Subtitle, record.Number);
         Write(word, record, photos);

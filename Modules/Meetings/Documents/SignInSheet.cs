@@ -73,7 +73,7 @@ public sealed class SignInSheet(
     {
         var charter = meeting.Charter;
         var title = $"{charter.NodeName}{charter.Type.Word()}签到表";
-        using var word = new WordWriter(file, WordLook.Record, title, "");
+        using var word = new WordWriter(file, WordLayout.Record, title, "");
         word.Text(WordStyle.Title, title);
         word.Text(WordStyle.Subtitle, charter.Topic);
         word.Text(

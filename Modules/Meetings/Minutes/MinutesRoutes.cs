@@ -54,11 +54,11 @@ public sealed class MinutesRoutes : IRoutes
         var view = await reader.Read(entrance);
         if (view.Content is null)
         {
-            return showing.Look(view, subject: null);
+            return showing.WithAccessLog(view, subject: null);
         }
 
         await catchUps.Opened(entrance.Id, entrance.Actor.Member, CatchUps.TheMinutes);
-        return showing.Look(view, MinutesReader.NamesAbsent(entrance) ? entrance.Id : null);
+        return showing.WithAccessLog(view, MinutesReader.NamesAbsent(entrance) ? entrance.Id : null);
     }
 
     private static async Task<Answer<MinutesAnnexView>> Annex(
@@ -75,7 +75,7 @@ public sealed class MinutesRoutes : IRoutes
         }
 
         return entrance is not null && await reader.Annex(entrance, version, after) is { } page
-            ? showing.Look(page, MinutesReader.NamesAbsent(entrance) ? entrance.Id : null)
+            ? showing.WithAccessLog(page, MinutesReader.NamesAbsent(entrance) ? entrance.Id : null)
             : Rulebook.NotFound;
     }
 

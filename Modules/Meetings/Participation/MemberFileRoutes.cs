@@ -83,7 +83,7 @@ public sealed class MemberFiles(
             return Rulebook.Invalid;
         }
 
-        showing.LookAt(isOwn ? [] : [id]);
+        showing.LogAccessTo(isOwn ? [] : [id]);
 
         var line = new MemberLine(id, profile.Name, profile.Category, profile.Relation, home.Id, home.Name, home.Path);
         var accounts = (await inbox.Phone(id, [], cancellation)).Accounts;

@@ -61,7 +61,7 @@ public sealed class FlagReader(LogQueries log, MeetingLogs logs, Showing showing
         var version = Convert.ToHexStringLower(
             SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Options)).AsSpan(0, 8)
         );
-        showing.LookAt(version == known ? [] : [place]);
+        showing.LogAccessTo(version == known ? [] : [place]);
         return version == known ? Results.NoContent() : Answers.Ok(view with { Version = version });
     }
 }

@@ -151,7 +151,7 @@ public sealed class GatheringRoutes : IRoutes
         }
 
         var page = await rosters.Page(entrance!, after ?? 0, wanted, q, only == "notJoined", cancellation);
-        return showing.Look(
+        return showing.WithAccessLog(
             new RosterPageView(Array.ConvertAll(page.Lines, RosterLineView.Of), page.Next, page.Counts),
             entrance!.Id,
             wanted?.ToString()
@@ -214,7 +214,7 @@ public sealed class GatheringRoutes : IRoutes
         // A poll's result stays with the minutes, but who chose what belongs to the log.
         return await logs.Authorize(entrance.Id, entrance.Actor.Member) is { } refusal
             ? refusal
-            : showing.Look(
+            : showing.WithAccessLog(
                 new BallotsView([.. await log.Ballots(entrance.Id, opened, cancellation)]),
                 entrance.Id,
                 $"{opened.Opened.Seq}"

@@ -95,9 +95,9 @@ public sealed partial class SummonRoutes : IRoutes
         );
         // Posts are public.
         var isOfPosts = charter.Type.SpansUnits() || charter.Type.IsCommittee();
-        showing.ReadAs(new NodeOnRecord(node!, acting).AsReader() with { HasOtherGround = isOfPosts });
+        showing.ReadAs(new NodeOnRecord(node!, acting).AsReader() with { HasOtherPurpose = isOfPosts });
         var readsNames = RosterScope.AuthorizeRoster(charter, caller) is null || RosterScope.Prepares(charter, acting);
-        return showing.Look(readsNames ? preview : preview with { Names = [] }, id, $"{kind}");
+        return showing.WithAccessLog(readsNames ? preview : preview with { Names = [] }, id, $"{kind}");
     }
 
     private static async Task<Answer<BriefView>> Summon(

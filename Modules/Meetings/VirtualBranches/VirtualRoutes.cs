@@ -358,7 +358,7 @@ public sealed class VirtualRoutes : IRoutes
         // It stands right below who is in charge of it: its county or, from the central queue, the root.
         var path = (row.CountyPath ?? actor.Path[..(actor.Path.IndexOf('/', 1) + 1)]) + id + "/";
         showing.ReadAs(new ListReader(actor, path) { KeepsList = leads });
-        showing.LookAt([id], string.IsNullOrEmpty(q) ? "" : "search");
+        showing.LogAccessTo([id], string.IsNullOrEmpty(q) ? "" : "search");
         // Whoever looks for a name is not told either that there is one.
         var shown = word.Length == 0 ? rows : (await showing.Of(rows)).Where(static it => it.Name.Length > 0);
         return new VirtualMembersView(

@@ -76,7 +76,7 @@ public sealed class VotingRulesRoutes : IRoutes
         }
 
         var requested = await exclusions.Of(id);
-        showing.LookAt(requested.Count > 0 ? [id] : []);
+        showing.LogAccessTo(requested.Count > 0 ? [id] : []);
         return new NodeVotingView(
             calendar.DateOf(clock.Now()),
             node.Name,

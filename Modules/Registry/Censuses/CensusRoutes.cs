@@ -125,7 +125,7 @@ public sealed class CensusRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        showing.LookAt([id], requested.ToString());
+        showing.LogAccessTo([id], requested.ToString());
 
         var lines = await showing.Of(await censuses.Lines(place, requested, skip, cancellation));
         return new CensusLinesView(

@@ -59,7 +59,7 @@ public sealed class CorrectionRoutes : IRoutes
                 !paths.Any(other => other != path && path.StartsWith(other, StringComparison.Ordinal))
             ),
         ];
-        showing.LookAt(highest.Select(static path => NodePaths.Upwards(path)[0]), closed ? "closed" : "open");
+        showing.LogAccessTo(highest.Select(static path => NodePaths.Upwards(path)[0]), closed ? "closed" : "open");
         foreach (var path in highest)
         {
             lines.AddRange(

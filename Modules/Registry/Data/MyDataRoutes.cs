@@ -25,7 +25,7 @@ public sealed class MyDataRoutes : IRoutes
     )
     {
         var member = context.User.Member();
-        showing.LookAt([member]);
+        showing.LogAccessTo([member]);
 
         var spool = spools.Create();
         try

@@ -104,7 +104,7 @@ public sealed class DeclarationRoutes : IRoutes
             return RightRefusals.PersonnelOnly;
         }
 
-        showing.LookAt([acting.Actor.Node]);
+        showing.LogAccessTo([acting.Actor.Node]);
 
         var lines = await OfficerScope.Read(paths, path => declarations.Waiting(path, cancellation));
         return new DeclarationListView([

@@ -113,7 +113,7 @@ public sealed class PocketAccess(IOrganisationStore organisation, Showing showin
             await organisation.Node(node ?? highest.Node, cancellation) is not { } top
             || !TransferRights.Covers(actor, top.Path)
             ? (null, Rulebook.NotFound)
-            : (showing.Look(top, top.Id, detail), null);
+            : (showing.WithAccessLog(top, top.Id, detail), null);
     }
 }
 

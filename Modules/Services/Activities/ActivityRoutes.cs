@@ -97,7 +97,7 @@ public sealed class ActivityRoutes : IRoutes
         outcome.Refusal ?? Answers.Created(new ActivityIdView(outcome.Result));
 
     internal static Answer<SignUpList> Looked(SignUpList? list, string id, Showing showing) =>
-        Answers.Found(showing.Look(list, list?.Node, id));
+        Answers.Found(showing.WithAccessLog(list, list?.Node, id));
 }
 
 /// <summary>Of the activity, project, gathering or picture that was made.</summary>

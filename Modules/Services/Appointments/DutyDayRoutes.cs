@@ -33,8 +33,8 @@ public sealed class DutyDayRoutes : IRoutes
         api.MapLazyPost("/duty-days/{id}/swap", async (string id, SwapDuty request, Acting acting, DutyDays days) =>
             Answers.Done(await days.Swap(DutyCaller.Of(acting), id, request))
         );
-        api.MapLazyGet("/duty-days/{id}/visitors", async (string id, Acting acting, NoShows noShows, Looks looks) =>
-                Answers.Found(await Visitors(DutyCaller.Of(acting), id, noShows, looks))
+        api.MapLazyGet("/duty-days/{id}/visitors", async (string id, Acting acting, NoShows noShows, AccessLog accessLog) =>
+                Answers.Found(await Visitors(DutyCaller.Of(acting), id, noShows, accessLog))
             )
             .Shows(Shown.SignUp);
         api.MapLazyPost(
@@ -51,9 +51,9 @@ public sealed class DutyDayRoutes : IRoutes
             .Shows(Shown.Office);
         linked.MapLazyPost(
             "/visitors",
-            (ReadDuty request, AgencyAccess access, NoShows noShows, Looks looks, HttpContext context) =>
+            (ReadDuty request, AgencyAccess access, NoShows noShows, AccessLog accessLog, HttpContext context) =>
                 access.Read(context, request.Code, contact =>
-                    Visitors(DutyCaller.Of(contact), request.Id ?? "", noShows, looks)
+                    Visitors(DutyCaller.Of(contact), request.Id ?? "", noShows, accessLog)
                 )
         );
         linked.MapLazyPost("/add", (ByLink<AddDutyDay> sent, AgencyAccess access, DutyDays days, HttpContext context) =>
@@ -85,12 +85,12 @@ public sealed class DutyDayRoutes : IRoutes
         );
 
     /// <summary>No names are shown unless the look is on record.</summary>
-    private static async Task<VisitorList?> Visitors(DutyCaller by, string id, NoShows noShows, Looks looks) =>
+    private static async Task<VisitorList?> Visitors(DutyCaller by, string id, NoShows noShows, AccessLog accessLog) =>
         await noShows.Visitors(by, id) is { } list
-        && await looks.NoteAsync(by.Id, RotaActions.Look, list.Node, id) is null
+        && await accessLog.NoteAsync(by.Id, RotaActions.Look, list.Node, id) is null
         && (
             by.Contact?.LinkedBy is not { } issuer
-            || await looks.NoteAsync(by.Id, AgencyActions.Use, list.Node, issuer) is null
+            || await accessLog.NoteAsync(by.Id, AgencyActions.Use, list.Node, issuer) is null
         )
             ? list
             : null;

@@ -38,14 +38,14 @@ public sealed class VolunteeringRoutes : IRoutes
         all.MapLazyGet("/hosted", async (Acting acting, StintQueries stints, Showing showing) =>
             {
                 var hosted = await stints.Hosted(acting);
-                showing.LookAt(hosted.Hosts);
+                showing.LogAccessTo(hosted.Hosts);
                 return Answers.Ok(hosted);
             })
             .Shows(Shown.SignUp, VolunteeringActions.HostLook);
         all.MapLazyGet("/short", async (Acting acting, StintQueries stints, Showing showing) =>
             {
                 var branches = await stints.Short(acting);
-                showing.LookAt(branches.Where(static it => it.People?.Length > 0).Select(static it => it.Node));
+                showing.LogAccessTo(branches.Where(static it => it.People?.Length > 0).Select(static it => it.Node));
                 return Answers.Ok(new ShortfallView(branches));
             })
             .Shows(Shown.Attendance, VolunteeringActions.ShortLook);

@@ -131,7 +131,7 @@ internal sealed class HtmlReader(ProseWriter prose, CancellationToken cancellati
         Content(article?.Content ?? (INode)document, default, 0);
     }
 
-    private LineLook LookOf(IText text)
+    private LineFormat LookOf(IText text)
     {
         List<IElement> around = [.. text.GetAncestors().OfType<IElement>()];
         var align = Nearest(static it =>
@@ -147,10 +147,10 @@ internal sealed class HtmlReader(ProseWriter prose, CancellationToken cancellati
             prose.IsEmpty
             && prose.Title.Length > 0
             && !prose.Title.Contains(text.Data.Trim(), StringComparison.Ordinal);
-        return new LineLook(
+        return new LineFormat(
             !isMenu && "center".Equals(align, StringComparison.OrdinalIgnoreCase),
             _titleHeading is not null && around.Contains(_titleHeading),
-            LineLook.Red(Nearest(static it => Css(it, "color") ?? it.GetAttribute("color"))),
+            LineFormat.Red(Nearest(static it => Css(it, "color") ?? it.GetAttribute("color"))),
             Nearest(static it =>
                 Css(it, "font-size") ?? (it is IHtmlHeadingElement ? it.LocalName : it.GetAttribute("size"))
             ),

@@ -6,7 +6,7 @@ namespace Modules.Study;
 /// <param name="IsTitle">The document itself calls it its title.</param>
 /// <param name="Size">Of its letters, in any unit; null where the document does not say.</param>
 /// <param name="Paragraph">The same object for the lines of one paragraph.</param>
-internal readonly record struct LineLook(bool IsCentred, bool IsTitle, bool IsRed, string? Size, object? Paragraph)
+internal readonly record struct LineFormat(bool IsCentred, bool IsTitle, bool IsRed, string? Size, object? Paragraph)
 {
     public bool StandsOut => IsCentred || IsTitle;
 
@@ -21,7 +21,7 @@ internal readonly record struct LineLook(bool IsCentred, bool IsTitle, bool IsRe
 
 /// <summary>One of a document's first lines with words.</summary>
 /// <param name="Index">Its place among all lines, pictures included.</param>
-internal sealed record OpeningLine(int Index, string Words, LineLook Look)
+internal sealed record OpeningLine(int Index, string Words, LineFormat Look)
 {
     /// <summary>Letterheads are spaced out, and numbers may be in full width.</summary>
     public string Compact { get; } =

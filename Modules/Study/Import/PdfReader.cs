@@ -45,10 +45,10 @@ internal static class PdfReader
             else
             {
                 prose.EndLine();
-                prose.Look = new LineLook(
+                prose.Look = new LineFormat(
                     isCentred,
                     false,
-                    LineLook.Red(line.Colour),
+                    LineFormat.Red(line.Colour),
                     line.Size.ToString(CultureInfo.InvariantCulture),
                     line
                 );

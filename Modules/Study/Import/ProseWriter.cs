@@ -35,7 +35,7 @@ internal sealed class ProseWriter
     public bool IsTitled { get; set; }
 
     /// <summary>How the line is set that is being written.</summary>
-    public LineLook Look { get; set; }
+    public LineFormat Look { get; set; }
 
     /// <summary>Whether the title may still come, so that <see cref="Look"/> matters.</summary>
     public bool IsOpening => !IsTitled && _lines.Count < Opening.MaxLines;
@@ -211,7 +211,7 @@ internal sealed class ProseWriter
             : new ImportedText(Title, body, [.. _dropped.Select(static it => new DroppedCount(it.Key, it.Value))]);
     }
 
-    private void NoteOpening(IEnumerable<string> parts, LineLook look)
+    private void NoteOpening(IEnumerable<string> parts, LineFormat look)
     {
         if (IsOpening && PlainText.Clean(string.Concat(parts)) is { Length: > 0 } words)
         {

@@ -225,10 +225,10 @@ internal sealed class WordReader
         _prose.Look =
             item is not null || !_prose.IsOpening
                 ? default
-                : new LineLook(
+                : new LineFormat(
                     Inherited(static it => it.Val("jc")) == "center",
                     name == "title",
-                    LineLook.Red(Letters("color")),
+                    LineFormat.Red(Letters("color")),
                     Letters("sz"),
                     paragraph
                 );

@@ -68,7 +68,7 @@ public sealed class MonthRoutes : IRoutes
                 ) =>
                     await corrections.Deciding(acting, id) is not { Field: CorrectionField.Figure } found
                         ? Rulebook.NotFound
-                        : showing.Look(
+                        : showing.WithAccessLog(
                             await lines.Of(found.MemberId, Month.Parse(found.About.Split('/')[0])!.Value, cancellation),
                             found.MemberId,
                             found.About.Split('/')[0]

@@ -16,7 +16,7 @@ internal static class TrainingRights
     /// settings allow.
     /// </summary>
     public static ListReader ReaderOf(Actor actor, string organiser) =>
-        new(actor) { HasOtherGround = HasPostAt(actor, organiser) };
+        new(actor) { HasOtherPurpose = HasPostAt(actor, organiser) };
 
     /// <summary>Whether the class <c>c</c> is meant for this person.</summary>
     public static Sql IsFor(Actor actor)

@@ -55,7 +55,7 @@ public sealed class TrainingRoutes : IRoutes
                 ) =>
                     await corrections.Deciding(acting, id) is { Field: CorrectionField.Hours } found
                     && hours.ParseFigure(found.About) is var (year, kind)
-                        ? showing.Look(await hours.Figure(found.MemberId, year, kind), found.MemberId)
+                        ? showing.WithAccessLog(await hours.Figure(found.MemberId, year, kind), found.MemberId)
                         : Rulebook.NotFound
             )
             .Shows(Shown.Request, TrainingActions.Look);
@@ -155,7 +155,7 @@ public sealed class TrainingRoutes : IRoutes
         api.MapLazyGet(
                 "/training/classes/{id}/desk",
                 async Task<Answer<ClassDesk>> (string id, Acting acting, ClassQueries classes, Showing showing) =>
-                    await classes.Desk(acting, id) is { } desk ? showing.Look(desk, desk.Node) : Rulebook.NotFound
+                    await classes.Desk(acting, id) is { } desk ? showing.WithAccessLog(desk, desk.Node) : Rulebook.NotFound
             )
             .Shows(Shown.SignUp, TrainingActions.Look);
         api.MapLazyGet("/training/classes/{id}/code", async (string id, Acting acting, CheckIns checkIns) =>
@@ -220,7 +220,7 @@ public sealed class TrainingRoutes : IRoutes
             .Creates();
         api.MapLazyGet("/training/bases/{id}", async (string id, Acting acting, TrainingBases bases, Showing showing) =>
                 await bases.View(acting, id) is { } view
-                    ? Answers.Ok(showing.Look(view, view.CanManage ? view.Node : null))
+                    ? Answers.Ok(showing.WithAccessLog(view, view.CanManage ? view.Node : null))
                     : Rulebook.NotFound
             )
             .Shows(Shown.SignUp, TrainingActions.Look);

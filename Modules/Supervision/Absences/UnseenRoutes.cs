@@ -78,7 +78,7 @@ public sealed class UnseenRoutes : IRoutes
         await organisation.Actor(id, default) is not { } member || Rights.AuthorizePersonnel(acting, member.Path) is not null
             ? Rulebook.NotFound
         : await queries.One(id, clock.Now()) is not { } line || !await names.Shows(acting, id)
-            ? showing.Look(new UnseenName(""), subject: null)
+            ? showing.WithAccessLog(new UnseenName(""), subject: null)
         : new UnseenName(line.Name);
 
     private static async Task<Answer<OwnLifeView>> Own(

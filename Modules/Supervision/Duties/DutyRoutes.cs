@@ -137,7 +137,7 @@ public sealed class DutyRoutes : IRoutes
             }
 
             var people = await duties.Of(node, duty ?? DutyIds.Talks, on.By.Actor.Member);
-            return showing.Look(
+            return showing.WithAccessLog(
                 people.OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal).ToArray(),
                 node.Id,
                 duty ?? DutyIds.Talks

@@ -43,7 +43,7 @@ public sealed class ContractRoutes : IRoutes
     )
     {
         var lines = await contracts.Of(acting, skip ?? 0, cancellation);
-        showing.LookAt(lines.Where(static it => !it.IsOwn).Select(static it => it.Member ?? it.Filing.Id));
+        showing.LogAccessTo(lines.Where(static it => !it.IsOwn).Select(static it => it.Member ?? it.Filing.Id));
         return new ContractsView(lines, ContractService.OwnPost(acting) is not null);
     }
 }

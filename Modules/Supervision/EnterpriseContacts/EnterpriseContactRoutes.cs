@@ -61,7 +61,7 @@ public sealed class EnterpriseContactRoutes : IRoutes
         var isRunning = enterprise.State == EnterpriseState.Active;
         var attests =
             isRunning && (await parties.Secretaries(enterprise.NodePath, clock.Now())).Contains(acting.Actor.Member);
-        showing.LookAt(links.Count > 0 ? [id] : []);
+        showing.LogAccessTo(links.Count > 0 ? [id] : []);
         return new EnterpriseContactView(
             links,
             isRunning,

@@ -30,7 +30,7 @@ internal static class HandbookFile
     public static void Write(Stream file, Handbook book, HubCalendar calendar)
     {
         var title = $"{book.Branch.Name}工作手册（{book.Title}）";
-        using var word = new WordWriter(file, WordLook.Record, title, title);
+        using var word = new WordWriter(file, WordLayout.Record, title, title);
         var frame = new HandbookFrame(word, book, calendar);
         frame.Cover();
         word.Contents();

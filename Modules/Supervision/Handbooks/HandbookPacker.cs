@@ -21,7 +21,7 @@ public sealed class HandbookPacker(
     WordFiles files,
     Spool spool,
     UploadAllowance disk,
-    Looks looks,
+    AccessLog accessLog,
     UnfinishedWork work,
     IHostApplicationLifetime lifetime,
     HubCalendar calendar,
@@ -260,7 +260,7 @@ public sealed class HandbookPacker(
         if (
             await organisation.Actor(requester, stopping) is not { } actor
             || await reader.Open(actor, branch, stopping) is not { } place
-            || await looks.NoteAsync(requester, HandbookActions.Export, branch, $"{span.From:O} {span.To:O}")
+            || await accessLog.NoteAsync(requester, HandbookActions.Export, branch, $"{span.From:O} {span.To:O}")
                 is not null
         )
         {

@@ -72,7 +72,7 @@ public sealed class HandbookRoutes : IRoutes
             return Answers.Refused(HandbookRefusals.NoBranch);
         }
 
-        showing.LookAt([id], $"{span.From:O} {span.To:O}");
+        showing.LogAccessTo([id], $"{span.From:O} {span.To:O}");
 
         var book = await reader.Read(acting, place, span, cancellation);
         return new Download(

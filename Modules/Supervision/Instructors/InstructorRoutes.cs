@@ -184,7 +184,7 @@ public sealed class InstructorRoutes : IRoutes
         await enterprises.One(id, cancellation) is not { } enterprise
         || Rights.AuthorizePersonnel(acting, enterprise.NodePath) is not null
             ? Rulebook.NotFound
-            : showing.Look(
+            : showing.WithAccessLog(
                 Array.FindAll(await ties.Near(enterprise.NodePath, cancellation), it =>
                     Rights.AuthorizePersonnel(acting, it.Path) is null
                 ),

@@ -72,7 +72,7 @@ public sealed class LedgerReader(
             return (Rulebook.Invalid, null);
         }
 
-        return (null, showing.Look(await ledgers.Read(actor, node, period), id, period.Id));
+        return (null, showing.WithAccessLog(await ledgers.Read(actor, node, period), id, period.Id));
     }
 
     /// <summary>Without the decisions, for a caller that has checked the right and audits the look itself.</summary>

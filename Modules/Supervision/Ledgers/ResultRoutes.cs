@@ -59,6 +59,6 @@ public sealed class ResultRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        return showing.Look(people.ToArray(), unit.Id);
+        return showing.WithAccessLog(people.ToArray(), unit.Id);
     }
 }

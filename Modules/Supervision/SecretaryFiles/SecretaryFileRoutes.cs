@@ -53,7 +53,7 @@ public sealed class SecretaryFileRoutes : IRoutes
     )
     {
         var found = await terms.List(acting, name ?? "", from ?? 0, cancellation);
-        return showing.Look(found, found.Any(it => it.Member != acting.Actor.Member) ? acting.Actor.Offices[0].Node : null);
+        return showing.WithAccessLog(found, found.Any(it => it.Member != acting.Actor.Member) ? acting.Actor.Offices[0].Node : null);
     }
 
     private static async Task<Answer<SecretaryFile>> Read(
@@ -66,7 +66,7 @@ public sealed class SecretaryFileRoutes : IRoutes
     ) =>
         await files.Read(acting, id, year, cancellation) is not { } file
             ? Rulebook.NotFound
-            : showing.Look(file, file.IsOwn ? null : id, $"{file.Year}");
+            : showing.WithAccessLog(file, file.IsOwn ? null : id, $"{file.Year}");
 
     private static async Task<IResult> Debrief(
         string id,
@@ -86,7 +86,7 @@ public sealed class SecretaryFileRoutes : IRoutes
             : file.Debrief is null ? SecretaryFileRefusals.DebriefEarly
             : file.IsOwn ? await service.Fetched(file)
             : null;
-        showing.LookAt(file is { IsOwn: false } ? [id] : [], $"{file?.Year}");
+        showing.LogAccessTo(file is { IsOwn: false } ? [id] : [], $"{file?.Year}");
         return refusal is not null
             ? Answers.Refused(refusal)
             : new Download(

@@ -119,7 +119,7 @@ public sealed class SelectionRoutes : IRoutes
     ) =>
         await selections.Desk(acting, id) is not { } desk
             ? Rulebook.NotFound
-            : showing.Look(desk, desk.Candidates.Length > 0 ? id : null);
+            : showing.WithAccessLog(desk, desk.Candidates.Length > 0 ? id : null);
 }
 
 public sealed record SelectionOpened(string Id);

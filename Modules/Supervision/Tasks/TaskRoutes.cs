@@ -65,7 +65,7 @@ public sealed class TaskRoutes : IRoutes
     ) =>
         await tasks.Read(acting, id, cancellation) is not { } view
             ? Rulebook.NotFound
-            : showing.Look(view, view.Book.Node, id);
+            : showing.WithAccessLog(view, view.Book.Node, id);
 
     private static Download Template(TaskSheet sheet)
     {

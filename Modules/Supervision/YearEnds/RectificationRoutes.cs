@@ -61,7 +61,7 @@ public sealed class RectificationRoutes : IRoutes
         string id,
         int? year,
         Acting acting,
-        YearEndLooks door,
+        YearEndAccessLog door,
         Showing showing,
         RectificationQueries queries
     )

@@ -80,7 +80,7 @@ public sealed class SelfReviewRoutes : IRoutes
         : (await showing.Of(review)).Media is not { } file ? Answers.Refused(AccountRefusals.Unconfirmed)
         : await media.FindAsync(file) is not { } row ? Answers.Refused(Rulebook.NotFound)
         : await MediaRoutes.Serve(
-            showing.Look(row, review.Member == acting.Actor.Member ? null : review.Member),
+            showing.WithAccessLog(row, review.Member == acting.Actor.Member ? null : review.Member),
             context,
             media,
             context.RequestAborted
@@ -90,7 +90,7 @@ public sealed class SelfReviewRoutes : IRoutes
         string id,
         int? year,
         Acting acting,
-        YearEndLooks door,
+        YearEndAccessLog door,
         SelfReviewQueries reviews
     )
     {

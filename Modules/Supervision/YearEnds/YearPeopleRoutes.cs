@@ -88,7 +88,7 @@ public sealed class YearPeopleRoutes : IRoutes
             return refusal ?? YearEndRefusals.NoBranch;
         }
 
-        showing.LookAt([id], $"{open.Year}");
+        showing.LogAccessTo([id], $"{open.Year}");
         return new YearPeopleView(
             id,
             open.Node.Name,

@@ -28,7 +28,7 @@ public sealed class YearTextRoutes : IRoutes
         string id,
         int? year,
         Acting acting,
-        YearEndLooks door,
+        YearEndAccessLog door,
         HandbookReader reader,
         CancellationToken cancellation
     )
@@ -48,7 +48,7 @@ public sealed class YearTextRoutes : IRoutes
         int? year,
         string? paper,
         Acting acting,
-        YearEndLooks door,
+        YearEndAccessLog door,
         HandbookReader reader,
         HubCalendar calendar,
         CancellationToken cancellation
@@ -63,7 +63,7 @@ public sealed class YearTextRoutes : IRoutes
         var book = await reader.WithYears(acting, open.Place, open.Span, cancellation);
         var written = await HeavyWork.Write(file =>
         {
-            using var word = new WordWriter(file, WordLook.Record, title, "");
+            using var word = new WordWriter(file, WordLayout.Record, title, "");
             word.Text(WordStyle.Title, title);
             word.Text(WordStyle.Subtitle, open.Node.Name);
             write(new YearPages(word, book, book.Years[0], calendar));

@@ -17,7 +17,7 @@ public sealed record ListReader(Actor Actor, string? Place = null)
     public bool WasInRoom { get; init; }
 
     /// <summary>The route shows names on another ground than the members' choice.</summary>
-    public bool HasOtherGround { get; init; }
+    public bool HasOtherPurpose { get; init; }
 
     /// <summary>The reader as the rule of <see cref="Privacy"/> is asked about them.</summary>
     public Actor Viewer => IsOneRoster ? Actor with { Path = Place! } : Actor;

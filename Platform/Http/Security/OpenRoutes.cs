@@ -32,8 +32,8 @@ public static class OpenRoutes
             !metadata.OfType<IAllowAnonymous>().Any() && !path.StartsWith("/api/admin/", StringComparison.Ordinal);
         var isPrivate = metadata
             .OfType<ShowsPeople>()
-            .SelectMany(static it => it.Sights)
-            .Any(static it => it.Ground == Ground.Private);
+            .SelectMany(static it => it.Visibilities)
+            .Any(static it => it.Purpose == Ground.Private);
         var isOpen = isPrivate
             ? metadata.OfType<PrivateTextGuard>().Any()
             : metadata.OfType<OpenToUnconfirmedAttribute>().Any();

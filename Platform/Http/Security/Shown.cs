@@ -68,9 +68,9 @@ public enum SeenBy
 }
 
 /// <summary>One row of who sees what.</summary>
-public sealed record Sight(Shown Shown, Ground Ground, params SeenBy[] Readers)
+public sealed record Visibility(Shown Shown, Ground Purpose, params SeenBy[] Readers)
 {
-    public static IReadOnlyList<Sight> All { get; } =
+    public static IReadOnlyList<Visibility> All { get; } =
     [
         new(Shown.Roster, Ground.Choice, SeenBy.BranchOfficers),
         new(Shown.Attendance, Ground.Choice, SeenBy.BranchOfficers),

@@ -3,14 +3,14 @@ using Microsoft.AspNetCore.Builder;
 namespace Platform.Http;
 
 /// <summary>A route's declaration of what it shows about people.</summary>
-/// <param name="Look">What the audit calls a look at it; null if none is noted.</param>
+/// <param name="AuditAction">What the audit calls a look at it; null if none is noted.</param>
 /// <param name="Detail">Goes into the audit with the look, unless the handler gives another.</param>
-public sealed record ShowsPeople(Shown Shown, string? Look, string Detail)
+public sealed record ShowsPeople(Shown Shown, string? AuditAction, string Detail)
 {
-    public IEnumerable<Sight> Sights => Sight.All.Where(it => Shown.HasFlag(it.Shown));
+    public IEnumerable<Visibility> Visibilities => Visibility.All.Where(it => Shown.HasFlag(it.Shown));
 
     /// <summary>Marked names are shown whatever their bearers have chosen.</summary>
-    public bool HasOtherGround { get; } = !Sight.All.Any(it => Shown.HasFlag(it.Shown) && it.Ground == Ground.Choice);
+    public bool HasOtherPurpose { get; } = !Visibility.All.Any(it => Shown.HasFlag(it.Shown) && it.Purpose == Ground.Choice);
 }
 
 public static class ShowsPeopleRoutes

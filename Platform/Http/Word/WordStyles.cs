@@ -58,7 +58,7 @@ internal static class WordStyles
         SmallFourth = 24,
         Fifth = 21;
 
-    public static Styles For(WordLook look)
+    public static Styles For(WordLayout look)
     {
         var styles = new Styles(Defaults(), Plain(), Grid());
         styles.Append(Enum.GetValues<WordStyle>().Select(style => StyleOf(style, look)));
@@ -80,7 +80,7 @@ internal static class WordStyles
 
     internal static string Number(int value) => value.ToString(CultureInfo.InvariantCulture);
 
-    private static Style StyleOf(WordStyle style, WordLook look)
+    private static Style StyleOf(WordStyle style, WordLayout look)
     {
         var (centre, left, right) = (JustificationValues.Center, JustificationValues.Left, JustificationValues.Right);
         var running = new Format(FangSong, look.TextSize, JustificationValues.Both) { Line = look.Line };
@@ -145,7 +145,7 @@ internal static class WordStyles
         };
     }
 
-    private static StyleParagraphProperties ParagraphOf(WordStyle style, Format format, WordLook look) =>
+    private static StyleParagraphProperties ParagraphOf(WordStyle style, Format format, WordLayout look) =>
         new()
         {
             KeepNext = format.KeepsNext || format.Level is not null ? new KeepNext() : null,

@@ -28,7 +28,7 @@ internal static class WordTables
 
     /// <summary>Its head repeats on every page. Only a long row breaks across pages.</summary>
     /// <param name="rowHeight">The least, in twips, for rows that are filled in by hand.</param>
-    public static Table List(WordLook look, WordColumn[] columns, IEnumerable<string[]> rows, uint rowHeight = 0)
+    public static Table List(WordLayout look, WordColumn[] columns, IEnumerable<string[]> rows, uint rowHeight = 0)
     {
         var widths = Widths(look, [.. columns.Select(static it => it.Share)]);
         var table = Empty(widths);
@@ -50,7 +50,7 @@ internal static class WordTables
     }
 
     /// <summary>The head of a form: one or two facts in a row, each after its label.</summary>
-    public static Table Facts(WordLook look, IEnumerable<(string Label, string Value)[]> rows)
+    public static Table Facts(WordLayout look, IEnumerable<(string Label, string Value)[]> rows)
     {
         var widths = Widths(look, FactShares);
         var table = Empty(widths);
@@ -72,7 +72,7 @@ internal static class WordTables
         return table;
     }
 
-    public static Table Form(WordLook look, IEnumerable<(string Label, string Value)[]> facts, WordBox[] boxes)
+    public static Table Form(WordLayout look, IEnumerable<(string Label, string Value)[]> facts, WordBox[] boxes)
     {
         var (table, widths) = (Facts(look, facts), Widths(look, FactShares));
         foreach (var row in table.Elements<TableRow>())
@@ -113,7 +113,7 @@ internal static class WordTables
         return lines > UnbrokenLines ? new TableRowProperties(min) : new TableRowProperties(new CantSplit(), min);
     }
 
-    private static int[] Widths(WordLook look, int[] shares) =>
+    private static int[] Widths(WordLayout look, int[] shares) =>
         Array.ConvertAll(shares, share => look.Width * share / shares.Sum());
 
     private static Table Empty(int[] widths) =>

@@ -15,7 +15,7 @@ public sealed class WordWriter : IDisposable
     private readonly WordprocessingDocument _document;
     private readonly MainDocumentPart _main;
     private readonly Body _body = new();
-    private readonly WordLook _look;
+    private readonly WordLayout _look;
     private readonly string _header;
     private readonly List<string> _chapters = [];
     private Paragraph? _contents;
@@ -23,7 +23,7 @@ public sealed class WordWriter : IDisposable
 
     /// <param name="stream">Must be seekable: a package is a ZIP archive.</param>
     /// <param name="header">Stands above every page; may be empty.</param>
-    public WordWriter(Stream stream, WordLook look, string title, string header)
+    public WordWriter(Stream stream, WordLayout look, string title, string header)
     {
         (_look, _header) = (look, header);
         _document = WordprocessingDocument.Create(stream, WordprocessingDocumentType.Document);
@@ -139,7 +139,7 @@ public sealed class WordWriter : IDisposable
         return paragraph;
     }
 
-    private static PageSize Paper() => new() { Width = WordLook.PageWidth, Height = WordLook.PageHeight };
+    private static PageSize Paper() => new() { Width = WordLayout.PageWidth, Height = WordLayout.PageHeight };
 
     private PageMargin Margins() =>
         new()

@@ -38,6 +38,6 @@ public sealed class KeptColumnRoutes : IRoutes
         }
 
         var isLook = acting.Actor.Member != id && view.Values.Count > 0;
-        return showing.Look(view, isLook ? id : null);
+        return showing.WithAccessLog(view, isLook ? id : null);
     }
 }

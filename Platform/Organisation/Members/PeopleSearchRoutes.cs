@@ -35,7 +35,7 @@ public sealed class PeopleSearch(
         var words = PlainText.Clean(request.Words);
         if (words.Length == 0 || PlainText.CodePoints(words) > MemberFinder.MaxWords)
         {
-            return showing.Look(Array.Empty<MemberLine>(), subject: null);
+            return showing.WithAccessLog(Array.Empty<MemberLine>(), subject: null);
         }
 
         var paths = OfficerScope.PathsOf(actor, DataRights.AuthorizeRolls);
@@ -54,7 +54,7 @@ public sealed class PeopleSearch(
         }
 
         var files = paths is [] ? [] : await showing.Of(await finder.InFiles(paths, words, cancellation));
-        showing.LookAt(
+        showing.LogAccessTo(
             paths
                 .Where(path => files.Any(it => it.Path.StartsWith(path, StringComparison.Ordinal)))
                 .Select(static path => NodePaths.Upwards(path)[0])

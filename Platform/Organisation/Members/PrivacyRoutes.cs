@@ -55,7 +55,7 @@ public sealed class PrivacyRoutes : IRoutes
         }
 
         var files = DataRights.AuthorizeRolls(place.Actor, place.Node.Path) is null;
-        showing.LookAt(files ? [id] : []);
+        showing.LogAccessTo(files ? [id] : []);
 
         // People of one branch see each other, whichever 党小组 they are in.
         var isFellow =

@@ -37,7 +37,7 @@ public sealed class WorklistNameRoutes : IRoutes
                 .Where(it => it.Kind == WorkItemKind.Case && !IsShown(it))
                 .Select(static it => it with { Name = new WorkItemName("", null, it.Name!.Detail) }),
         ];
-        showing.LookAt(shown.Select(static it => it.Name!.Person ?? it.Node));
+        showing.LogAccessTo(shown.Select(static it => it.Name!.Person ?? it.Node));
         return Array.ConvertAll(shown, static it => new DeskName(
             it.Kind,
             it.Node,

@@ -31,7 +31,7 @@ public sealed class WithdrawalRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        return showing.Look(new WithdrawableView(decisions), decisions.Length > 0 ? id : null);
+        return showing.WithAccessLog(new WithdrawableView(decisions), decisions.Length > 0 ? id : null);
     }
 }
 

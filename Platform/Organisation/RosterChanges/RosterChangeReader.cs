@@ -20,7 +20,7 @@ public sealed class RosterChangeReader(
     public async Task<Answer<RosterChangeView[]>> Waiting(Actor actor)
     {
         var waiting = await changes.Waiting(actor);
-        return showing.Look(await Unnamed(waiting), waiting is [] ? null : actor.Node);
+        return showing.WithAccessLog(await Unnamed(waiting), waiting is [] ? null : actor.Node);
     }
 
     public async Task<Answer<RosterChangesView>> Changes(
@@ -67,7 +67,7 @@ public sealed class RosterChangeReader(
     public async Task<Answer<ImportPreview>> Preview(Actor actor, string id)
     {
         var (refusal, preview) = await imports.Preview(actor, id);
-        return refusal ?? Answers.Ok(showing.Look(preview!, preview!.Import.Node));
+        return refusal ?? Answers.Ok(showing.WithAccessLog(preview!, preview!.Import.Node));
     }
 
     private static int? Next(int offset, int count) => count == Paging.Default ? offset + count : null;

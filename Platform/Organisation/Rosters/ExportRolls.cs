@@ -44,7 +44,7 @@ public sealed class ExportRolls(
             return Answers.Refused(refusal);
         }
 
-        showing.LookAt([id], $"{form}{(numbers ? " numbers" : "")}");
+        showing.LogAccessTo([id], $"{form}{(numbers ? " numbers" : "")}");
 
         // Spooled: a fault in the middle is then a refusal and never half a table.
         var spool = spools.Create();

@@ -31,7 +31,7 @@ public sealed class NameRule(HubDatabase database) : IFeature
     public async Task<HashSet<Listed>> Withheld(ListReader reader, IEnumerable<Listed> people)
     {
         Listed[] others = [.. people.Where(it => it.Member != reader.Actor.Member).Distinct()];
-        if (others is [] || reader.HasOtherGround || (reader.KeepsList && !await IsInDoubt(reader.Actor)))
+        if (others is [] || reader.HasOtherPurpose || (reader.KeepsList && !await IsInDoubt(reader.Actor)))
         {
             return [];
         }

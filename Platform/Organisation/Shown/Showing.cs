@@ -15,7 +15,7 @@ public interface IReadsPeople
 /// <see cref="ShownPeople"/>, and notes the look before anything is sent: what cannot be recorded is not shown. A handler
 /// takes it as a service where its declaration does not say enough, or where it writes a file.
 /// </summary>
-public sealed class Showing(ShownPeople people, UnconfirmedAccounts accounts, NodeArchive archive, Looks looks)
+public sealed class Showing(ShownPeople people, UnconfirmedAccounts accounts, NodeArchive archive, AccessLog accessLog)
     : IWebFeature
 {
     private readonly AsyncLocal<Call?> _running = new();
@@ -28,13 +28,13 @@ public sealed class Showing(ShownPeople people, UnconfirmedAccounts accounts, No
 
     /// <summary>One look for each subject, in place of one at the route's <c>{id}</c>. With none, no look is noted.</summary>
     /// <param name="detail">Holds no name and no text.</param>
-    public void LookAt(IEnumerable<string> subjects, string? detail = null) =>
+    public void LogAccessTo(IEnumerable<string> subjects, string? detail = null) =>
         (Current.Subjects, Current.Detail) = ([.. subjects.Distinct()], detail);
 
     /// <summary>The answer, as a look at one subject. Null: it names nobody else.</summary>
-    public T Look<T>(T answer, string? subject, string? detail = null)
+    public T WithAccessLog<T>(T answer, string? subject, string? detail = null)
     {
-        LookAt(subject is null ? [] : [subject], detail);
+        LogAccessTo(subject is null ? [] : [subject], detail);
         return answer;
     }
 
@@ -68,11 +68,11 @@ public sealed class Showing(ShownPeople people, UnconfirmedAccounts accounts, No
         }
 
         // Guests and holders of a link are not members. They get names only from routes whose ground is not the member's choice.
-        var isForVisitor = call.HasOtherGround && context.User.SignedIn() is null;
+        var isForVisitor = call.HasOtherPurpose && context.User.SignedIn() is null;
         if (
             !isForVisitor
             && answer is IAnswer { Value: { } value } given
-            && ShownPeople.IsNeeded(value.GetType(), call.HasOtherGround)
+            && ShownPeople.IsNeeded(value.GetType(), call.HasOtherPurpose)
         )
         {
             answer = given.With(await people.To(await ReaderOf(call), value));
@@ -82,8 +82,8 @@ public sealed class Showing(ShownPeople people, UnconfirmedAccounts accounts, No
     }
 
     private async ValueTask<Refusal?> Note(Call call) =>
-        call.Declared is { Look: { } action, Detail: var detail }
-            ? await looks.NoteAsync(
+        call.Declared is { AuditAction: { } action, Detail: var detail }
+            ? await accessLog.NoteAsync(
                 call.Context.User.Member(),
                 action,
                 call.Subjects ?? [call.Id],
@@ -94,7 +94,7 @@ public sealed class Showing(ShownPeople people, UnconfirmedAccounts accounts, No
     private async ValueTask<ListReader> ReaderOf(Call call)
     {
         var reader = call.Reader ??= call.Argument<IReadsPeople>()?.Reader ?? await CallerOf(call);
-        return call.HasOtherGround ? reader with { HasOtherGround = true } : reader;
+        return call.HasOtherPurpose ? reader with { HasOtherPurpose = true } : reader;
     }
 
     private async ValueTask<ListReader> CallerOf(Call call)
@@ -112,7 +112,7 @@ public sealed class Showing(ShownPeople people, UnconfirmedAccounts accounts, No
 
         public ShowsPeople? Declared => declared;
 
-        public bool HasOtherGround => declared?.HasOtherGround == true;
+        public bool HasOtherPurpose => declared?.HasOtherPurpose == true;
 
         public string Id => Context.GetRouteValue("id") as string ?? "";
 

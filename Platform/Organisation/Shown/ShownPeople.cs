@@ -18,16 +18,16 @@ public sealed class ShownPeople(HubDatabase database, NameRule rule, NamesInText
         where T : notnull => Show(reader, answer, inWords: true);
 
     /// <summary>Whether the step can change a value of this type.</summary>
-    public static bool IsNeeded(Type type, bool hasOtherGround) =>
+    public static bool IsNeeded(Type type, bool hasOtherPurpose) =>
         PersonShape.ContentOf(type) is var content and not PersonalContent.None
-        && !(hasOtherGround && content == PersonalContent.Names);
+        && !(hasOtherPurpose && content == PersonalContent.Names);
 
     private async Task<T> Show<T>(ListReader reader, T answer, bool inWords)
         where T : notnull
     {
         var content = PersonShape.ContentOf(answer.GetType());
         var shown = content.HasFlag(PersonalContent.PrivateTexts) ? await WithoutPrivate(reader.Actor, answer) : answer;
-        if (content.HasFlag(PersonalContent.Names) && !reader.HasOtherGround)
+        if (content.HasFlag(PersonalContent.Names) && !reader.HasOtherPurpose)
         {
             shown = await Withhold(reader, shown, inWords);
         }

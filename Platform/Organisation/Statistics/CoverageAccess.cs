@@ -41,6 +41,6 @@ public sealed class CoverageAccess(IOrganisationStore organisation, StatisticsAc
     {
         var (top, refusal) = await Figures(actor, node, cancellation);
         refusal ??= Rights.AuthorizePersonnel(actor, top!.Path);
-        return refusal is not null ? refusal : showing.Look(await read(top!), top!.Id);
+        return refusal is not null ? refusal : showing.WithAccessLog(await read(top!), top!.Id);
     }
 }

@@ -89,7 +89,7 @@ public sealed class StatisticsRoutes : IRoutes
             return RightRefusals.OfficerOnly;
         }
 
-        showing.LookAt([id], $"{wanted} {where}");
+        showing.LogAccessTo([id], $"{wanted} {where}");
 
         var people = await statistics.People(place.Node.Path, wanted, where, after, cancellation);
         return new PeopleView([.. people], people.Count == Paging.Default ? people[^1].Member : null);
@@ -124,12 +124,12 @@ public sealed class StatisticsRoutes : IRoutes
         HttpContext context,
         OperatorAccess access,
         IGrainFactory grains,
-        Looks looks,
+        AccessLog accessLog,
         CancellationToken cancellation
     ) =>
         (
             await access.AuthorizeAsync(context, cancellation)
-            ?? await looks.NoteAsync(context.User.Member(), CountsActions.Recount, "", "")
+            ?? await accessLog.NoteAsync(context.User.Member(), CountsActions.Recount, "", "")
         )
             is { } refusal
             ? refusal

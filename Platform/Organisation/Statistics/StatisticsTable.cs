@@ -11,7 +11,7 @@ public sealed class StatisticsTable(
     StatisticsAccess access,
     StatisticsService statistics,
     IEnumerable<IStatisticsSection> sections,
-    Looks looks,
+    AccessLog accessLog,
     HubCalendar calendar
 ) : IWebFeature
 {
@@ -41,7 +41,7 @@ public sealed class StatisticsTable(
             return Answers.Refused(RightRefusals.OfficerOnly);
         }
 
-        if (await looks.NoteAsync(place.Actor.Member, file.Action, id, file.Ending) is { } refusal)
+        if (await accessLog.NoteAsync(place.Actor.Member, file.Action, id, file.Ending) is { } refusal)
         {
             return Answers.Refused(refusal);
         }

@@ -260,7 +260,7 @@ public sealed class TreeRoutes : IRoutes
             at = end.AddMilliseconds(-1);
         }
 
-        showing.LookAt([id], day);
+        showing.LogAccessTo([id], day);
 
         var members = await past.MembersOn(id, at, after, Page, cancellation);
         return new PastRosterView(day!, [.. members], members.Count == Page ? members[^1].Member : null);
@@ -293,7 +293,7 @@ public sealed class TreeRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        return showing.Look(new PastPlaceView(day!, await past.PlaceOf(id, at, cancellation)), id, day);
+        return showing.WithAccessLog(new PastPlaceView(day!, await past.PlaceOf(id, at, cancellation)), id, day);
     }
 
     // A day stands for its last moment, today for now; a day to come is refused.

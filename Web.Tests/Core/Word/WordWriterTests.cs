@@ -43,7 +43,7 @@ public sealed class WordWriterTests
     private static WordFile Written(Action<WordWriter> write)
     {
         using var stream = new MemoryStream();
-        using (var word = new WordWriter(stream, WordLook.Record, "标题", ""))
+        using (var word = new WordWriter(stream, WordLayout.Record, "标题", ""))
         {
             write(word);
         }

@@ -31,7 +31,7 @@ public sealed partial class ShownDeclarationTests(HubServer hub) : IClassFixture
     {
         var unmarked =
             from route in DeclaredRoute.Of(hub)
-            where route.Shows is { HasOtherGround: false }
+            where route.Shows is { HasOtherPurpose: false }
             from type in route.Answers.SelectMany(PersonShape.Reachable)
             let name = type.GetProperty("MemberName") ?? type.GetProperty("Name")
             where type.GetProperty("Member") is not null && name?.IsDefined(typeof(NameOfAttribute), false) == false
@@ -62,7 +62,7 @@ public sealed partial class ShownDeclarationTests(HubServer hub) : IClassFixture
         Assert.NotEmpty(closed);
         Assert.All(closed, static route =>
             Assert.True(
-                route.Shows?.Sights.Any(static it => it.Ground == Ground.Private),
+                route.Shows?.Visibilities.Any(static it => it.Purpose == Ground.Private),
                 $"{route.Row}: mark its class [OpenToUnconfirmed], or declare the private text that it holds."
             )
         );
@@ -96,7 +96,7 @@ public sealed partial class ShownDeclarationTests(HubServer hub) : IClassFixture
         using var member = await hub.CallAsync(Tenant.Member);
         var declared = DeclaredRoute
             .Of(hub)
-            .SelectMany(static it => it.Shows?.Sights ?? [])
+            .SelectMany(static it => it.Shows?.Visibilities ?? [])
             .Select(static it => $"{it.Shown}");
 
         var listed = (await member.GetAsync("/api/me/sights")).Json.GetProperty("sights").EnumerateArray().ToList();

@@ -130,9 +130,9 @@ internal sealed partial class Sightings(HubServer hub)
 
     // Who handles a request, or takes part in a meeting, is the route's own business: the matrix tests that.
     private static bool Admits(ShowsPeople? declared, Onlooker reader) =>
-        declared is { HasOtherGround: true }
+        declared is { HasOtherPurpose: true }
         && declared
-            .Sights.Where(static it => it.Ground != Ground.Post)
+            .Visibilities.Where(static it => it.Purpose != Ground.Post)
             .SelectMany(static it => it.Readers)
             .Any(it =>
                 it == reader.Is
@@ -142,7 +142,7 @@ internal sealed partial class Sightings(HubServer hub)
 
     private static bool NeedsLook(ShowsPeople? declared, Onlooker reader) =>
         reader.Is is SeenBy.BranchOfficers or SeenBy.OfficersAbove or SeenBy.Finance
-        && declared?.Sights.Any(static it => it.Ground is Ground.Choice or Ground.Dues or Ground.Consent) != false;
+        && declared?.Visibilities.Any(static it => it.Purpose is Ground.Choice or Ground.Dues or Ground.Consent) != false;
 
     private Task<long> LooksAsync(Onlooker reader) =>
         _database.First<long>(

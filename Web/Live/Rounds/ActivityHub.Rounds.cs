@@ -52,7 +52,7 @@ public sealed partial class ActivityHub
     }
 
     public Task<IHubAnswer> LookAtRound(string? gathering, int round, string? typed) =>
-        Move(gathering, me => new LookAtRound(me, round, Shape.Short(typed)));
+        Move(gathering, me => new ViewRound(me, round, Shape.Short(typed)));
 
     public Task<IHubAnswer> GiveOpinion(string? gathering, int round, string? key, string? text, bool named) =>
         Move(gathering, me => new GiveOpinion(me, round, Shape.Short(key), Shape.Short(text), named));

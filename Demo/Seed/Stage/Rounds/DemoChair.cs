@@ -62,7 +62,7 @@ internal sealed class DemoChair(IServiceProvider services, DemoSeats seats, stri
         // A real chair cannot see how far anybody has got. This one looks, so that the visitor never waits for the clock.
         if (
             await seats.ActorsAsync([member]) is not [var visitor]
-            || (await SubmitAsync(id, new LookAtRound(visitor, round.Number))).Hand is not { } hand
+            || (await SubmitAsync(id, new ViewRound(visitor, round.Number))).Hand is not { } hand
         )
         {
             return null;

@@ -31,7 +31,7 @@ internal sealed class DemoPlayer(Actor who, int round, Random random)
         {
             return Key is not null ? new GiveOpinion(who, round, Key, Thought.Text)
                 : Same is { } same ? new JoinOpinion(who, round, same.Id)
-                : new LookAtRound(who, round, Thought.Text);
+                : new ViewRound(who, round, Thought.Text);
         }
 
         // They go on for a late opinion, as a visitor's mostly is.
@@ -49,7 +49,7 @@ internal sealed class DemoPlayer(Actor who, int round, Random random)
         }
 
         _hand = answer.Hand;
-        Thought = move is LookAtRound && Same is not null ? Thought : null;
+        Thought = move is ViewRound && Same is not null ? Thought : null;
     }
 
     private Stance StanceOn(string text) =>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import Unconfirmed from './Unconfirmed.vue'
 import { get } from '@/shared/api/http'
-import type { Ground, SightView } from '@/shared/api/schema'
+import type { Ground, VisibilityView } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -21,7 +21,7 @@ const groupOf = (ground: Ground) => (ground === 'choice' || ground === 'private'
 const groups = computed(() =>
   GROUPS.map((key) => ({ key, rows: data.value?.sights.filter((it) => groupOf(it.ground) === key) ?? [] })),
 )
-const readersOf = (row: SightView) => row.readers.map((it) => t(`sights.readers.${it}`)).join(t('sights.and'))
+const readersOf = (row: VisibilityView) => row.readers.map((it) => t(`sights.readers.${it}`)).join(t('sights.and'))
 </script>
 
 <template>

@@ -3,7 +3,7 @@ import type { FileCorrection } from '@/shared/api/schema'
 
 export type {
   AuditEntry,
-  AuditLook as Look,
+  AccessLogEntry as Look,
   AuditPageView as AuditPage,
   Correction,
   CorrectionField,

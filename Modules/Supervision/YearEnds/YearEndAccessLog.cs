@@ -3,12 +3,12 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <summary>Opens a branch's year for reading, as a look at that year.</summary>
-public sealed class YearEndLooks(YearEndAccess access, Showing showing) : IWebFeature
+public sealed class YearEndAccessLog(YearEndAccess access, Showing showing) : IWebFeature
 {
     public async Task<(Refusal? Refusal, OpenYear? Year)> Open(Actor actor, string node, int? year)
     {
         var (refusal, open) = await access.OpenFiles(actor, node, year);
-        showing.LookAt([node], $"{open?.Year}");
+        showing.LogAccessTo([node], $"{open?.Year}");
         return (refusal, open);
     }
 }

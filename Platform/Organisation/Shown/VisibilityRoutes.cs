@@ -8,9 +8,9 @@ namespace Platform.Organisation;
 /// <param name="Shown">What about the member, such as <c>roster</c> or <c>selfReview</c>.</param>
 /// <param name="Readers">Who sees it even of a member who hides their name.</param>
 /// <param name="IsAudited">An officer's look at a list of it is on record.</param>
-public sealed record SightView(string Shown, Ground Ground, SeenBy[] Readers, bool IsAudited);
+public sealed record VisibilityView(string Shown, Ground Ground, SeenBy[] Readers, bool IsAudited);
 
-public sealed record SightsView(SightView[] Sights);
+public sealed record VisibilitiesView(VisibilityView[] Sights);
 
 /// <param name="IsUnconfirmed">An officer has had the account in hand, so it opens nothing private.</param>
 /// <param name="IsListed">Officers have the confirmation on their desks.</param>
@@ -28,7 +28,7 @@ public sealed record ConfirmationView(bool IsUnconfirmed, bool IsListed)
 /// <summary>谁能看到我的什么, and whether the caller's own account is trusted with private texts.</summary>
 [Tags("Members")]
 [OpenToUnconfirmed]
-public sealed class SightRoutes : IRoutes
+public sealed class VisibilityRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -39,7 +39,7 @@ public sealed class SightRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<SightsView>> Sights(EndpointDataSource routes, PartSwitches switches)
+    private static async Task<Answer<VisibilitiesView>> Sights(EndpointDataSource routes, PartSwitches switches)
     {
         var parts = await switches.Recent(default);
         var declared = routes
@@ -48,14 +48,14 @@ public sealed class SightRoutes : IRoutes
             )
             .Select(static it => it.Metadata.GetMetadata<ShowsPeople>())
             .OfType<ShowsPeople>()
-            .SelectMany(static route => route.Sights, static (route, sight) => (Sight: sight, route.Look))
+            .SelectMany(static route => route.Visibilities, static (route, sight) => (Sight: sight, route.AuditAction))
             .ToLookup(static it => it.Sight, static it => it.Look);
-        return new SightsView([
-            .. Sight
+        return new VisibilitiesView([
+            .. Visibility
                 .All.Where(declared.Contains)
-                .Select(it => new SightView(
+                .Select(it => new VisibilityView(
                     JsonNamingPolicy.CamelCase.ConvertName($"{it.Shown}"),
-                    it.Ground,
+                    it.Purpose,
                     it.Readers,
                     IsAudited(it, declared[it])
                 )),
@@ -63,10 +63,10 @@ public sealed class SightRoutes : IRoutes
     }
 
     // What stands in the open is read without a trace, even if some route also shows it beside an audited list.
-    private static bool IsAudited(Sight sight, IEnumerable<string?> looks) =>
+    private static bool IsAudited(Visibility sight, IEnumerable<string?> looks) =>
         sight
-            is { Ground: Ground.Choice or Ground.Consent or Ground.Dues }
-                or { Ground: Ground.Private, Readers: [SeenBy.BranchOfficers] }
+            is { Purpose: Ground.Choice or Ground.Consent or Ground.Dues }
+                or { Purpose: Ground.Private, Readers: [SeenBy.BranchOfficers] }
         && looks.Any(static it => it is not null);
 
     private static async Task<Answer<ConfirmationView>> Confirmation(

@@ -5,7 +5,7 @@ namespace Platform.Http;
 /// <summary>
 /// Puts a look at named people on record. Routes declare theirs (<see cref="ShowsPeople"/>); this is for work that is no route's answer.
 /// </summary>
-public sealed class Looks(IJournal journal, TimeProvider clock) : IWebFeature
+public sealed class AccessLog(IJournal journal, TimeProvider clock) : IWebFeature
 {
     /// <summary>Null: on record. <paramref name="detail"/> holds no name and no text.</summary>
     public Task<Refusal?> NoteAsync(string actor, string action, string subject, string detail) =>
