@@ -94,7 +94,7 @@ public static class Targets
             () => $"b-{++nodes}",
             () => $"m-{++members}"
         );
-        var verdict = RosterCheck.Run(file, RosterBook.Empty, options);
+        var verdict = RosterCheck.Run(file, StoredRoster.Empty, options);
         if (verdict.Plan is not null && verdict.Problems.Count > 0)
         {
             throw new InvalidOperationException("A roster with problems has a plan.");

@@ -51,7 +51,7 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
             );
         if (secretary is not null && await organisation.Actor(secretary, default) is { } actor)
         {
-            await services.GetRequiredService<DutyBooks>().Settle();
+            await services.GetRequiredService<DutyUpdater>().Settle();
             await services
                 .GetRequiredService<AssessmentService>()
                 .Confirm(

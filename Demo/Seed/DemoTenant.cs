@@ -32,8 +32,8 @@ internal static class DemoTenant
         CancellationToken cancellation
     )
     {
-        var book = await new RosterBookReader(database, clock).ReadAsync(cancellation);
-        if (book.Numbers.Count > 0 || book.Nodes.Count > 0)
+        var stored = await new StoredRosterReader(database, clock).ReadAsync(cancellation);
+        if (stored.Numbers.Count > 0 || stored.Nodes.Count > 0)
         {
             var kept = await RecogniseAsync(database, folder);
             if (kept.Count == 0)
@@ -187,7 +187,7 @@ internal static class DemoTenant
     /// <summary>The checked plan: the same members, numbers and posts each time; only the ids differ.</summary>
     public static RosterPlan Plan()
     {
-        var verdict = RosterCheck.Run(DemoRoster.Make(), RosterBook.Empty, RosterOptions.Now(Region));
+        var verdict = RosterCheck.Run(DemoRoster.Make(), StoredRoster.Empty, RosterOptions.Now(Region));
         return verdict.Plan ?? throw new InvalidOperationException($"The demo roster is wrong: {verdict.Problems[0]}");
     }
 

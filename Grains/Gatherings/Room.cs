@@ -12,7 +12,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
     {
         (Charter, Terms, Options) = (row.Charter, row.Terms, options);
         IsEnteredLate = row.IsEnteredLate;
-        Attendance = new AttendanceBook(inLifeGroup: OutsideTree.KindOf(Charter.Node) == NodeKind.LifeGroup);
+        Attendance = new AttendanceState(inLifeGroup: OutsideTree.KindOf(Charter.Node) == NodeKind.LifeGroup);
         Array.ForEach(Proceedings.Observers, Attendance.SitIn);
         var beforeAll = RoomState.Before(Terms with { State = GatheringState.Planned, SlowSeconds = 0 });
         Log = new EntryLog(Id, row.Epoch, row.Fence, beforeAll);
@@ -51,8 +51,8 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public GatheringTerms Terms { get; private set; }
     public RoomOptions Options { get; }
     public EntryLog Log { get; }
-    public AttendanceBook Attendance { get; }
-    public VoteBook Votes => field ??= new VoteBook(Attendance);
+    public AttendanceState Attendance { get; }
+    public VotesState Votes => field ??= new VotesState(Attendance);
 
     public Conversation Conversation { get; }
     public Steering Steering { get; }
@@ -192,7 +192,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     Entry IConversationHost.Complete(Entry message, Actor author)
     {
-        var names = NameBook.IsIn(message.Text) ? RollCall.Names : null;
+        var names = MentionIndex.IsIn(message.Text) ? RollCall.Names : null;
         var called = Conversation.Named(message, names, message.Meant ?? [], RollCall.TakesPart);
         return message with
         {

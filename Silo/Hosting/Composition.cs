@@ -80,7 +80,7 @@ internal static class Composition
         }
 
         NodeJob.Add(builder.Services, NodeJobs.Metrics, static (services, stopping) =>
-            services.GetRequiredService<JobBoard>().Read(stopping)
+            services.GetRequiredService<JobMonitor>().Read(stopping)
         );
     }
 

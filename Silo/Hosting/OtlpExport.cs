@@ -46,7 +46,7 @@ internal static class OtlpExport
                 )
                 .WithMetrics(static metrics =>
                     metrics
-                        .AddMeter([MetricBoard.OwnPrefix + "*", Orleans, .. MetricBoard.Others])
+                        .AddMeter([MetricCollector.OwnPrefix + "*", Orleans, .. MetricCollector.Others])
                         .AddView(static instrument =>
                             Unobserved.Betrays(instrument.Name) ? MetricStreamConfiguration.Drop : null
                         )

@@ -47,8 +47,8 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         CancellationToken cancellation
     )
     {
-        var book = await new RosterBookReader(database, ProcessClock.Current).ReadAsync(cancellation);
-        var verdict = Check(file, book);
+        var stored = await new StoredRosterReader(database, ProcessClock.Current).ReadAsync(cancellation);
+        var verdict = Check(file, stored);
         new PreviewText(verdict.Preview, request.Chinese).Reading().ToList().ForEach(error.WriteLine);
         if (verdict.Preview.Notes.Any(static it => it.Kind == "former"))
         {
@@ -138,9 +138,9 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         return ExitCode.LinesHeldBack;
     }
 
-    private RosterVerdict Check(TableFile file, RosterBook book)
+    private RosterVerdict Check(TableFile file, StoredRoster stored)
     {
-        var options = RosterOptions.Now(request.Region) with { Choices = request.Choices with { Under = Under(book) } };
+        var options = RosterOptions.Now(request.Region) with { Choices = request.Choices with { Under = Under(stored) } };
         if (
             request.Choices.Sheets.FirstOrDefault(it => !file.Tables.Any(table => table.Sheet == it.Sheet)) is
             { } unknown
@@ -150,7 +150,7 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         }
 
         using var progress = ImportProgress.Start(error);
-        return RosterCheck.Run(file, book, options, share => progress.Report("check", share));
+        return RosterCheck.Run(file, stored, options, share => progress.Report("check", share));
     }
 
     private string? UnknownKept(TablePreview preview)
@@ -167,10 +167,10 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
             );
     }
 
-    private string? Under(RosterBook book) =>
+    private string? Under(StoredRoster stored) =>
         request.Into is not { } name
             ? null
-            : book.Find(name) switch
+            : stored.Find(name) switch
             {
                 [var only] => only.Id,
                 [] => throw new CommandException(

@@ -64,7 +64,7 @@ public sealed class SecretarysMonthTests(SmallHub hub) : IClassFixture<SmallHub>
                 await Get<IOrganisationStore>().Actors([_secretary.Id, .. others.Select(static it => it.Id)], default)
             ).Values
         );
-        await Get<DutyBooks>().Settle(_secretary.Node);
+        await Get<DutyUpdater>().Settle(_secretary.Node);
         (var refusal, _form) = await Get<FormService>()
             .Issue(
                 await hub.ActorAsync(Tenant.OfficerAbove),

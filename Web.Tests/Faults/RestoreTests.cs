@@ -129,7 +129,7 @@ public sealed class RestoreTests(HubServer hub) : IClassFixture<HubServer>
 
         await Get<Sms>().Send("id", "13800000000", SmsText.Code("123456"));
         await copy.Services.RunJobsAsync(Get<Webhooks>(), Get<PlatformSync>(), Get<AuditExport>());
-        Assert.Equal(3, (await Get<JobBoard>().Read()).Count(static it => it.State == JobState.Held));
+        Assert.Equal(3, (await Get<JobMonitor>().Read()).Count(static it => it.State == JobState.Held));
         await Get<Merchants>()
             .Call("books", PayChannel.Wallet, Purpose.Refund, static it => it.Refund("order", "refund", 1, 1));
         var filing = new Filing("filing", FilingTo.Centre, Tenant.Root, "{}", null, 0, null);

@@ -82,10 +82,10 @@ public sealed class DemoTests : IDisposable
             UnixFileMode.UserRead | UnixFileMode.UserWrite,
             File.GetUnixFileMode(_folder["demo-sign-ins.txt"])
         );
-        var book = await new RosterBookReader(database, TestDate.Clock).ReadAsync();
+        var stored = await new StoredRosterReader(database, TestDate.Clock).ReadAsync();
         // One has left since.
-        Assert.Equal(DemoTenant.Plan().Members.Count + 1, book.Numbers.Count);
-        Assert.Subset(book.Numbers.ToHashSet(), made.Select(signIn => signIn.Number).ToHashSet());
+        Assert.Equal(DemoTenant.Plan().Members.Count + 1, stored.Numbers.Count);
+        Assert.Subset(stored.Numbers.ToHashSet(), made.Select(signIn => signIn.Number).ToHashSet());
 
         // People have come and changed their branch in each of the last twelve months, and most were there before.
         var months = await database.Query<(long Month, long Came)>(

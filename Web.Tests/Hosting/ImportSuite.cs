@@ -44,11 +44,11 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
             ExitCode.Done,
             await ImportAsync(CodePagesEncodingProvider.Instance.GetEncoding(54936)!.GetBytes(Roster), codes: codes)
         );
-        var book = await BookAsync();
-        Assert.Equal((2, 2, 1), (book.Numbers.Count, book.Nodes.Count, book.Secretaries.Count));
+        var stored = await BookAsync();
+        Assert.Equal((2, 2, 1), (stored.Numbers.Count, stored.Nodes.Count, stored.Secretaries.Count));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(codes));
         var lines = (await File.ReadAllLinesAsync(codes))[1..].Select(line => line.Split(',')).ToList();
-        Assert.Equal(book.Numbers.Order(), lines.Select(line => line[0].Trim('"', '\t')).Order());
+        Assert.Equal(stored.Numbers.Order(), lines.Select(line => line[0].Trim('"', '\t')).Order());
         Assert.All(lines, line => Assert.True(InitialCode.Verify(InitialCode.Hash(line[2]), line[2])));
         Assert.Contains("2 members", _output.ToString(), StringComparison.Ordinal);
     }
@@ -98,19 +98,19 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
             "党员名册\n姓名,性别,支部,联系方式,类别,职务,部门\n王小明,男,第一党支部,13800000009,,书记,\n李小红,女,第二党支部,13800000002,正式党员,书记,财务部\n";
         Assert.Equal(ExitCode.Done, await ImportAsync(Utf8(corrected)));
 
-        var book = await BookAsync();
+        var stored = await BookAsync();
         Assert.Equal(
             [
                 ("李小红", "13800000002", "Full", "第二党支部", "财务部", 1),
                 ("王小明", "13800000009", "Full", "第一党支部", null, 1),
             ],
-            book.People.OrderBy(static it => it.Phone)
+            stored.People.OrderBy(static it => it.Phone)
                 .Select(it =>
                     (
                         it.Actor.Name,
                         it.Phone!,
                         $"{it.Actor.Category}",
-                        book.Nodes.Single(node => node.Id == it.Actor.Node).Name,
+                        stored.Nodes.Single(node => node.Id == it.Actor.Node).Name,
                         it.Department,
                         it.Actor.Offices.Length
                     )
@@ -135,8 +135,8 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
         Assert.Contains("on the roster already and stay as they are: 2", _error.ToString(), StringComparison.Ordinal);
         var more = "组织路径,姓名,类别,入党日期\n示例党委/第一党支部,周八,正式党员,2016-07-09\n";
         Assert.Equal(ExitCode.Done, await ImportAsync(Utf8(more), codes: _folder["more.csv"]));
-        var book = await BookAsync();
-        Assert.Equal((3, 2), (book.Numbers.Count, book.Nodes.Count));
+        var stored = await BookAsync();
+        Assert.Equal((3, 2), (stored.Numbers.Count, stored.Nodes.Count));
     }
 
     [Fact]
@@ -191,10 +191,10 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
         ).RunAsync(CancellationToken.None);
     }
 
-    private async Task<RosterBook> BookAsync()
+    private async Task<StoredRoster> BookAsync()
     {
         await using var database = await HubDatabase.OpenAsync(DataOptions.Storage(_folder["data"], Connection));
-        return await new RosterBookReader(database, TestDate.Clock).ReadAsync();
+        return await new StoredRosterReader(database, TestDate.Clock).ReadAsync();
     }
 
     private static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text);

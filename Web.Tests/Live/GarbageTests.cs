@@ -17,12 +17,12 @@ public sealed class GarbageTests : IDisposable
         Many = 2_010,
         Rounds = 10;
     private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
-    private readonly MetricBoard _board;
+    private readonly MetricCollector _board;
     private readonly LiveMeter _meter;
 
     public GarbageTests()
     {
-        _board = new MetricBoard(_services.GetRequiredService<IMeterFactory>());
+        _board = new MetricCollector(_services.GetRequiredService<IMeterFactory>());
         _meter = new LiveMeter(_services.GetRequiredService<IMeterFactory>());
     }
 

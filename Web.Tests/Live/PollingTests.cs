@@ -40,7 +40,7 @@ public sealed class PollingTests(HubServer hub) : IClassFixture<HubServer>
         await phone.PostAsync("c-1", "一");
         await phone.FollowToAsync((await chair.PostAsync("c-2", "二")).GetProperty("seq").GetInt64());
 
-        Assert.Equal(1, second.Services.GetRequiredService<MetricBoard>().Total(LiveMeter.PollingName));
+        Assert.Equal(1, second.Services.GetRequiredService<MetricCollector>().Total(LiveMeter.PollingName));
         var counts = (await member.GetAsync($"/api/gatherings/{gathering}")).Json.GetProperty("counts");
         Assert.Equal(2, counts.GetProperty("present").GetInt32());
 

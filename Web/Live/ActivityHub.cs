@@ -18,7 +18,7 @@ public sealed partial class ActivityHub(
     WaitingLine line,
     Pace pace,
     Departures departures,
-    LiveBoard board,
+    RunningGatheringsCache running,
     BranchWatches branches,
     ILiveGrains grains,
     AttachmentValidator pictures,
@@ -41,7 +41,7 @@ public sealed partial class ActivityHub(
         var me = Me();
         var actor = await actors.Of(me);
         var missed = request?.PointsSeq is { } seq and >= 0 ? await grains.Member(me.Member).Replay(seq) : [];
-        return new Welcome(actor, time.GetUtcNow(), missed, await board.For(actor))
+        return new Welcome(actor, time.GetUtcNow(), missed, await running.For(actor))
         {
             Calm = connections.IsCalm,
             HasPulse = options.IsInCluster,

@@ -60,7 +60,7 @@ public static class LiveServices
         services.AddSingleton<IRecentActors>(static provider => provider.GetRequiredService<ActorReader>());
         services.AddSingleton<Departures>();
         services.AddSingleton<ISignOutListener>(static p => p.GetRequiredService<Departures>());
-        services.AddSingleton<LiveBoard>();
+        services.AddSingleton<RunningGatheringsCache>();
         services.AddSingleton<HubConnections>();
         services.AddSingleton<HubLifetimeManager<ActivityHub>>(static p => p.GetRequiredService<HubConnections>());
         services.AddSingleton<Visits>();
@@ -68,7 +68,7 @@ public static class LiveServices
         services.AddSingleton<BranchWatches>();
         services.AddSingleton<SessionWatch>();
         services.AddSingleton<RightsWatch>();
-        services.AddSingleton<MetricBoard>();
+        services.AddSingleton<MetricCollector>();
         services.AddSingleton<WebNodeFigures>();
         services.AddSingleton<GatewayListener>();
         services.AddSingleton<HubGuard>();

@@ -23,6 +23,6 @@ public abstract partial class CaseSuite
                 $"select id from case_file where id in ({bad}, {good}) and wakes_at <= {Now}"
             )
         );
-        Assert.Equal(JobState.Failing, (await Get<JobBoard>().Read()).Single(it => it.Id == _clock.Info.Id).State);
+        Assert.Equal(JobState.Failing, (await Get<JobMonitor>().Read()).Single(it => it.Id == _clock.Info.Id).State);
     }
 }

@@ -22,7 +22,7 @@ public sealed class PartMarkTests
         Assert.Equal(
             [
                 // It also works out who was not seen.
-                "DutyBooks",
+                "DutyUpdater",
                 "IdentityChecks",
                 // What was earned or read before the switch is still booked, and the month counts meetings too.
                 "LessonPoints",

@@ -8,7 +8,7 @@ internal static class HandwrittenTables
 {
     public static readonly DateOnly Today = new(2026, 12, 1);
 
-    public static readonly RosterBook Book = RosterBook.Empty with
+    public static readonly StoredRoster Book = StoredRoster.Empty with
     {
         Nodes =
         [
@@ -42,14 +42,14 @@ internal static class HandwrittenTables
     public static RosterVerdict Check(
         string text,
         TableChoices? choices = null,
-        RosterBook? book = null,
+        StoredRoster? stored = null,
         Actor? actor = null
-    ) => Check(TableFile.Of(text), choices ?? Branch, book, actor);
+    ) => Check(TableFile.Of(text), choices ?? Branch, stored, actor);
 
     public static RosterVerdict Check(
         TableFile file,
         TableChoices? choices = null,
-        RosterBook? book = null,
+        StoredRoster? stored = null,
         Actor? actor = null
     )
     {
@@ -59,7 +59,7 @@ internal static class HandwrittenTables
             Choices = choices ?? TableChoices.None,
             Actor = actor,
         };
-        return RosterCheck.Run(file, book ?? Book, options);
+        return RosterCheck.Run(file, stored ?? Book, options);
     }
 
     public static RosterPlan Good(this RosterVerdict verdict)

@@ -44,9 +44,9 @@ public sealed class RosterAgainTests
     [InlineData("姓名,手机,登记号码\n申燕,13900010003,NUMBER")]
     public void A_whole_name_is_corrected_where_more_than_a_phone_agrees(string text)
     {
-        var book = HandwrittenTables.Book with { People = [Shen with { StaffNumber = "C02" }] };
+        var stored = HandwrittenTables.Book with { People = [Shen with { StaffNumber = "C02" }] };
         var plan = HandwrittenTables
-            .Check(text.Replace("NUMBER", Shen.Number, StringComparison.Ordinal), book: book)
+            .Check(text.Replace("NUMBER", Shen.Number, StringComparison.Ordinal), stored: stored)
             .Good();
         Assert.Equal((0, 1), (plan.Members.Count, plan.Updates.Count));
     }
@@ -100,7 +100,7 @@ public sealed class RosterAgainTests
         var shen = Shen with { StaffNumber = "C02", Joined = new DateOnly(2016, 3, 1) };
 
         var plan = HandwrittenTables
-            .Check($"姓名,入党时间,工号\n{line}", book: HandwrittenTables.Book with { People = [shen] })
+            .Check($"姓名,入党时间,工号\n{line}", stored: HandwrittenTables.Book with { People = [shen] })
             .Good();
 
         Assert.Equal((0, 1), (plan.Members.Count, plan.Updates.Count));

@@ -57,9 +57,9 @@ public sealed class RosterDefaultTests
     public void An_old_ledger_takes_no_membership_from_somebody_on_the_roster()
     {
         var member = new Actor("m-1", "甲一", Category.Full, Relation.Registered, "b-q", "/b-r/b-h/b-q/", []);
-        var book = Book with { People = [new RosterPerson(member, "1") { EnteredOn = Today }] };
+        var stored = Book with { People = [new RosterPerson(member, "1") { EnteredOn = Today }] };
 
-        var plan = Check("姓名,确定积极分子时间\n甲一,2020.03", book: book).Good();
+        var plan = Check("姓名,确定积极分子时间\n甲一,2020.03", stored: stored).Good();
 
         Assert.Equal((0, 0), (plan.Members.Count, plan.Updates.Count));
     }
@@ -75,7 +75,7 @@ public sealed class RosterDefaultTests
 
         var plan = Check(
                 "姓名,工号,手机,部门\n甲一,A1,13900010002,财务",
-                book: Book with
+                stored: Book with
                 {
                     People = [person],
                 },

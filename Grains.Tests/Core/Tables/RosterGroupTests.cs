@@ -14,7 +14,7 @@ public sealed class RosterGroupTests
         new Office(Role.Secretary, "b-q", BranchPath)
     );
 
-    private static readonly RosterBook Settled = Book with
+    private static readonly StoredRoster Settled = Book with
     {
         Nodes = [.. Book.Nodes, new("b-g", "b-q", NodeKind.Group, "第一党小组", $"{BranchPath}b-g/")],
         People =

@@ -207,14 +207,14 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
         }
 
         // What a new activation would make of the facts is what the old one knew.
-        var book = new AttendanceBook();
-        book.Load(gathering.Stored.Roster!);
-        gathering.Stored.Marks.ForEach(book.Apply);
-        gathering.Stored.Excuses.ForEach(book.Apply);
+        var state = new AttendanceState();
+        state.Load(gathering.Stored.Roster!);
+        gathering.Stored.Marks.ForEach(state.Apply);
+        gathering.Stored.Excuses.ForEach(state.Apply);
         var live = await gathering.Counts();
         Assert.Equal(
             (live.Present, live.Excused, live.Inside),
-            (book.Counts.Present, book.Counts.Excused, book.Counts.Inside)
+            (state.Counts.Present, state.Counts.Excused, state.Counts.Inside)
         );
     }
 

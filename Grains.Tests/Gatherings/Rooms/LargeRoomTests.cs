@@ -75,14 +75,14 @@ public sealed class LargeRoomTests
     private static RosterLine Line(string member) =>
         new(member, "王芳", "", Category.Full, Relation.Registered, Expected: true, Eligible: true);
 
-    private static (AttendanceBook, VoteBook) Meeting(int members)
+    private static (AttendanceState, VotesState) Meeting(int members)
     {
         var (attendance, ids) = (
-            new AttendanceBook(),
+            new AttendanceState(),
             Enumerable.Range(0, members).Select(static nth => $"m-{nth}").ToHashSet()
         );
         attendance.Load([.. ids.Select(Line)]);
-        var votes = new VoteBook(attendance);
+        var votes = new VotesState(attendance);
         votes.Add(
             new BallotBox(
                 new VoteRecord(

@@ -146,7 +146,7 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
                 )),
         ];
 
-        var carried = Array.ConvertAll(QuestionBook.ForSnapshot(all), static it => it.Entry.Seq);
+        var carried = Array.ConvertAll(QuestionsState.ForSnapshot(all), static it => it.Entry.Seq);
 
         Assert.Equal(RoomLimits.SnapshotQuestions, carried.Length);
         Assert.Equal((false, true, true), (carried.Contains(1), carried.Contains(700), carried.Contains(5_000)));

@@ -107,8 +107,8 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
         var outside = await OutsideAsync("v-");
         Assert.Null(await new TreeQueries(fixture.Database).One(outside.Id));
         Assert.NotNull(await new TreeQueries(fixture.Database).One(tree.Id));
-        var book = await new RosterBookReader(fixture.Database, TestDate.Clock).ReadAsync();
-        Assert.DoesNotContain(book.Nodes, node => node.Id == outside.Id);
+        var stored = await new StoredRosterReader(fixture.Database, TestDate.Clock).ReadAsync();
+        Assert.DoesNotContain(stored.Nodes, node => node.Id == outside.Id);
     }
 
     private async Task<Dictionary<string, RosterLine>> FreezeAsync(GatheringCharter charter)

@@ -89,8 +89,8 @@ public abstract class RosterSuite(DatabaseFixture fixture, ITestOutputHelper out
             )
         );
         Assert.Equal(command, await new CommandStore(fixture.Database).Find("m-officer", command.Id, Scene.None));
-        var book = await new RosterBookReader(fixture.Database, TestDate.Clock).ReadAsync();
-        Assert.Equal(("110108", sector.Id), book.Lines[branch.Id]);
+        var stored = await new StoredRosterReader(fixture.Database, TestDate.Clock).ReadAsync();
+        Assert.Equal(("110108", sector.Id), stored.Lines[branch.Id]);
         await Assert.ThrowsAsync<RosterConflictException>(() =>
             new RosterWriter(fixture.Database, TestDate.Clock).ImportAsync(
                 new RosterPlan([], [Scene.Person(branch.Id)], []),
@@ -224,15 +224,15 @@ public abstract class RosterSuite(DatabaseFixture fixture, ITestOutputHelper out
         var member = await _scene.MemberAsync(branch, "陈静");
         await _scene.OfficeAsync(member, branch, Role.Secretary);
 
-        var book = await new RosterBookReader(fixture.Database, TestDate.Clock).ReadAsync();
+        var stored = await new StoredRosterReader(fixture.Database, TestDate.Clock).ReadAsync();
 
-        Assert.Contains(new NodeRow(branch.Id, null, NodeKind.Branch, "书记支部", branch.Path), book.Nodes);
-        Assert.Contains(member.Number, book.Numbers);
+        Assert.Contains(new NodeRow(branch.Id, null, NodeKind.Branch, "书记支部", branch.Path), stored.Nodes);
+        Assert.Contains(member.Number, stored.Numbers);
         Assert.Contains(
-            RosterBook.PersonKey("陈静", member.Phone!),
-            book.People.Select(static it => RosterBook.PersonKey(it.Actor.Name, it.Phone ?? ""))
+            StoredRoster.PersonKey("陈静", member.Phone!),
+            stored.People.Select(static it => StoredRoster.PersonKey(it.Actor.Name, it.Phone ?? ""))
         );
-        Assert.Contains(branch.Id, book.Secretaries);
+        Assert.Contains(branch.Id, stored.Secretaries);
     }
 
     private static RosterNode Node(RosterNode? parent, string name)

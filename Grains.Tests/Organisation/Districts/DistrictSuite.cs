@@ -64,7 +64,7 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
 
         await GatherAsync(_branches[1]);
         Assert.Null(await _it.Get<CommandRunner>().Run(new Changes().TouchDuties(_branches[1].Id)));
-        await _it.Get<DutyBooks>().Settle();
+        await _it.Get<DutyUpdater>().Settle();
         await RoundAsync();
         Assert.Equal((2, 2), ((await AttendanceAsync()).Parts.Length, (await AttendanceAsync()).Total.Denominator));
 
@@ -75,7 +75,7 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
                     .Move(_it.Secretary, _branches[0].Parent!, new MoveNode(District.Request(), _it.Root.Id))
             ).Refusal
         );
-        await _it.Get<DutyBooks>().Settle();
+        await _it.Get<DutyUpdater>().Settle();
         await RoundAsync();
         Assert.Equal((3, 2), ((await AttendanceAsync()).Parts.Length, (await AttendanceAsync()).Total.Denominator));
         var kept = await PagesAsync();
@@ -129,7 +129,7 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
                 )
         );
         _it.Begin(Cycle.Quarter);
-        await _it.Get<DutyBooks>().Settle();
+        await _it.Get<DutyUpdater>().Settle();
     }
 
     private async Task CutAsync(int wideFrom = 6)

@@ -11,7 +11,7 @@ internal sealed partial class BranchWalk
 
     public async Task<List<string>> Faults()
     {
-        await Dues.Get<DutyBooks>().Settle(_branches[0].Id);
+        await Dues.Get<DutyUpdater>().Settle(_branches[0].Id);
         return [.. await LedgerCheck.FaultsAsync(hub.Database), .. await FaultsOfToday(), .. await FaultsOfThePast()];
     }
 

@@ -143,12 +143,12 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
     /// <summary>Reads a roster as the committee's secretary. The trees of other tests are left out.</summary>
     public async Task<RosterVerdict> CheckAsync(string roster, string? under = null)
     {
-        var book = await Dues.Get<RosterBookReader>().ReadAsync();
+        var stored = await Dues.Get<StoredRosterReader>().ReadAsync();
         return RosterCheck.Run(
             roster,
-            book with
+            stored with
             {
-                Nodes = [.. book.Nodes.Where(it => TreeRules.IsWithin(it.Path, Dues.Root.Node.Path))],
+                Nodes = [.. stored.Nodes.Where(it => TreeRules.IsWithin(it.Path, Dues.Root.Node.Path))],
             },
             RosterOptions.Now(330_108) with
             {

@@ -9,13 +9,13 @@ internal static class RosterBench
     public const string Place = "示例集团党委/总部党委/研发党支部";
     public static readonly DateOnly Today = new(2026, 7, 1);
 
-    public static RosterVerdict Check(string text, RosterBook? book = null)
+    public static RosterVerdict Check(string text, StoredRoster? stored = null)
     {
         int node = 0,
             member = 0;
         return RosterCheck.Run(
             text,
-            book ?? RosterBook.Empty,
+            stored ?? StoredRoster.Empty,
             new RosterOptions(110108, Today, () => $"b-{++node}", () => $"m-{++member}")
         );
     }
@@ -32,9 +32,9 @@ internal static class RosterBench
         string post = ""
     ) => $"{path},{name},{category},{phone},{joined},{number},{relation},{post}\n";
 
-    public static RosterPlan Plan(string text, RosterBook? book = null)
+    public static RosterPlan Plan(string text, StoredRoster? stored = null)
     {
-        var verdict = Check(text, book);
+        var verdict = Check(text, stored);
         Assert.Empty(verdict.Problems);
         return verdict.Plan!;
     }

@@ -9,7 +9,7 @@ public class RosterEnterpriseTests
 {
     private const string Sheet = "组织路径,企业名称,行业,所在地区,职工人数,覆盖方式,申报党员\n";
 
-    private static readonly RosterBook Book = RosterBook.Empty with
+    private static readonly StoredRoster Book = StoredRoster.Empty with
     {
         Tree = 7,
         Nodes =

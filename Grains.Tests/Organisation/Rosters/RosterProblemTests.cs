@@ -55,7 +55,7 @@ public class RosterProblemTests
     [MemberData(nameof(Kinds))]
     public void Every_kind_of_problem_is_found_with_its_line(string kind, string rows)
     {
-        var book = RosterBook.Empty with
+        var stored = StoredRoster.Empty with
         {
             Numbers = new HashSet<string> { RegistrationNumber.Mint(110108, 2016, 7, 1) },
             People = [Namesake("13900000000"), Namesake("13900000001")],
@@ -65,7 +65,7 @@ public class RosterProblemTests
                 new("b-old", "b-r", NodeKind.Branch, "老党支部", "/b-r/b-old/"),
             ],
         };
-        var verdict = Check(Headings + Row() + rows, book);
+        var verdict = Check(Headings + Row() + rows, stored);
         var problem = Assert.Single(verdict.Problems);
         Assert.Equal((kind, 2 + rows.AsSpan().TrimEnd('\n').Count('\n') + 1), (problem.Kind, problem.Line));
         Assert.Null(verdict.Plan);

@@ -159,7 +159,7 @@ public class RosterReadingTests
         var issued = new HashSet<string> { RegistrationNumber.Mint(110108, 2016, 7, 9) };
         var plan = Plan(
             Headings + Row() + Row(name: "李四", phone: "", number: given),
-            RosterBook.Empty with
+            StoredRoster.Empty with
             {
                 Numbers = issued,
             }
@@ -173,7 +173,7 @@ public class RosterReadingTests
     [Fact]
     public void Known_nodes_are_found_and_only_new_ones_are_added()
     {
-        var book = RosterBook.Empty with
+        var stored = StoredRoster.Empty with
         {
             Nodes =
             [
@@ -181,7 +181,7 @@ public class RosterReadingTests
                 new("b-h", "b-r", NodeKind.Committee, "总部党委", "/b-r/b-h/"),
             ],
         };
-        var node = Assert.Single(Plan(Headings + Row(), book).Nodes);
+        var node = Assert.Single(Plan(Headings + Row(), stored).Nodes);
         Assert.Equal(("b-h", "/b-r/b-h/b-1/"), (node.Parent, node.Path));
     }
 }

@@ -71,7 +71,7 @@ public sealed class RosterRightsTests
             '/',
             Tree.Where(one => node.Path.StartsWith(one.Path, StringComparison.Ordinal)).Select(static one => one.Name)
         );
-        var book = RosterBook.Empty with
+        var stored = StoredRoster.Empty with
         {
             Nodes = Tree,
             Granting = new HashSet<string> { granting },
@@ -85,7 +85,7 @@ public sealed class RosterRightsTests
             .. RosterCheck
                 .Run(
                     $"组织路径,姓名,类别,入党日期,组织关系,职务\n{path},王芳,正式党员,2016-07-01,{relation},{post}\n",
-                    book,
+                    stored,
                     options
                 )
                 .Problems.Select(static problem => problem.Kind)

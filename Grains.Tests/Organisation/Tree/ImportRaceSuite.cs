@@ -189,21 +189,21 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
         Plan("组织路径,姓名,类别,入党日期,职务\n" + rows, await BookAsync());
 
     // The tests of the class share a database; each has a tree of its own, as a hub has.
-    private async Task<RosterBook> BookAsync()
+    private async Task<StoredRoster> BookAsync()
     {
-        var book = await hub.Services.GetRequiredService<RosterBookReader>().ReadAsync();
-        return book with
+        var stored = await hub.Services.GetRequiredService<StoredRosterReader>().ReadAsync();
+        return stored with
         {
-            Nodes = [.. book.Nodes.Where(node => node.Path.StartsWith(_tree.Root.Path, StringComparison.Ordinal))],
+            Nodes = [.. stored.Nodes.Where(node => node.Path.StartsWith(_tree.Root.Path, StringComparison.Ordinal))],
         };
     }
 
-    private RosterPlan Plan(string text, RosterBook book)
+    private RosterPlan Plan(string text, StoredRoster stored)
     {
         string Id(string prefix) => $"{Scene.Id(prefix)}{Interlocked.Increment(ref _minted)}";
         var verdict = RosterCheck.Run(
             text,
-            book,
+            stored,
             new RosterOptions(110108, new DateOnly(2026, 7, 1), () => Id("b-"), () => Id("m-"))
         );
         Assert.Empty(verdict.Problems);

@@ -16,7 +16,7 @@ public sealed class ReadingTests
     [InlineData(7)]
     public void Two_items_on_two_devices_share_the_hour_and_the_one_opened_last_has_the_time_of_both(int late)
     {
-        var book = new ReadingBook(Calendar);
+        var state = new ReadingState(Calendar);
         var (phone, desk) = (new ReadingBeats(), new ReadingBeats());
         for (var second = 0; second <= 60 * 60; second += 15)
         {
@@ -32,14 +32,14 @@ public sealed class ReadingTests
             }
 
             // Each node reports once a minute, at a second of its own: now the one comes first, now the other.
-            Report(book, phone, second % 60 == 0, now);
-            Report(book, desk, (second + (late * 15)) % 60 == 0, now);
+            Report(state, phone, second % 60 == 0, now);
+            Report(state, desk, (second + (late * 15)) % 60 == 0, now);
         }
 
-        Report(book, phone, true, At(13, 1));
-        Report(book, desk, true, At(13, 1));
+        Report(state, phone, true, At(13, 1));
+        Report(state, desk, true, At(13, 1));
 
-        Assert.Equal((20, 40), (Minutes(book, "a"), Minutes(book, "b")));
+        Assert.Equal((20, 40), (Minutes(state, "a"), Minutes(state, "b")));
     }
 
     [Fact]
@@ -64,10 +64,10 @@ public sealed class ReadingTests
     [Fact]
     public void Reading_past_midnight_belongs_to_both_days()
     {
-        var book = new ReadingBook(Calendar);
-        book.Add(new ReadingStretch("a", At(23, 58), At(23, 58), At(24, 3), IsHeard: false));
-        Assert.Equal(TimeSpan.FromMinutes(2), book.Times[(Day, "a")].Read);
-        Assert.Equal(TimeSpan.FromMinutes(3), book.Times[(Day.AddDays(1), "a")].Read);
+        var state = new ReadingState(Calendar);
+        state.Add(new ReadingStretch("a", At(23, 58), At(23, 58), At(24, 3), IsHeard: false));
+        Assert.Equal(TimeSpan.FromMinutes(2), state.Times[(Day, "a")].Read);
+        Assert.Equal(TimeSpan.FromMinutes(3), state.Times[(Day.AddDays(1), "a")].Read);
     }
 
     [Fact]
@@ -114,10 +114,10 @@ public sealed class ReadingTests
                     );
                 })
                 .ToArray();
-            var book = new ReadingBook(Calendar);
+            var state = new ReadingState(Calendar);
             foreach (var one in stretches)
             {
-                book.Add(one);
+                state.Add(one);
             }
 
             var seconds = Enumerable
@@ -125,7 +125,7 @@ public sealed class ReadingTests
                 .Select(second => At(12, 0, second))
                 .Where(at => stretches.Any(it => it.From <= at && at < it.To))
                 .ToList();
-            Assert.Equal(seconds.Count, book.Times.Values.Sum(static it => it.All.TotalSeconds));
+            Assert.Equal(seconds.Count, state.Times.Values.Sum(static it => it.All.TotalSeconds));
             // Where two were opened in the same second, either may have it.
             foreach (
                 var item in seconds
@@ -134,7 +134,7 @@ public sealed class ReadingTests
                     .GroupBy(static items => items[0])
             )
             {
-                Assert.True(item.Count() <= book.Times[(Day, item.Key)].All.TotalSeconds);
+                Assert.True(item.Count() <= state.Times[(Day, item.Key)].All.TotalSeconds);
             }
 
             string[] Latest(DateTimeOffset at)
@@ -158,15 +158,15 @@ public sealed class ReadingTests
         }
     }
 
-    private static void Report(ReadingBook book, ReadingBeats node, bool due, DateTimeOffset now)
+    private static void Report(ReadingState state, ReadingBeats node, bool due, DateTimeOffset now)
     {
         foreach (var stretch in due ? node.Take(now, all: true).SelectMany(static it => it.Stretches) : [])
         {
-            book.Add(stretch);
+            state.Add(stretch);
         }
     }
 
-    private static double Minutes(ReadingBook book, string item) => book.Times[(Day, item)].Read.TotalMinutes;
+    private static double Minutes(ReadingState state, string item) => state.Times[(Day, item)].Read.TotalMinutes;
 
     private static DateTimeOffset At(int hour, int minute, int second = 0) =>
         Calendar.At(Day, TimeOnly.MinValue).AddHours(hour).AddMinutes(minute).AddSeconds(second);

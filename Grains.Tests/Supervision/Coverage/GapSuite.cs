@@ -42,7 +42,7 @@ public abstract class GapSuite(GrainsOverStorage hub)
 
         it.Begin(Cycle.Quarter);
         await GatherAsync(it, idle);
-        await it.Get<DutyBooks>().Settle();
+        await it.Get<DutyUpdater>().Settle();
 
         var (coverage, now) = (it.Get<EffectiveCoverage>(), hub.Clock.GetUtcNow());
         var cells = await coverage.Cells(it.Root.Path, now);

@@ -13,7 +13,7 @@ public abstract partial class DutySuite
     public async Task A_branch_whose_meeting_or_book_cannot_be_stored_holds_up_no_other_and_misses_nothing(string table)
     {
         var (bad, good) = (await YearScene.Found(hub, Before), await YearScene.Found(hub, Before));
-        var books = bad.Get<DutyBooks>();
+        var books = bad.Get<DutyUpdater>();
         bad.Go("2026-01-10 10:00");
         await books.Settle();
         await bad.Hold("2026-01-16 16:00", GatheringType.ThemeDay, bad.Members);
@@ -48,9 +48,9 @@ public abstract partial class DutySuite
         await hub.Database.Execute($"update gathering set type = 'Unreadable' where id = {id}");
         try
         {
-            await good.Get<DutyBooks>().Settle(good.Branch.Id);
+            await good.Get<DutyUpdater>().Settle(good.Branch.Id);
             Assert.Equal(Done, await good.State(DutyIds.ThemeDay, "2026-01"));
-            Assert.NotNull(await Record.ExceptionAsync(() => bad.Get<DutyBooks>().Settle(bad.Branch.Id)));
+            Assert.NotNull(await Record.ExceptionAsync(() => bad.Get<DutyUpdater>().Settle(bad.Branch.Id)));
         }
         finally
         {

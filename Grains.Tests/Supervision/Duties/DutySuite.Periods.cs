@@ -204,7 +204,7 @@ public abstract partial class DutySuite
         Assert.Null(
             (await tree.Dissolve(year.Above, year.Branch.Id, new DissolveNode(People.Request(), county.Id))).Refusal
         );
-        await year.Get<DutyBooks>().Settle(year.Branch.Id);
+        await year.Get<DutyUpdater>().Settle(year.Branch.Id);
 
         year.Go("2026-04-02 10:00");
         Assert.Equal(
@@ -226,7 +226,7 @@ public abstract partial class DutySuite
         await year.Hold("2026-11-20 16:00", ThemeDay, year.Members, minutes: 90);
 
         year.Go("2026-12-17 08:30");
-        await year.Get<DutyBooks>().Settle(vacant.Id);
+        await year.Get<DutyUpdater>().Settle(vacant.Id);
         Assert.Equal(DutyIds.ThemeDay, (await year.Line(year.Secretary, WorkItemKind.Duty))?.Variant);
         Assert.Null(await year.Line(await year.Fresh(year.Members[1]), WorkItemKind.Duty));
         Assert.Contains(vacant.Id, (await year.Line(year.Above, WorkItemKind.Duty))?.To, StringComparison.Ordinal);
@@ -248,7 +248,7 @@ public abstract partial class DutySuite
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-12") is { State: Missed, Reason: null, ReasonBy: null });
         Assert.NotNull(await year.Line(year.Secretary, WorkItemKind.DutyMissed));
         Assert.Null(await Explain(year.Secretary));
-        await year.Get<DutyBooks>().Settle(vacant.Id);
+        await year.Get<DutyUpdater>().Settle(vacant.Id);
         Assert.NotNull(await year.Line(year.Above, WorkItemKind.DutyMissed));
         year.Go("2027-01-15 00:01");
         Assert.Null(await year.Line(year.Above, WorkItemKind.DutyMissed));
@@ -311,10 +311,10 @@ public abstract partial class DutySuite
             )
         );
         year.Go("2026-12-31 23:59");
-        await year.Get<DutyBooks>().Settle();
+        await year.Get<DutyUpdater>().Settle();
 
         year.Go("2027-01-01 00:00");
-        await year.Get<DutyBooks>().Settle();
+        await year.Get<DutyUpdater>().Settle();
 
         Assert.Equal(
             ((0, 155), (0, 155)),

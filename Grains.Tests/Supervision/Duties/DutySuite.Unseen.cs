@@ -194,7 +194,7 @@ public abstract partial class DutySuite
 
     private async Task<UnseenMember?> Unseen(YearScene year, Actor member)
     {
-        await year.Get<DutyBooks>().Settle(year.Branch.Id);
+        await year.Get<DutyUpdater>().Settle(year.Branch.Id);
         return await year.Get<UnseenQueries>().One(member.Member, hub.Clock.Now());
     }
 }

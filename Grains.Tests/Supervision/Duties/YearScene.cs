@@ -172,7 +172,7 @@ internal sealed class YearScene(GrainsOverStorage hub)
 
     public async Task<WorkItemView?> Line(Actor officer, WorkItemKind kind)
     {
-        await Get<DutyBooks>().Settle(Branch.Id);
+        await Get<DutyUpdater>().Settle(Branch.Id);
         return (await Get<WorklistService>().Read(officer)).Matters.SingleOrDefault(it => it.Kind == kind);
     }
 }

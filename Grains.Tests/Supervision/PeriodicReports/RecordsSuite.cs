@@ -160,7 +160,7 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
         );
         await gathering.TellAsync(opens.AddHours(1), new Close(_secretary));
         await gathering.SignAsync(opens.AddHours(2), _secretary);
-        await Get<DutyBooks>().Settle(_people.Branch.Id);
+        await Get<DutyUpdater>().Settle(_people.Branch.Id);
         return charter.Id;
     }
 }

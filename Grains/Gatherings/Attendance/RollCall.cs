@@ -8,11 +8,11 @@ public sealed class RollCall(Room room)
 {
     private const string GuestPage = "guest";
 
-    private NameBook? _names;
+    private MentionIndex? _names;
 
     /// <summary>Those who can be mentioned.</summary>
-    public NameBook Names =>
-        _names ??= new NameBook(
+    public MentionIndex Names =>
+        _names ??= new MentionIndex(
             room.Attendance.People.Where(static who => who.Line is not null)
                 .Select(static who => (who.Member, who.Name))
         );

@@ -8,7 +8,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
 {
     /// <summary>However many are mentioned, the names are read no more often than that.</summary>
     private static readonly TimeSpan NamesKept = TimeSpan.FromMinutes(1);
-    private NameBook? _names;
+    private MentionIndex? _names;
     private DateTimeOffset _namedAt;
 
     /// <summary>A moment that is known not to be after the first entry.</summary>
@@ -41,9 +41,9 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
             from[member] = await Before(room, members[member].Since);
         }
 
-        if (now - _namedAt > NamesKept && commands.OfType<Post>().Any(static post => NameBook.IsIn(post.Text)))
+        if (now - _namedAt > NamesKept && commands.OfType<Post>().Any(static post => MentionIndex.IsIn(post.Text)))
         {
-            (_names, _namedAt) = (new NameBook(await chats.Names(node)), now);
+            (_names, _namedAt) = (new MentionIndex(await chats.Names(node)), now);
         }
 
         if (commands.OfType<Post>().Any(post => CallsToAll.IsIn(post.Text) && room.IsOfficer(post.Actor)))

@@ -66,7 +66,7 @@ internal sealed class ChatRoom : IConversationHost
         }
 
         // The call itself leaves out those who no longer belong.
-        var names = NameBook.IsIn(message.Text) ? People.Names : null;
+        var names = MentionIndex.IsIn(message.Text) ? People.Names : null;
         Conversation.Call(draft, message, Conversation.Named(message, names, meant, static _ => true));
     }
 
@@ -119,7 +119,7 @@ internal sealed record ChatPeople(
     IReadOnlyDictionary<string, ChatMember> Members,
     Dictionary<string, long> From,
     IReadOnlySet<string> Leaders,
-    NameBook? Names
+    MentionIndex? Names
 )
 {
     public static readonly ChatPeople None = new(new Dictionary<string, ChatMember>(), [], new HashSet<string>(), null);

@@ -23,7 +23,7 @@ public sealed partial class CallsToAll(string room)
 
     private readonly Dictionary<long, DateTimeOffset> _made = [];
 
-    public static bool IsIn(string text) => NameBook.IsIn(text) && Everybody().IsMatch(text);
+    public static bool IsIn(string text) => MentionIndex.IsIn(text) && Everybody().IsMatch(text);
 
     public ToAll? Decide(string text, bool isOfficer, DateTimeOffset now) =>
         !IsIn(text) ? null

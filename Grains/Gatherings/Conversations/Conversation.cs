@@ -8,13 +8,13 @@ public sealed class Conversation : ITalk
 {
     private readonly EntryLog _log;
     private readonly IConversationHost _host;
-    private readonly CallBook _calls;
+    private readonly MentionsState _calls;
 
     public Conversation(EntryLog log, IConversationHost host, RoomOptions options)
     {
         (_log, _host) = (log, host);
-        Posting = new PostingBook(options);
-        _calls = new CallBook(Posting);
+        Posting = new PostingState(options);
+        _calls = new MentionsState(Posting);
         Moderation = new Moderation(this);
         Rules = new PostingConsents(log);
         TakingBack = new TakingBack(log, host, Posting, Moderation);
@@ -22,8 +22,8 @@ public sealed class Conversation : ITalk
         log.Applied += Apply;
     }
 
-    public PostingBook Posting { get; }
-    public ReactionBook Reactions { get; } = new();
+    public PostingState Posting { get; }
+    public ReactionsState Reactions { get; } = new();
     public Moderation Moderation { get; }
     public PostingConsents Rules { get; }
 
@@ -252,7 +252,7 @@ public sealed class Conversation : ITalk
     /// <summary>Those whom a message mentions or answers.</summary>
     /// <param name="names">Null if it mentions nobody.</param>
     /// <param name="takesPart">Whether the author of an answered message is still to be called.</param>
-    public string[] Named(Entry message, NameBook? names, string[] meant, Func<string, bool> takesPart)
+    public string[] Named(Entry message, MentionIndex? names, string[] meant, Func<string, bool> takesPart)
     {
         if (message.Target is null && names is null)
         {

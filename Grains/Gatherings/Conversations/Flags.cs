@@ -125,7 +125,7 @@ public sealed record FlagRows(
 );
 
 /// <summary>Flags that wait for an officer, and appeals.</summary>
-public sealed class FlagBook
+public sealed class FlagsState
 {
     private readonly HashSet<(long Seq, string Member)> _flagged = [];
     private readonly HashSet<long> _open = [];

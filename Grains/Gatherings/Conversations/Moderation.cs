@@ -9,7 +9,7 @@ namespace Grains.Gatherings;
 public interface ITalk
 {
     string Id { get; }
-    PostingBook Posting { get; }
+    PostingState Posting { get; }
 
     /// <summary>Below a study item: the organisation that answers for its flags.</summary>
     string ThreadNode => "";
@@ -23,7 +23,7 @@ public interface ITalk
 /// <summary>Flag, hide, appeal: members tell officers, officers tell the author, another officer looks again.</summary>
 public sealed class Moderation(ITalk talk)
 {
-    public FlagBook Flags { get; } = new();
+    public FlagsState Flags { get; } = new();
 
     /// <summary>
     /// Hidden messages as they stood, with their latest text: read before a turn that may restore them.

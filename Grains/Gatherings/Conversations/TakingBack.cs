@@ -18,7 +18,7 @@ public enum TakenBack
 /// The same commit erases the text, its quotes and its uploads, so no reader of the database can show them again. Only an
 /// open report keeps them (<see cref="FlagEvidence"/>).
 /// </summary>
-public sealed class TakingBack(EntryLog log, IConversationHost host, PostingBook posting, Moderation moderation)
+public sealed class TakingBack(EntryLog log, IConversationHost host, PostingState posting, Moderation moderation)
 {
     public RoomAnswer Decide(TakeBack command, Draft draft)
     {

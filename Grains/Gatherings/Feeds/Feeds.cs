@@ -12,9 +12,9 @@ public sealed class Feeds(Room room)
     private DateTimeOffset? _awaitedSince;
     private bool _wasRecording;
 
-    public FeedBook Book
+    public FeedsState Book
     {
-        get => field ??= new FeedBook(room.Log.Fence);
+        get => field ??= new FeedsState(room.Log.Fence);
         private set;
     }
 

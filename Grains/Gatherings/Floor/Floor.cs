@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// <summary>Hands and the floor. The queue is part of the room's state; here is who may change it.</summary>
 public sealed class Floor(Room room)
 {
-    private readonly FloorBook _floor = new();
+    private readonly FloorTimes _floor = new();
 
     public RoomAnswer DecideRaise(RaiseHand raise, Draft draft)
     {

@@ -161,7 +161,7 @@ public sealed record Speaker(
 }
 
 /// <summary>How long each member has had the floor, pauses left out. Rebuilt from the log.</summary>
-internal sealed class FloorBook
+internal sealed class FloorTimes
 {
     private readonly Dictionary<string, TimeSpan> _spoken = [];
     private string? _speaker;

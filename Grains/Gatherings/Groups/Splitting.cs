@@ -8,7 +8,7 @@ namespace Grains.Gatherings;
 public sealed class Splitting(Room room)
 {
     /// <summary>Null unless the groups are out.</summary>
-    public GroupBook? Groups { get; set; }
+    public GroupsState? Groups { get; set; }
 
     public LateSummaries LateSummaries { get; } = new(room);
 
@@ -64,7 +64,7 @@ public sealed class Splitting(Room room)
         }
 
         var round = draft.NextSeq;
-        Groups = new GroupBook();
+        Groups = new GroupsState();
         foreach (var (nth, group) in groups.Index())
         {
             var id = RoomId.OfGroup(room.Id, round, nth + 1);

@@ -22,7 +22,7 @@ public sealed class RoomFold
         SlowSeconds = from.SlowSeconds;
         _polls = from.Polls;
         Floor = from.Floor;
-        Questions = new QuestionBook(from.Questions);
+        Questions = new QuestionsState(from.Questions);
         Rules = from.Rules;
         Proceedings = from.Proceedings;
         _decisions.AddRange(from.Decisions);
@@ -43,7 +43,7 @@ public sealed class RoomFold
     public DateTimeOffset ClosesAt { get; private set; }
     public int SlowSeconds { get; private set; }
     public FloorState Floor { get; private set; }
-    public QuestionBook Questions { get; }
+    public QuestionsState Questions { get; }
     public PostingRules? Rules { get; private set; }
     public Proceedings Proceedings { get; private set; }
 

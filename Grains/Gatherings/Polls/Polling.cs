@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// <summary>Polls: prepared by officers, put to the room, answered by each who may.</summary>
 public sealed class Polling(Room room)
 {
-    public PollBook Polls { get; } = new();
+    public PollsState Polls { get; } = new();
 
     public RoomAnswer DecidePrepare(PreparePoll prepare, Draft draft)
     {

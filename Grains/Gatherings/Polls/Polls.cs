@@ -165,7 +165,7 @@ public sealed record PollRows(
 /// The polls of a room: what is prepared, who has voted, and the counts, exact at every moment. The room learns them
 /// as entries at most once a second. Of an anonymous poll it never holds who chose what.
 /// </summary>
-public sealed class PollBook
+public sealed class PollsState
 {
     private readonly Dictionary<string, PollForm> _prepared = [];
     private readonly Dictionary<string, OpenedPoll> _opened = [];

@@ -2,7 +2,7 @@ namespace Grains.Gatherings;
 
 /// <summary>Whom a count has to look at again, so that it need not walk the roster.</summary>
 /// <typeparam name="TBasis">Whatever else the count depends on.</typeparam>
-internal sealed class RosterMoves<TBasis>(AttendanceBook attendance)
+internal sealed class RosterMoves<TBasis>(AttendanceState attendance)
 {
     private HashSet<string>? _moved;
     private TBasis? _basis;

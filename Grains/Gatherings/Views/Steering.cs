@@ -19,7 +19,7 @@ public interface ISteeredRoom
 }
 
 /// <summary>How the chair steers the talk: pins, and a pause.</summary>
-public sealed class Steering(ISteeredRoom room, PostingBook posting)
+public sealed class Steering(ISteeredRoom room, PostingState posting)
 {
     public const int MaxPins = 3;
 

@@ -21,7 +21,7 @@ public interface IMicrophoneHost
 /// <summary>Who is heard. None of it is stored: after a restart, the pages that hold a microphone resume it.</summary>
 public sealed class Microphones(IMicrophoneHost host, IConversationHost people, long fence)
 {
-    public MicrophoneBook Book { get; private set; } = new(fence);
+    public MicrophonesState Book { get; private set; } = new(fence);
 
     /// <summary>Keeps those open that were before the room was reloaded.</summary>
     public void TakeOver(Microphones discarded) => Book = discarded.Book;

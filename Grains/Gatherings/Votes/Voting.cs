@@ -11,7 +11,7 @@ public sealed class Voting(Room room, Draft draft)
     private const string Hub = "hub";
     private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(60);
 
-    private VoteBook Book => room.Votes;
+    private VotesState Book => room.Votes;
 
     public VoteAnswer Open(Actor actor, VoteRequest request, Motion motion)
     {

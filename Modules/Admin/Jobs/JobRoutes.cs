@@ -13,8 +13,8 @@ public sealed class JobRoutes : IRoutes
         var system = api.MapAdmin(Duty.System);
         system.MapLazyGet(
             "/jobs",
-            static async (JobBoard board, ClockGuard guard, TimeProvider clock, CancellationToken cancellation) =>
-                Answers.Ok(new JobsView(await board.Read(cancellation), await guard.Doubt(clock.Now(), cancellation)))
+            static async (JobMonitor monitor, ClockGuard guard, TimeProvider clock, CancellationToken cancellation) =>
+                Answers.Ok(new JobsView(await monitor.Read(cancellation), await guard.Doubt(clock.Now(), cancellation)))
         );
         system.MapLazyPost("/jobs/confirm-clock", static async (Operating caller, ClockGuard guard) =>
         {

@@ -23,26 +23,26 @@ public static class MetricsRoutes
     public static void MapOwnMetrics(this IEndpointRouteBuilder endpoints) =>
         endpoints.MapLazyGet(
             "/metrics",
-            static async (HttpContext context, WebSettings settings, MetricBoard board, NodeGauges gauges) =>
-                Knows(context, settings) ? await TextAsync(board, gauges) : Results.NotFound()
+            static async (HttpContext context, WebSettings settings, MetricCollector metrics, NodeGauges gauges) =>
+                Knows(context, settings) ? await TextAsync(metrics, gauges) : Results.NotFound()
         );
 
     private static async Task<IResult> Read(
         HttpContext context,
         WebSettings settings,
-        MetricBoard board,
+        MetricCollector metrics,
         NodeGauges gauges,
         OperatorAccess access,
         CancellationToken cancellation
     ) =>
         Knows(context, settings) || await access.AuthorizeAsync(context, cancellation) is not { } refusal
-            ? await TextAsync(board, gauges)
+            ? await TextAsync(metrics, gauges)
             : Answers.Refused(refusal);
 
-    private static async Task<IResult> TextAsync(MetricBoard board, NodeGauges gauges)
+    private static async Task<IResult> TextAsync(MetricCollector metrics, NodeGauges gauges)
     {
         await gauges.ProbeAsync();
-        return Results.Text(PrometheusText.Write(board.Read()), PrometheusText.ContentType);
+        return Results.Text(PrometheusText.Write(metrics.Read()), PrometheusText.ContentType);
     }
 
     private static bool Knows(HttpContext context, WebSettings settings) =>

@@ -11,7 +11,7 @@ public sealed class NodeGauges(
     HubDatabase database,
     StoreCheck store,
     OwnHttps https,
-    JobBoard jobs,
+    JobMonitor jobs,
     TimeProvider clock
 ) : IHostedService
 {

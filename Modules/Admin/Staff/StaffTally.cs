@@ -53,7 +53,7 @@ internal sealed class StaffTally
         foreach (var member in roster.Where(static it => it.StaffNumber is null))
         {
             _unnumbered[member.Number] = member;
-            if (member.Phone is not null && RosterBook.PersonKey(member.Name, member.Phone) is var key)
+            if (member.Phone is not null && StoredRoster.PersonKey(member.Name, member.Phone) is var key)
             {
                 _unnumbered[key] = _unnumbered.ContainsKey(key) ? null : member;
             }
@@ -168,6 +168,6 @@ internal sealed class StaffTally
             ? _unnumbered.GetValueOrDefault(number)
         : RosterWords.ToTypedPhone(employee.Phone) is { } phone
         && RosterWords.ToName(TableText.Tidy(employee.Name)) is { } name
-            ? _unnumbered.GetValueOrDefault(RosterBook.PersonKey(name, phone))
+            ? _unnumbered.GetValueOrDefault(StoredRoster.PersonKey(name, phone))
         : null;
 }

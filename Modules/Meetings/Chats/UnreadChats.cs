@@ -68,8 +68,8 @@ public sealed class UnreadChats(HubDatabase database, ChatQueries chats, LogQuer
         // Replies and notices have a line in the inbox too, and an edit may have taken the mention out.
         var messages = await log.Entries(called, cancellation);
         var edits = await log.About(chat.Id, messages, cancellation);
-        Entry[] signed = [.. messages.Select(edits.Told).Where(static it => NameBook.IsIn(it.Text))];
-        var names = new NameBook(signed.Length == 0 ? [] : await chats.Names(chat.Node));
+        Entry[] signed = [.. messages.Select(edits.Told).Where(static it => MentionIndex.IsIn(it.Text))];
+        var names = new MentionIndex(signed.Length == 0 ? [] : await chats.Names(chat.Node));
         return
         [
             .. signed

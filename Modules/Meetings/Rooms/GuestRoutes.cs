@@ -89,7 +89,7 @@ public sealed record GuestRoom(
             state.Rules is { } rules && !seat.Accepted ? new GuestRules(rules.Version, rules.Text) : null,
             [.. state.Messages.Where(static it => !it.Hidden).Select(static it => GuestLine.Of(it.Entry, null))],
             [
-                .. QuestionBook
+                .. QuestionsState
                     .ForSnapshot(state.Questions)
                     .Where(static it => it.Stands)
                     .Select(static it => GuestLine.Of(it.Entry, it.Answer)),

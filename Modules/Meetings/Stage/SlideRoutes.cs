@@ -28,12 +28,12 @@ public sealed class SlideRoutes : IRoutes
         HttpContext context,
         ILiveRooms rooms,
         StageAccess access,
-        SlideShelf shelf,
+        SlideCache cache,
         bool large = false
     ) =>
         page <= StageAccess.LastFetchable(rooms.SeatedIn(id, context.User.Member())?.Stage, deck)
         || (await StageCaller.BindAsync(context) is { } caller && await access.Find(caller, deck, page) is not null)
-            ? await shelf.Serve(id, deck, page, large)
+            ? await cache.Serve(id, deck, page, large)
             : Answers.Refused(Rulebook.NotFound);
 
     private static async Task<IResult> ForGuest(
@@ -43,14 +43,14 @@ public sealed class SlideRoutes : IRoutes
         HttpContext context,
         Throttle throttle,
         StageAccess access,
-        SlideShelf shelf,
+        SlideCache cache,
         bool large = false
     ) =>
         // Counted by guest, because a whole hall may share one address.
         !throttle.Allows(caller is null ? Throttle.AddressOf(context) : $"slides {caller.Actor.Member}")
             ? Answers.Refused(Rulebook.TooMany)
         : caller is null || await access.Find(caller, deck, page) is null ? Answers.Refused(Rulebook.NotFound)
-        : await shelf.Serve(caller.Id, deck, page, large);
+        : await cache.Serve(caller.Id, deck, page, large);
 
     private static async Task<IResult> ForScreen(
         string deck,
@@ -58,12 +58,12 @@ public sealed class SlideRoutes : IRoutes
         HttpContext context,
         HallScreens screens,
         ILiveRooms rooms,
-        SlideShelf shelf,
+        SlideCache cache,
         bool large = false
     ) =>
         context.Request.ReadCookie(HallRoutes.Cookie) is { } token
         && await screens.Find(token) is { Gathering: { } id }
         && page <= StageAccess.LastFetchable((await rooms.Read(id))?.State.Proceedings.Stage, deck)
-            ? await shelf.Serve(id, deck, page, large)
+            ? await cache.Serve(id, deck, page, large)
             : Answers.Refused(Rulebook.NotFound);
 }

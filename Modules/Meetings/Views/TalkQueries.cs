@@ -151,14 +151,14 @@ public sealed class TalkQueries(HubDatabase database, LogQueries log) : IFeature
             gathering = {room} and kind in ('Question', 'QuestionMerged', 'QuestionAnswered', 'Hidden', 'Restored')
             order by seq
             """;
-        var book = new QuestionBook([]);
-        Array.ForEach(await log.Entries(steps, cancellation), book.Apply);
+        var state = new QuestionsState([]);
+        Array.ForEach(await log.Entries(steps, cancellation), state.Apply);
         foreach (var (seq, count) in votes)
         {
-            book.Count(seq, count);
+            state.Count(seq, count);
         }
 
-        return book.All;
+        return state.All;
     }
 
     /// <summary>The names of the branches that meet, by <see cref="Byline.Tag"/>. Empty where there is only one.</summary>

@@ -41,7 +41,7 @@ public sealed class LessonPlayback(HubDatabase database, LessonQueries lessons, 
     /// </summary>
     public void Sweep()
     {
-        var before = clock.Now() - ReadingBook.Open;
+        var before = clock.Now() - ReadingState.Open;
         foreach (var idle in _playing.Where(it => it.Value.Last < before))
         {
             _playing.TryRemove(idle);

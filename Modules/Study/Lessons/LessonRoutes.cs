@@ -152,11 +152,11 @@ public sealed class LessonRoutes : IRoutes
         Acting acting,
         LessonQueries lessons,
         LessonSlides slides,
-        SlideShelf shelf,
+        SlideCache cache,
         bool large = false
     ) =>
         await lessons.Find(acting, id) is { WithdrawnAt: null } && await slides.Page(id, page) is { } slide
-            ? await shelf.ViewOf(slide.Name, new Slide(page, slide.Text, slide.Small, slide.Large), large)
+            ? await cache.ViewOf(slide.Name, new Slide(page, slide.Text, slide.Small, slide.Large), large)
             : Rulebook.NotFound;
 
     private static async Task<IResult> Play(

@@ -17,7 +17,7 @@ internal sealed class ReadingGrain(
     TimeProvider clock
 ) : Grain, IReadingGrain
 {
-    private ReadingBook _book = new(calendar);
+    private ReadingState _book = new(calendar);
 
     // Under which number of its day an item is stored.
     private Dictionary<(DateOnly Day, string Item), int> _rows = [];
@@ -30,7 +30,7 @@ internal sealed class ReadingGrain(
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        (_book, _rows, _given) = (new ReadingBook(calendar, progress.State.Latest), [], []);
+        (_book, _rows, _given) = (new ReadingState(calendar, progress.State.Latest), [], []);
         var yesterday = calendar.DateOf(clock.GetUtcNow()).AddDays(-1);
         // After a long outage, the progress is older than that.
         var since = progress.State.Totals.Select(static it => it.Day).Append(yesterday).Min();
@@ -67,7 +67,7 @@ internal sealed class ReadingGrain(
         }
 
         // Somebody who reads past midnight must not hold up the close of the month.
-        var open = calendar.DateOf(clock.GetUtcNow() - ReadingBook.Open);
+        var open = calendar.DateOf(clock.GetUtcNow() - ReadingState.Open);
         if (Pending().Any(it => it.Key.Day < open))
         {
             await StoreTotals();
@@ -109,7 +109,7 @@ internal sealed class ReadingGrain(
                 key.Item,
                 (long)time.Read.TotalMilliseconds,
                 (long)time.Heard.TotalMilliseconds,
-                time.All >= ReadingBook.MinOpen
+                time.All >= ReadingState.MinOpen
             );
         }
 
@@ -136,7 +136,7 @@ internal sealed class ReadingGrain(
     public async Task<Refusal?> Clear()
     {
         // An item counts once a day, so rows that can still grow have to recognise theirs until the day is over.
-        var open = calendar.DateOf(clock.GetUtcNow() - ReadingBook.Open);
+        var open = calendar.DateOf(clock.GetUtcNow() - ReadingState.Open);
         var changes = new Changes()
             .May(
                 $"""
@@ -213,9 +213,9 @@ internal sealed class ReadingGrain(
                 );
                 return new[]
                 {
-                    (PointRules.Read, day.Key, day.Count(static it => it.Read >= ReadingBook.MinRead)),
-                    (PointRules.Reading, day.Key, (int)(read / ReadingBook.ReadingMinutes)),
-                    (PointRules.Listening, day.Key, (int)(heard / ReadingBook.ListeningMinutes)),
+                    (PointRules.Read, day.Key, day.Count(static it => it.Read >= ReadingState.MinRead)),
+                    (PointRules.Reading, day.Key, (int)(read / ReadingState.ReadingMinutes)),
+                    (PointRules.Listening, day.Key, (int)(heard / ReadingState.ListeningMinutes)),
                 };
             });
 }

@@ -28,14 +28,14 @@ internal sealed class ReflectionThread : ITalk
     public ReflectionThread(string item, long fence, Dictionary<long, Worth> worths, RoomOptions options)
     {
         (Id, _fence, _worths) = (item, fence, worths);
-        Posting = new PostingBook(options);
+        Posting = new PostingState(options);
         Moderation = new Moderation(this);
     }
 
     public string Id { get; }
     public string ThreadNode { get; set; } = "";
     public long Head { get; private set; }
-    public PostingBook Posting { get; }
+    public PostingState Posting { get; }
     public Moderation Moderation { get; }
 
     public Draft Begin(DateTimeOffset now) => new(Id, _fence, Head, now);

@@ -8,12 +8,12 @@ using Platform.Storage.Queries;
 namespace Modules.Study;
 
 /// <summary>What a node has published, in one week or of one kind.</summary>
-internal sealed record Shelf(IReadOnlyList<Placed> Items);
+internal sealed record PublishedItems(IReadOnlyList<Placed> Items);
 
 /// <summary>
 /// What there is today for all nodes: emergencies that may still stand on top, and what nodes have picked.
 /// </summary>
-internal sealed record TodaysShelf(
+internal sealed record TodaysItems(
     DateOnly Day,
     IReadOnlyList<Placed> Urgent,
     IReadOnlyDictionary<string, string> Picks
@@ -37,14 +37,14 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     private const string Stories = "stories";
 
     private readonly Lock _gate = new();
-    private readonly ConcurrentDictionary<string, ConcurrentDictionary<string, Task<Shelf?>>> _held = new(
+    private readonly ConcurrentDictionary<string, ConcurrentDictionary<string, Task<PublishedItems?>>> _held = new(
         StringComparer.Ordinal
     );
     private readonly ConcurrentDictionary<string, Task<Opened?>> _texts = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Task<string[]>> _lines = new(StringComparer.Ordinal);
-    private readonly GatheredReads<Shelf> _reads = new(keys => Read(database, calendar, keys));
+    private readonly GatheredReads<PublishedItems> _reads = new(keys => Read(database, calendar, keys));
     private readonly GatheredReads<Opened> _opens = new(ids => Read(database, ids));
-    private Task<TodaysShelf>? _today;
+    private Task<TodaysItems>? _today;
     private Task? _look;
     private DateTimeOffset _lookedAt;
     private (long Tree, long Study) _seen = (-1, -1);
@@ -58,7 +58,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
         return isHeld
             ? await Of(nodes, monday.Text())
             : (await Task.WhenAll(nodes.Select(node => _reads.OfAsync($"{monday.Text()}|{node}")))).SelectMany(
-                static shelf => shelf?.Items ?? []
+                static published => published?.Items ?? []
             );
     }
 
@@ -79,7 +79,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
         return item;
     }
 
-    internal async Task<TodaysShelf> Today()
+    internal async Task<TodaysItems> Today()
     {
         await Fresh();
         var (day, held) = (calendar.DateOf(clock.GetUtcNow()), _today);
@@ -118,7 +118,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
                 )
             )
         );
-        return shelves.SelectMany(static shelf => shelf?.Items ?? []);
+        return shelves.SelectMany(static published => published?.Items ?? []);
     }
 
     private static async Task<T> Held<T>(ConcurrentDictionary<string, Task<T>> held, string key, Func<Task<T>> read)
@@ -198,7 +198,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
         }
     }
 
-    private async Task<TodaysShelf> Read(DateOnly day)
+    private async Task<TodaysItems> Read(DateOnly day)
     {
         var since = clock.GetUtcNow() - UrgentFor;
         var urgent = await database.Query<Placed>(
@@ -207,16 +207,16 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
         var picks = await database.Query<(string Node, string Item)>(
             $"select node, item from study_pick where day = {day}"
         );
-        return new TodaysShelf(day, urgent, picks.ToDictionary(static pick => pick.Node, static pick => pick.Item));
+        return new TodaysItems(day, urgent, picks.ToDictionary(static pick => pick.Node, static pick => pick.Item));
     }
 
-    private static async Task<IReadOnlyDictionary<string, Shelf>> Read(
+    private static async Task<IReadOnlyDictionary<string, PublishedItems>> Read(
         HubDatabase database,
         HubCalendar calendar,
         IReadOnlyCollection<string> keys
     )
     {
-        var found = new Dictionary<string, Shelf>();
+        var found = new Dictionary<string, PublishedItems>();
         foreach (
             var which in keys.GroupBy(
                 static key => key[..key.IndexOf('|', StringComparison.Ordinal)],
@@ -241,7 +241,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
                     );
             foreach (var shelf in items.GroupBy(static item => item.Place))
             {
-                found[$"{which.Key}|{shelf.Key}"] = new Shelf([.. shelf]);
+                found[$"{which.Key}|{shelf.Key}"] = new PublishedItems([.. shelf]);
             }
 
             Task<IReadOnlyList<Placed>> Week(DateOnly monday)

@@ -20,7 +20,7 @@ public sealed class StudyChances(
         var read = await database.Query<string>(
             $"""
             select coalesce(item, cleared_item, '') from reading
-            where member = {actor.Member} and day = {today} and read_ms >= {(long)ReadingBook.MinRead.TotalMilliseconds}
+            where member = {actor.Member} and day = {today} and read_ms >= {(long)ReadingState.MinRead.TotalMilliseconds}
             """,
             cancellation
         );

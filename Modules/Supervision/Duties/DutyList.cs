@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 /// </summary>
 public sealed class DutyList(
     HubDatabase database,
-    DutyBooks books,
+    DutyUpdater books,
     DutyQueries duties,
     DutyPolicies policies,
     YearReader reader,

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>
-/// Reads duties and valid gatherings, which <see cref="DutyBooks"/> keeps within seconds of their facts. A gathering belongs to the
+/// Reads duties and valid gatherings, which <see cref="DutyUpdater"/> keeps within seconds of their facts. A gathering belongs to the
 /// period in which it opened, a duty to the one in which it ends. A duty without a line is not owed, or has not begun.
 /// </summary>
 public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IFeature, IFigures

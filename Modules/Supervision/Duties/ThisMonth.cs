@@ -24,7 +24,7 @@ public sealed record BranchThisMonth(string Branch, string Month, MonthGathering
 /// <summary>The running month of a branch, for its members: without late marks and without absentees.</summary>
 public sealed class ThisMonth(
     HubDatabase database,
-    DutyBooks books,
+    DutyUpdater books,
     DutyQueries duties,
     DutyPlans plans,
     DutyPolicies policies,

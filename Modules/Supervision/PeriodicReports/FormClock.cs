@@ -12,8 +12,8 @@ public sealed class FormClock(
     CommandRunner commands,
     HubDatabase database,
     FormService forms,
-    ReportBook book,
-    DutyBooks duties,
+    ReportFiller book,
+    DutyUpdater duties,
     HubCalendar calendar,
     TimeProvider clock
 ) : IFeature, IJob
@@ -63,7 +63,7 @@ public sealed class FormClock(
             $"""
             select n.id, n.parent, n.kind, n.name, n.path from report_form f join report r on r.form = f.id
                 join node n on n.id = r.node
-            where f.id = {form.Id} and r.sent_at is null and not {ReportBook.Asks}
+            where f.id = {form.Id} and r.sent_at is null and not {ReportFiller.Asks}
             """
         );
         if (branches.Count == 0)
@@ -82,7 +82,7 @@ public sealed class FormClock(
             );
             foreach (var branch in some)
             {
-                changes.Then(ReportBook.Send(form, branch.Id, await fill(branch, filed[branch.Id]), null, now));
+                changes.Then(ReportFiller.Send(form, branch.Id, await fill(branch, filed[branch.Id]), null, now));
             }
 
             if (await commands.Run(changes) is { } refusal)

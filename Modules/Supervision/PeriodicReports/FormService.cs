@@ -10,7 +10,7 @@ public sealed class FormService(
     HubDatabase database,
     IOrganisationStore organisation,
     NodeArchive archive,
-    ReportBook book,
+    ReportFiller book,
     Catalogue catalogue,
     HubCalendar calendar,
     TimeProvider clock

@@ -10,8 +10,8 @@ public sealed class ReportService(
     CommandRunner commands,
     HubDatabase database,
     NodeArchive archive,
-    ReportBook book,
-    DutyBooks duties,
+    ReportFiller book,
+    DutyUpdater duties,
     Catalogue catalogue,
     Amendments amendments,
     TimeProvider clock
@@ -42,7 +42,7 @@ public sealed class ReportService(
             sentAt ?? clock.Now(),
             Array.ConvertAll(filling.Figures, Catalogue.Shown),
             filling.Adjustments,
-            [.. ReportBook.Differences(form.Period, filed.Where(it => it.Form == id), now)],
+            [.. ReportFiller.Differences(form.Period, filed.Where(it => it.Form == id), now)],
             [
                 .. questions.Select(it => new ReportQuestion(
                     it.Text,
@@ -102,7 +102,7 @@ public sealed class ReportService(
                     ? ReportRefusals.AnswerTo(wrong.Index, wrong.Kind)
                 : request.Seen is { } seen && seen != filling.Stamp ? ReportRefusals.Changed
                 : answers.Aggregate(
-                    ReportBook.Send(form, branch, filling, actor.Member, now).Audit(ReportActions.Send, branch, id),
+                    ReportFiller.Send(form, branch, filling, actor.Member, now).Audit(ReportActions.Send, branch, id),
                     (changes, it) =>
                         changes.Must(
                             $"""
@@ -183,7 +183,7 @@ public sealed class ReportService(
                     bool Acts
                 )>(
                     $"""
-                    select f.id, r.node, f.title, f.due_at, case when {ReportBook.Asks} then 1 else 0 end,
+                    select f.id, r.node, f.title, f.due_at, case when {ReportFiller.Asks} then 1 else 0 end,
                         case when r.node in ({Responsible.Nodes(officer, now)}) then 1 else 0 end
                     from report r join report_form f on f.id = r.form
                     where r.sent_at is null and f.shown_at <= {now} and r.node in ({OfficerScope.Answered(own)})
@@ -213,14 +213,14 @@ public sealed class ReportService(
         );
         Ratio[] Of(string period) =>
             Array.ConvertAll(book.FiguresOf(form), figure =>
-                ReportBook.RatioOf(figure, own[period].FirstOrDefault(it => it.Figure == figure.Id))
+                ReportFiller.RatioOf(figure, own[period].FirstOrDefault(it => it.Figure == figure.Id))
             );
         return new Filling(
             Of(form.Period),
             [
                 .. own.Where(it => it.Key != form.Period)
                     .SelectMany(sent =>
-                        ReportBook.Differences(
+                        ReportFiller.Differences(
                             sent.Key,
                             before,
                             Of(sent.Key).Where(it => sent.Any(row => row.Figure == it.Id))

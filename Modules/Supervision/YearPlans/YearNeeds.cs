@@ -35,7 +35,7 @@ internal sealed record MeetingNeed(NodeRow Host, DutyRule Rule, Period Period, P
 public sealed class YearNeeds(
     HubDatabase database,
     IOrganisationStore organisation,
-    DutyBooks books,
+    DutyUpdater books,
     DutyPolicies policies,
     DutyQueries duties,
     DutyPlans plans,

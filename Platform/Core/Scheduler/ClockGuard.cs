@@ -81,7 +81,7 @@ public sealed partial class ClockGuard(
 
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation) =>
         await Doubt(now, cancellation) is { } doubt
-            ? [new Trouble("clock jump", doubt.Zh + Advice.Zh, $"{doubt.En} {Advice.En}", JobBoard.Page)]
+            ? [new Trouble("clock jump", doubt.Zh + Advice.Zh, $"{doubt.En} {Advice.En}", JobMonitor.Page)]
             : [];
 
     public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Observe(cancellation);

@@ -187,7 +187,7 @@ public sealed class Recorded
             var isZero =
                 _series.Count == 0
                 && (Keeping is Keeping.Counter or Keeping.Sum)
-                && Name.StartsWith(MetricBoard.OwnPrefix, StringComparison.Ordinal);
+                && Name.StartsWith(MetricCollector.OwnPrefix, StringComparison.Ordinal);
             return _plainUsed || isZero ? [_plain, .. _series.Values] : [.. _series.Values];
         }
     }

@@ -9,7 +9,7 @@ namespace Platform.Organisation;
 /// roll in memory. Whoever hangs up before the commit has imported nothing.
 /// </summary>
 public sealed class ImportService(
-    RosterBookReader books,
+    StoredRosterReader books,
     NameRule names,
     RosterWriter writer,
     PrintedAccounts printed,
@@ -214,14 +214,14 @@ public sealed class ImportService(
             return refused;
         }
 
-        var book = await books.ReadAsync(cancellation);
+        var stored = await books.ReadAsync(cancellation);
         var options = RosterOptions.Now(order.Region) with
         {
             Actor = order.Actor,
             Choices = order.Choices,
             Withheld = order.Actor is { } importer ? await names.WithheldAnywhere(importer) : [],
         };
-        return RosterCheck.Run(file, book, options, share =>
+        return RosterCheck.Run(file, stored, options, share =>
         {
             cancellation.ThrowIfCancellationRequested();
             lines.Report("check", share);

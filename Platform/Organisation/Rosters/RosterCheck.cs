@@ -54,10 +54,10 @@ public static class RosterCheck
     private const int Stride = 1_000;
 
     /// <param name="told">Told the share of the text that is read, 0–1.</param>
-    public static RosterVerdict Run(string text, RosterBook book, RosterOptions options, Action<double>? told = null)
+    public static RosterVerdict Run(string text, StoredRoster stored, RosterOptions options, Action<double>? told = null)
     {
         using var file = TableFile.Of(text);
-        return Run(file, book, options, told);
+        return Run(file, stored, options, told);
     }
 
     /// <summary>The verdict on a file that has too many lines, which needs no book; null for any other.</summary>
@@ -68,15 +68,15 @@ public static class RosterCheck
             : null;
 
     /// <param name="told">Told the share of the file that is read, 0–1.</param>
-    public static RosterVerdict Run(TableFile file, RosterBook book, RosterOptions options, Action<double>? told = null)
+    public static RosterVerdict Run(TableFile file, StoredRoster stored, RosterOptions options, Action<double>? told = null)
     {
         var reading = new TableReading(file, RosterColumn.Roster, options.Choices);
         var problems = reading.Problems;
-        var tree = new RosterTree(book.Nodes, options.MintNode);
-        var places = new RosterPlaces(tree, options, reading) { Merged = book.Merged };
-        var people = new RosterReader(book, options, tree, places, reading);
-        var nodes = new RosterNodes(book, options, tree, places, problems);
-        var enterprises = new RosterEnterprises(book, options, places, problems);
+        var tree = new RosterTree(stored.Nodes, options.MintNode);
+        var places = new RosterPlaces(tree, options, reading) { Merged = stored.Merged };
+        var people = new RosterReader(stored, options, tree, places, reading);
+        var nodes = new RosterNodes(stored, options, tree, places, problems);
+        var enterprises = new RosterEnterprises(stored, options, places, problems);
         var rows = 0;
         // Organisations first: a path that they declare needs no name that tells its kind. Sheets that name no
         // organisation come last, and find their people on the others.
@@ -122,7 +122,7 @@ public static class RosterCheck
             problems.Count > 0
                 ? null
                 : Plan(
-                    book,
+                    stored,
                     new RosterPlan(tree.Added, people.Members, people.Offices)
                     {
                         Enterprises = enterprises.Added,
@@ -137,13 +137,13 @@ public static class RosterCheck
         };
     }
 
-    private static RosterPlan Plan(RosterBook book, RosterPlan plan)
+    private static RosterPlan Plan(StoredRoster stored, RosterPlan plan)
     {
         var roots = plan.Roots();
         return plan with
         {
-            Tree = book.Tree,
-            Paths = book
+            Tree = stored.Tree,
+            Paths = stored
                 .Nodes.Where(node => roots.Contains(node.Id))
                 .ToDictionary(static node => node.Id, static node => node.Path),
         };

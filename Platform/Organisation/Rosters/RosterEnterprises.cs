@@ -7,7 +7,7 @@ namespace Platform.Organisation;
 /// form changes nothing; one that differs is a problem, because an import only adds.
 /// </summary>
 internal sealed class RosterEnterprises(
-    RosterBook book,
+    StoredRoster stored,
     RosterOptions options,
     RosterPlaces places,
     List<TableProblem> problems
@@ -80,12 +80,12 @@ internal sealed class RosterEnterprises(
     /// <summary>Finds the nodes that cover them.</summary>
     public void Finish()
     {
-        var there = book.Enterprises.Select(Tidied).ToLookup(static one => (one.Name, one.Region));
-        var owned = book
+        var there = stored.Enterprises.Select(Tidied).ToLookup(static one => (one.Name, one.Region));
+        var owned = stored
             .Enterprises.Where(static one => one.Cover == UnitCover.Own)
             .Select(static one => one.Node)
             .ToHashSet(StringComparer.Ordinal);
-        var units = book
+        var units = stored
             .Enterprises.Select(static one => one.Node)
             .Concat(_read.Select(it => places.Known(it.Path)?.Id ?? ""))
             .CountBy(static node => node)

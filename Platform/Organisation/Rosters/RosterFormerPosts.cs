@@ -1,7 +1,7 @@
 namespace Platform.Organisation;
 
 /// <summary>Collects the posts that a roster says are over, and the starts of those that Hub has already.</summary>
-internal sealed class RosterFormerPosts(RosterBook book, RosterOptions options, TableReading reading)
+internal sealed class RosterFormerPosts(StoredRoster stored, RosterOptions options, TableReading reading)
 {
     private readonly List<FormerPost> _former = [];
     private readonly Dictionary<(string Node, Role Role), DateOnly> _successors = [];
@@ -56,7 +56,7 @@ internal sealed class RosterFormerPosts(RosterBook book, RosterOptions options, 
             .ToDictionary();
         foreach (
             var it in _former
-                .Where(it => !book.PastPosts.Contains(it.Post))
+                .Where(it => !stored.PastPosts.Contains(it.Post))
                 .DistinctBy(static it => (it.Post, it.Days.Ended))
         )
         {
@@ -96,7 +96,7 @@ internal sealed class RosterFormerPosts(RosterBook book, RosterOptions options, 
     private void Start(RosterOffice post, DateOnly day, string holder)
     {
         _successors[(post.Node, post.Role)] = day;
-        if (book.UndatedPosts.Contains(post) && !Starts.Exists(it => it with { BeganOn = null } == post))
+        if (stored.UndatedPosts.Contains(post) && !Starts.Exists(it => it with { BeganOn = null } == post))
         {
             Starts.Add(post with { BeganOn = day });
             reading.Note(

@@ -16,11 +16,11 @@ public sealed record EarlierHome(string Member, string Path, DateTimeOffset Unti
 public sealed record MergedNode(string Parent, string Name, string Path, string SuccessorName);
 
 /// <summary>Recognises the people of an old roster who have since left, died, moved or been merged, so that none comes back.</summary>
-internal sealed class RosterLeavers(RosterBook book, RosterOptions options, RosterTree tree, TableReading reading)
+internal sealed class RosterLeavers(StoredRoster stored, RosterOptions options, RosterTree tree, TableReading reading)
 {
-    private readonly ILookup<string, (RosterPerson Person, EarlierHome Home)> _byName = book
+    private readonly ILookup<string, (RosterPerson Person, EarlierHome Home)> _byName = stored
         .People.Join(
-            book.EarlierHomes.Where(it => options.Actor is not { } actor || DataRights.AuthorizeRolls(actor, it.Path) is null),
+            stored.EarlierHomes.Where(it => options.Actor is not { } actor || DataRights.AuthorizeRolls(actor, it.Path) is null),
             static it => it.Actor.Member,
             static it => it.Member,
             static (person, home) => (person, home)

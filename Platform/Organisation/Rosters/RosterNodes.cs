@@ -2,7 +2,7 @@ namespace Platform.Organisation;
 
 /// <summary>Reads the records of a sheet of organisations into nodes, and adds what is wrong to the problems.</summary>
 internal sealed class RosterNodes(
-    RosterBook book,
+    StoredRoster stored,
     RosterOptions options,
     RosterTree tree,
     RosterPlaces places,
@@ -87,7 +87,7 @@ internal sealed class RosterNodes(
             }
             else if (!tree.IsAdded(node))
             {
-                if (book.Lines.GetValueOrDefault(node.Id).Sector != sector.Id)
+                if (stored.Lines.GetValueOrDefault(node.Id).Sector != sector.Id)
                 {
                     problems.Add(RosterProblem.NodeKnown(at.Line) with { Sheet = at.Sheet });
                 }
@@ -143,7 +143,7 @@ internal sealed class RosterNodes(
             node = node with { Region = region.Length == 0 ? null : region };
             tree.Put(node);
         }
-        else if (region.Length > 0 && book.Lines.GetValueOrDefault(node.Id).Region != region)
+        else if (region.Length > 0 && stored.Lines.GetValueOrDefault(node.Id).Region != region)
         {
             problems.Add(RosterProblem.NodeKnown(at.Line));
         }

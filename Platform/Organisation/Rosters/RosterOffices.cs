@@ -1,7 +1,7 @@
 namespace Platform.Organisation;
 
 /// <summary>Gives the posts that a roster lists, where the officer could appoint to them. It ends none.</summary>
-internal sealed class RosterOffices(RosterBook book, RosterOptions options, TableReading reading)
+internal sealed class RosterOffices(StoredRoster stored, RosterOptions options, TableReading reading)
 {
     private readonly HashSet<string> _secretaries = [];
 
@@ -112,7 +112,7 @@ internal sealed class RosterOffices(RosterBook book, RosterOptions options, Tabl
             : !holder.Path.StartsWith(node.Path, StringComparison.Ordinal) ? RosterProblem.PostPlace(at)
             : refusal is not null ? RosterProblem.PostRight(at, refusal)
             : holder.Category != Category.Full && RosterPost.NeedsFullMember(role) ? RosterProblem.PostStanding(at)
-            : role == Role.Secretary && (book.Secretaries.Contains(node.Id) || !_secretaries.Add(node.Id))
+            : role == Role.Secretary && (stored.Secretaries.Contains(node.Id) || !_secretaries.Add(node.Id))
                 ? RosterProblem.SecretaryTwice(at)
             : null;
         if (problem is not null)

@@ -8,13 +8,13 @@ internal sealed record ListedLeaver(ListedPerson Line, TableRecord Row, string W
 /// Turns what a roster says about moves, returns and leavers into stays, once all of its people are known. A leaver who cannot
 /// be told for certain to be somebody in another branch gets a record of their own.
 /// </summary>
-internal sealed class RosterPastReader(RosterBook book, RosterOptions options, RosterTree tree, TableReading reading)
+internal sealed class RosterPastReader(StoredRoster stored, RosterOptions options, RosterTree tree, TableReading reading)
 {
     private readonly List<(ListedPerson Line, RosterPerson Person)> _listed = [];
     private readonly List<PastStay> _stays = [];
     private readonly List<PastLeaver> _leavers = [];
-    private readonly RosterFormerPosts _posts = new(book, options, reading);
-    private readonly ILookup<string, EarlierHome> _homes = book.EarlierHomes.ToLookup(static it => it.Member);
+    private readonly RosterFormerPosts _posts = new(stored, options, reading);
+    private readonly ILookup<string, EarlierHome> _homes = stored.EarlierHomes.ToLookup(static it => it.Member);
 
     /// <param name="person">As they will be after the import.</param>
     public void Take(ListedPerson line, RosterPerson person)
@@ -49,7 +49,7 @@ internal sealed class RosterPastReader(RosterBook book, RosterOptions options, R
             .ToDictionary(static it => it.Actor.Member);
         var people = inFile
             .Values.Concat(
-                book.People.Where(it =>
+                stored.People.Where(it =>
                     !inFile.ContainsKey(it.Actor.Member) && names.Contains(RosterMatches.Key(it.Actor.Name))
                 )
             )

@@ -5,7 +5,7 @@ namespace Platform.Organisation;
 
 /// <summary>
 /// A checked roster, ready to be written in one transaction: everything in it is valid, unique within itself and
-/// against the <see cref="RosterBook"/> it was checked with. The writer looks again at what the plan hangs on where the tree
+/// against the <see cref="StoredRoster"/> it was checked with. The writer looks again at what the plan hangs on where the tree
 /// has another version by then, and the database's own constraints guard against what else was written since; then nothing
 /// of the plan is written.
 /// </summary>
@@ -177,7 +177,7 @@ public sealed record RosterOffice(string Member, Role Role, string Node)
 /// <param name="Numbers">Every registration number ever issued, those of people who left included.</param>
 /// <param name="People">Everybody in the hub.</param>
 /// <param name="Secretaries">Nodes that have a running secretary.</param>
-public sealed record RosterBook(
+public sealed record StoredRoster(
     IReadOnlyList<NodeRow> Nodes,
     IReadOnlySet<string> Numbers,
     IReadOnlyList<RosterPerson> People,
@@ -209,7 +209,7 @@ public sealed record RosterBook(
     /// <summary>The running posts that came with a roster, and whose start nobody has given.</summary>
     public IReadOnlySet<RosterOffice> UndatedPosts { get; init; } = new HashSet<RosterOffice>();
 
-    public static RosterBook Empty { get; } = new([], new HashSet<string>(), [], new HashSet<string>());
+    public static StoredRoster Empty { get; } = new([], new HashSet<string>(), [], new HashSet<string>());
 
     /// <summary>The organisations of a name or a path of names, each with its path.</summary>
     public List<(string Id, string Path)> Find(string name)

@@ -8,7 +8,7 @@ internal sealed class RosterReader
     /// <summary>What an export writes for a name that its member does not show.</summary>
     private const string Withheld = "(不公开)";
 
-    private readonly RosterBook _book;
+    private readonly StoredRoster _book;
     private readonly RosterOptions _options;
     private readonly RosterTree _tree;
     private readonly RosterPlaces _places;
@@ -34,22 +34,22 @@ internal sealed class RosterReader
     private readonly List<(int Member, SheetLine At, DateOnly Month)> _unnumbered = [];
 
     public RosterReader(
-        RosterBook book,
+        StoredRoster stored,
         RosterOptions options,
         RosterTree tree,
         RosterPlaces places,
         TableReading reading
     )
     {
-        (_book, _options, _tree, _places, _reading) = (book, options, tree, places, reading);
+        (_book, _options, _tree, _places, _reading) = (stored, options, tree, places, reading);
         (_cells, _numbers, _matches) = (
             new(reading, options.Today),
-            new(book.Numbers, options.Region),
-            new(book.People)
+            new(stored.Numbers, options.Region),
+            new(stored.People)
         );
-        (_updates, _offices) = (new(options, tree, _matches, reading), new(book, options, reading));
-        (_groups, _leavers) = (new(tree, reading), new(book, options, tree, reading));
-        (_leaverPlaces, _past) = (new(tree, options, places, _groups, reading), new(book, options, tree, reading));
+        (_updates, _offices) = (new(options, tree, _matches, reading), new(stored, options, reading));
+        (_groups, _leavers) = (new(tree, reading), new(stored, options, tree, reading));
+        (_leaverPlaces, _past) = (new(tree, options, places, _groups, reading), new(stored, options, tree, reading));
         _twins = reading.Sheets.Count(static it => it.Shape == RosterColumn.People) > 1 ? new(reading) : null;
     }
 
@@ -412,7 +412,7 @@ internal sealed class RosterReader
     // Without a registration number, one person is the same name and phone, or, without a phone, the same name, day and 工号 in one node.
     private static string KeyOf(ListedPerson line) =>
         line.Phone is { } phone
-            ? RosterBook.PersonKey(line.Name, phone)
+            ? StoredRoster.PersonKey(line.Name, phone)
             : $"{line.Name}\n{line.Node.Id}\n{line.Joined?.First.DayNumber}\n{line.StaffNumber}";
 
     private void Once(ListedPerson line)

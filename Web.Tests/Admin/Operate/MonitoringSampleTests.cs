@@ -132,7 +132,7 @@ public sealed partial class MonitoringSampleTests
         await hub.Services.GetServices<IHostedService>().OfType<BackupMeter>().Single().Refresh(default);
 
         await hub.Services.RunJobsAsync(hub.Services.GetRequiredService<EndedSessions>());
-        await hub.Services.GetRequiredService<JobBoard>().Read();
+        await hub.Services.GetRequiredService<JobMonitor>().Read();
         var gathering = await hub.OpenAsync();
         await using var client = await RoomClient.EnterAsync(hub, Tenant.Member, gathering);
         await client.Hub.Ask("Hide", gathering, 1, "不行");

@@ -56,7 +56,7 @@ public sealed class ProvinceImportTests(ITestOutputHelper output) : IDisposable
         Assert.Equal(ExitCode.Done, result);
         Timing.Aim(watch.Elapsed, seconds: 600);
         await using var database = await HubDatabase.OpenAsync(DataOptions.Storage(_folder["data"], connection));
-        Assert.Equal(Members, (await new RosterBookReader(database, TestDate.Clock).ReadAsync()).Numbers.Count);
+        Assert.Equal(Members, (await new StoredRosterReader(database, TestDate.Clock).ReadAsync()).Numbers.Count);
         Assert.Null((await new AuditVerifier(database).RunAsync()).Break);
     }
 

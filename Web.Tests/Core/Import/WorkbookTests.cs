@@ -159,7 +159,7 @@ public sealed class WorkbookTests
             + "示例党委/一党委/甲支部,韩梅,正式党员,2016-07-01,示例党委书记\n";
         var verdict = RosterCheck.Run(
             text,
-            RosterBook.Empty with
+            StoredRoster.Empty with
             {
                 Nodes = there,
             },
@@ -278,7 +278,7 @@ public sealed class WorkbookTests
             [new Office(Role.Secretary, node, path)]
         );
 
-    private static RosterVerdict Check(TableFile file) => RosterCheck.Run(file, RosterBook.Empty, Options());
+    private static RosterVerdict Check(TableFile file) => RosterCheck.Run(file, StoredRoster.Empty, Options());
 
     private static RosterOptions Options()
     {

@@ -38,7 +38,7 @@ public sealed class EveryJobTests(HubServer hub) : IClassFixture<HubServer>
         }
 
         var troubles = await services.GetRequiredService<Alarms>().Troubles(default);
-        var lines = await services.GetRequiredService<JobBoard>().Read();
+        var lines = await services.GetRequiredService<JobMonitor>().Read();
         Assert.Equal(
             ["confidential-reports"],
             sources.Select(static it => it.Info.Id).Except(lines.Select(static it => it.Id))

@@ -202,10 +202,10 @@ public sealed class JobSchedulerTests : IAsyncLifetime
         }
     }
 
-    private async Task<JobLine> LineAsync(JobInfo job) => (await _hub.Get<JobBoard>().Read()).Single(it => it.Id == job.Id);
+    private async Task<JobLine> LineAsync(JobInfo job) => (await _hub.Get<JobMonitor>().Read()).Single(it => it.Id == job.Id);
 
     private async Task<IEnumerable<string>> AlarmsAsync() =>
-        (await _hub.Get<JobBoard>().Troubles(_hub.Clock.Now(), default)).Select(static it => it.Key);
+        (await _hub.Get<JobMonitor>().Troubles(_hub.Clock.Now(), default)).Select(static it => it.Key);
 
     [PartOf(OptionalPart.Training)]
     private sealed class TrainingSource() : Source(Sample);

@@ -149,7 +149,7 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
         Assert.Null(await Get<BackfillBatches>().Sign(_by, _batch!));
         var meeting = (await Meetings())[1];
         var id = meeting.Charter.Id;
-        await Get<DutyBooks>().Settle();
+        await Get<DutyUpdater>().Settle();
         Assert.Equal(
             $"{DutyIds.BranchMeeting} {DutyIds.ThemeDay}",
             await Get<HubDatabase>().First<string>($"select duties from gathering where id = {id}")

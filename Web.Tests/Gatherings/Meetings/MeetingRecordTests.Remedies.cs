@@ -315,7 +315,7 @@ public sealed partial class MeetingRecordTests
     /// <summary>What a meeting of the branch counts in, for a member who came and one who did not.</summary>
     private async Task<string[]> Figures()
     {
-        await hub.Services.GetRequiredService<DutyBooks>().Settle();
+        await hub.Services.GetRequiredService<DutyUpdater>().Settle();
         var node = $"/api/nodes/{Tenant.Branch}";
         JsonElement[] figures =
         [

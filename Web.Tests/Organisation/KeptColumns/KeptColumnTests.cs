@@ -46,7 +46,7 @@ public sealed class KeptColumnTests(HubServer hub) : IClassFixture<HubServer>
                 file.Form,
                 [people with { Rows = people.Rows.Where(it => it.Line == 1 || it[1] == name) }]
             );
-            var again = RosterCheck.Run(line, RosterBook.Empty, RosterOptions.Now(110_108));
+            var again = RosterCheck.Run(line, StoredRoster.Empty, RosterOptions.Now(110_108));
             Assert.Empty(again.Problems);
             Assert.Equal(
                 ["学历 大学", "民族 回族", "特长 =书法"],

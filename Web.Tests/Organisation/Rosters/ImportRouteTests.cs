@@ -221,11 +221,11 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
                 (await officer.GetAsync($"/api/nodes/{Tenant.Root}/people.xlsx")).Expect(HttpStatusCode.OK).Bytes
             )
         );
-        var book = await hub.Services.GetRequiredService<RosterBookReader>().ReadAsync();
+        var stored = await hub.Services.GetRequiredService<StoredRosterReader>().ReadAsync();
         var verdict = RosterCheck.Run(
             // The branch's name holds a path's separator, which no file can say.
             Without([.. workbook.Tables.Where(static table => table.Sheet != RollTable.PeopleSheet)], "<img"),
-            book,
+            stored,
             RosterOptions.Now(110_108)
         );
         Assert.Empty(verdict.Problems.Select(static problem => problem.Sentence(chinese: false)));
@@ -361,9 +361,9 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
                     .Expect(HttpStatusCode.OK)
                     .Bytes;
                 using var read = TableFile.Open(new MemoryStream(bytes));
-                var book = await new RosterBookReader(empty, TestDate.Clock).ReadAsync();
+                var stored = await new StoredRosterReader(empty, TestDate.Clock).ReadAsync();
                 // The tenant has a name that no roster would take: a formula. It is the one problem there may be.
-                var verdict = RosterCheck.Run(Without(read.Tables, Tenant.SpareName), book, RosterOptions.Now(110_108));
+                var verdict = RosterCheck.Run(Without(read.Tables, Tenant.SpareName), stored, RosterOptions.Now(110_108));
                 Assert.Empty(verdict.Problems.Select(static problem => problem.Sentence(chinese: false)));
                 await new RosterWriter(empty, TestDate.Clock).ImportAsync(verdict.Plan!);
             }
@@ -395,7 +395,7 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
         using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
         var bytes = (await officer.GetAsync("/api/imports/template.xlsx")).Expect(HttpStatusCode.OK).Bytes;
         using var file = TableFile.Open(new MemoryStream(bytes));
-        var verdict = RosterCheck.Run(file, RosterBook.Empty, RosterOptions.Now(110_108));
+        var verdict = RosterCheck.Run(file, StoredRoster.Empty, RosterOptions.Now(110_108));
         Assert.Empty(verdict.Problems);
         Assert.Equal(
             (2, 1, 1, 1),

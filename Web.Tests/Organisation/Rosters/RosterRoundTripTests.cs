@@ -49,7 +49,7 @@ public sealed class RosterRoundTripTests(HubServer hub) : IClassFixture<HubServe
                     .Bytes
             )
         );
-        var verdict = RosterCheck.Run(file, RosterBook.Empty, RosterOptions.Now(110_108) with { Today = today });
+        var verdict = RosterCheck.Run(file, StoredRoster.Empty, RosterOptions.Now(110_108) with { Today = today });
         Assert.Empty(verdict.Problems.Select(static problem => problem.Sentence(chinese: false)));
         await new RosterWriter(empty, TestDate.Clock).ImportAsync(verdict.Plan!);
 

@@ -123,7 +123,7 @@ public sealed class StatisticsTests(HubServer hub) : IClassFixture<HubServer>
             $"/api/nodes/{Tenant.Branch}/duties?year=2020"
         );
         var entered = await database.First<long>($"select created_at from node where id = {Tenant.Branch}");
-        await hub.Services.GetRequiredService<Modules.Supervision.DutyBooks>().Settle();
+        await hub.Services.GetRequiredService<Modules.Supervision.DutyUpdater>().Settle();
         await database.Execute($"update node set created_at = 1500000000000 where id = {Tenant.Branch}");
         await database.Execute(
             $"""

@@ -109,7 +109,7 @@ public sealed class EndedOrganisationTests(HubServer hub) : IClassFixture<HubSer
 
         async Task<string[]> Record(Person reader)
         {
-            await hub.Services.GetRequiredService<DutyBooks>().Settle();
+            await hub.Services.GetRequiredService<DutyUpdater>().Settle();
             var ledger = await hub.ReadAsync(reader, $"/api/nodes/{old.Node}/ledger");
             Assert.Contains(
                 "照此办理",
@@ -214,7 +214,7 @@ public sealed class EndedOrganisationTests(HubServer hub) : IClassFixture<HubSer
         await Move(former);
         var month = Period.Of(Cycle.Month, Today);
         await Hold(branch, branch.Node, "lesson", branch);
-        await hub.Services.GetRequiredService<DutyBooks>().Settle();
+        await hub.Services.GetRequiredService<DutyUpdater>().Settle();
         hub.Clock.Advance(month.Ends(new HubCalendar()) - hub.Clock.GetUtcNow() + TimeSpan.FromHours(1));
 
         await Move(present);

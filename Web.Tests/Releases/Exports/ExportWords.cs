@@ -63,7 +63,7 @@ internal static class ExportWords
         && ((member as FieldInfo)?.FieldType ?? (member as MethodInfo)?.ReturnType) is var gives
         && gives != typeof(Refusal)
         // The duties' books work out the figures in methods that return the outcome of their commit.
-        && (gives != typeof(Task<Refusal>) || member.DeclaringType == typeof(DutyBooks));
+        && (gives != typeof(Task<Refusal>) || member.DeclaringType == typeof(DutyUpdater));
 
     private static IEnumerable<string> NamesOfValues(MethodInfo method) =>
         method is { IsStatic: true, ContainsGenericParameters: false }

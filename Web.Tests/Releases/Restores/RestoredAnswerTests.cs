@@ -179,7 +179,7 @@ public sealed partial class RestoredAnswerTests(ITestOutputHelper output) : IAsy
 
     private static async Task FixAnswersAsync(HubServer hub)
     {
-        await hub.Services.GetRequiredService<DutyBooks>().Settle();
+        await hub.Services.GetRequiredService<DutyUpdater>().Settle();
 
         // These keys are made at their first use, and each hub would otherwise make its own.
         using var admin = await hub.OperatorAsync();

@@ -130,7 +130,7 @@ public sealed class DutyTests(HubServer hub) : IClassFixture<HubServer>
         );
         Assert.Equal("""{"name":""}""", (await officer.GetAsync($"/api/unseen/{person.Id}/name")).Text);
         // After this the branch's lines are not worked out again until something happens there.
-        await hub.Services.GetRequiredService<DutyBooks>().Settle(Tenant.Branch);
+        await hub.Services.GetRequiredService<DutyUpdater>().Settle(Tenant.Branch);
         await database.Execute(
             $"insert into unseen (member, node, since, missed, line_at) values ({person.Id}, {Tenant.Branch}, 0, 1, 0)"
         );

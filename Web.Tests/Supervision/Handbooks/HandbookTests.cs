@@ -225,7 +225,7 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
         await database.Execute(
             $"insert into dues_month (member, month, node, fen, policy, due, paid) values ({chair.Id}, {month.First}, {chair.Node}, 100, 0, {month.Last}, 0)"
         );
-        await hub.Services.GetRequiredService<Modules.Supervision.DutyBooks>().Settle(chair.Node);
+        await hub.Services.GetRequiredService<Modules.Supervision.DutyUpdater>().Settle(chair.Node);
         await database.Execute(
             $"update node set created_at = {last.Begins(new HubCalendar())} where id = {chair.Node}"
         );

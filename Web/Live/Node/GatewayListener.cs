@@ -13,7 +13,7 @@ public sealed class GatewayListener(
     HubConnections connections,
     ActorReader actors,
     OnlineReports online,
-    LiveBoard board,
+    RunningGatheringsCache running,
     SessionWatch watch,
     OpenPages pages,
     ChatActivity chats
@@ -77,9 +77,9 @@ public sealed class GatewayListener(
     private async Task Announce(GatheringNews news)
     {
         // First, so that a connection made from here on reads anew, and one made before is pushed to below.
-        board.Forget();
+        running.Forget();
         var only = news.Only is { } some ? new HashSet<string>(some, StringComparer.Ordinal) : null;
-        var invited = await board.Invited(news.Gathering.Charter, connections.All.Select(static it => it.Member));
+        var invited = await running.Invited(news.Gathering.Charter, connections.All.Select(static it => it.Member));
         var encoded = new Dictionary<Mine, ReadyMessage>();
         using var batch = SendBatch.Gather();
         foreach (var connection in connections.ForNews())

@@ -9,7 +9,7 @@ namespace Web.Live;
 /// </summary>
 public sealed class WebNodeFigures(
     LiveOptions options,
-    MetricBoard board,
+    MetricCollector metrics,
     RelayDirectory relays,
     ILiveGrains grains,
     TimeProvider time
@@ -32,8 +32,8 @@ public sealed class WebNodeFigures(
         var sample = new NodeSample(
             options.Node,
             time.Now(),
-            (int)board.Total(LiveMeter.Connections),
-            (int)board.Total(LiveMeter.Relays),
+            (int)metrics.Total(LiveMeter.Connections),
+            (int)metrics.Total(LiveMeter.Relays),
             Rate(LiveMeter.Posts),
             Rate(LiveMeter.Refusals),
             Rate(LiveMeter.Frames),
@@ -41,7 +41,7 @@ public sealed class WebNodeFigures(
             Slowest(LiveMeter.PostDuration),
             Slowest(JournalMetrics.DurationName),
             Slowest(LiveMeter.Lag),
-            (int)board.Total(JournalMetrics.QueueName),
+            (int)metrics.Total(JournalMetrics.QueueName),
             Rate(LiveMeter.BehindName),
             Rate(LiveMeter.Resyncs),
             Rate(LiveMeter.SlowCloses),
@@ -51,7 +51,7 @@ public sealed class WebNodeFigures(
             (int)(GC.GetGCMemoryInfo().HeapSizeBytes / Mega)
         )
         {
-            Polling = (int)board.Total(LiveMeter.PollingName),
+            Polling = (int)metrics.Total(LiveMeter.PollingName),
         };
         // How much is said in a chat is for nobody to know.
         var rooms = relays
@@ -70,7 +70,7 @@ public sealed class WebNodeFigures(
 
     private double Since(string name)
     {
-        var total = board.Total(name);
+        var total = metrics.Total(name);
         var before = _totals.GetValueOrDefault(name);
         _totals[name] = total;
         return Math.Max(0, total - before);
@@ -81,7 +81,7 @@ public sealed class WebNodeFigures(
     /// </summary>
     private double Slowest(string name)
     {
-        var (bounds, buckets) = board.Buckets(name);
+        var (bounds, buckets) = metrics.Buckets(name);
         var before = _buckets.GetValueOrDefault(name);
         _buckets[name] = buckets;
         var fresh = buckets.Select((count, i) => count - (i < before?.Length ? before[i] : 0)).ToArray();

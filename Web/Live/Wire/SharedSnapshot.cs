@@ -53,7 +53,7 @@ public sealed record SharedSnapshot(byte[] Open, byte[] Muted, RoomState State)
             }
 
             writer.WriteStartArray("questions"u8);
-            var questions = QuestionBook.ForSnapshot(of.state.Questions);
+            var questions = QuestionsState.ForSnapshot(of.state.Questions);
             foreach (var question in questions)
             {
                 EntryJson.Write(writer, question);

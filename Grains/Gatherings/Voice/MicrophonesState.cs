@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 
 /// <summary>The open microphones of one activation, at most one for each person. Guarded by the grain's turn.</summary>
 /// <param name="fence">Keeps numbers apart from those of the activation before.</param>
-public sealed class MicrophoneBook(long fence)
+public sealed class MicrophonesState(long fence)
 {
     private const int NumbersPerFence = 4_099;
 

@@ -8,12 +8,12 @@ namespace Platform.Organisation;
 /// Reads what a roster can collide with. Throws <see cref="System.Data.Common.DbException"/> while the database is
 /// away.
 /// </summary>
-public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : IFeature
+public sealed class StoredRosterReader(HubDatabase database, TimeProvider time) : IFeature
 {
     /// <summary>
     /// The whole book at one moment: some 500 bytes a member, so 260,000 members take 130 MB while a file is checked.
     /// </summary>
-    public async Task<RosterBook> ReadAsync(CancellationToken cancellation = default)
+    public async Task<StoredRoster> ReadAsync(CancellationToken cancellation = default)
     {
         using var lease = await database.ReadAsync(cancellation);
         await using var snapshot = await database.SnapshotAsync(lease.Connection, cancellation);
@@ -55,7 +55,7 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
         );
 
         var people = await PeopleAsync(snapshot);
-        return new RosterBook(nodes, people.Select(static it => it.Number).ToHashSet(), people, secretaries.ToHashSet())
+        return new StoredRoster(nodes, people.Select(static it => it.Number).ToHashSet(), people, secretaries.ToHashSet())
         {
             Tree = head,
             EarlierHomes = await snapshot.Query<EarlierHome>(EarlierHomes),

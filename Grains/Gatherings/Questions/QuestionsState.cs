@@ -1,13 +1,13 @@
 namespace Grains.Gatherings;
 
 /// <summary>The questions of a room, folded from its log. An entry costs the same however many there are.</summary>
-public sealed class QuestionBook
+public sealed class QuestionsState
 {
     private readonly List<QuestionState> _questions = [];
     private readonly Dictionary<long, int> _places = [];
     private QuestionState[]? _all;
 
-    public QuestionBook(IEnumerable<QuestionState> questions)
+    public QuestionsState(IEnumerable<QuestionState> questions)
     {
         foreach (var question in questions)
         {

@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// every moment, and no message or beat costs a walk over the roster. Guarded by the grain's turn.
 /// </summary>
 /// <param name="inLifeGroup">Only Party members earn points there.</param>
-public sealed class AttendanceBook(bool inLifeGroup = false)
+public sealed class AttendanceState(bool inLifeGroup = false)
 {
     private readonly SortedDictionary<string, Attendee> _people = new(StringComparer.Ordinal);
     private readonly HashSet<string> _changed = [];
@@ -205,7 +205,7 @@ public sealed class AttendanceBook(bool inLifeGroup = false)
     }
 
     /// <summary>After a reload in the same activation, the devices of those who are inside are still known.</summary>
-    public void TakeOver(AttendanceBook discarded, DateTimeOffset now)
+    public void TakeOver(AttendanceState discarded, DateTimeOffset now)
     {
         _changed.UnionWith(discarded._changed);
         foreach (var who in _people.Values.Where(static who => who.Inside))

@@ -22,7 +22,7 @@ public sealed record JobLine(
 );
 
 /// <summary>Tells operators how the background jobs of all nodes are doing.</summary>
-public sealed class JobBoard(JobStore store, IServiceProvider services, TimeProvider clock) : IFeature, IWatch
+public sealed class JobMonitor(JobStore store, IServiceProvider services, TimeProvider clock) : IFeature, IWatch
 {
     internal const string Page = "/admin/jobs";
     private static readonly TimeSpan SilentAfter = TimeSpan.FromMinutes(5);

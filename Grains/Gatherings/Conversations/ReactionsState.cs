@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 /// Reactions: one row per (entry, member, emoji) is the fact; the room learns absolute counters as an entry, at most
 /// one a second, so that a thousand likes cost one line and replay repeats them. Likes earn nothing (rules §4).
 /// </summary>
-public sealed class ReactionBook
+public sealed class ReactionsState
 {
     private const int MaxOwnTold = 300;
 

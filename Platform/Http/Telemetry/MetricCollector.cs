@@ -8,7 +8,7 @@ namespace Platform.Http;
 /// itself. It hears what is recorded after it was made. A meter that belongs to another host of the same process
 /// (tests run several) is passed over.
 /// </summary>
-public sealed class MetricBoard : IDisposable
+public sealed class MetricCollector : IDisposable
 {
     /// <summary>The hub's own meters begin with this.</summary>
     public const string OwnPrefix = "hub.";
@@ -26,7 +26,7 @@ public sealed class MetricBoard : IDisposable
     private readonly MeterListener _listener = new();
     private readonly IMeterFactory _factory;
 
-    public MetricBoard(IMeterFactory factory)
+    public MetricCollector(IMeterFactory factory)
     {
         _factory = factory;
         _listener.InstrumentPublished = Enlist;

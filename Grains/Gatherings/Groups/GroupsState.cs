@@ -1,7 +1,7 @@
 namespace Grains.Gatherings;
 
 /// <summary>Who is in which group while a hall is split. Guarded by the gathering's turn.</summary>
-public sealed class GroupBook
+public sealed class GroupsState
 {
     private readonly Dictionary<string, PlannedGroup> _groups = [];
     private readonly Dictionary<string, string> _groupOf = [];

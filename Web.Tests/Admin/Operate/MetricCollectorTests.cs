@@ -5,16 +5,16 @@ using Platform.Http;
 namespace Web.Tests.Admin;
 
 /// <summary>Figures are kept and written as collectors expect them.</summary>
-public sealed class MetricBoardTests : IDisposable
+public sealed class MetricCollectorTests : IDisposable
 {
     private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
-    private readonly MetricBoard _board;
+    private readonly MetricCollector _board;
     private readonly Meter _meter;
 
-    public MetricBoardTests()
+    public MetricCollectorTests()
     {
         var factory = _services.GetRequiredService<IMeterFactory>();
-        _board = new MetricBoard(factory);
+        _board = new MetricCollector(factory);
         _meter = factory.Create("hub.test");
     }
 

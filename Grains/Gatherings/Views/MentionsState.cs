@@ -1,7 +1,7 @@
 namespace Grains.Gatherings;
 
 /// <summary>For each member, the messages that answer or mention them. Rebuilt from the log.</summary>
-internal sealed class CallBook(PostingBook posting)
+internal sealed class MentionsState(PostingState posting)
 {
     /// <summary>A page shows a higher count as 99+.</summary>
     private const int MaxTold = 100;

@@ -2,7 +2,7 @@ namespace Grains.Gatherings;
 
 /// <summary>The open feeds of one activation: one screen, and at most one camera for each person.</summary>
 /// <param name="fence">Keeps numbers and versions apart from those of the activation before.</param>
-public sealed class FeedBook(long fence)
+public sealed class FeedsState(long fence)
 {
     private const int NumbersPerFence = 4_099;
 

@@ -11,7 +11,7 @@ namespace Web.Live;
 /// it in the list. When the database is away the last list goes on, the first time an empty one:
 /// the page asks over HTTP and says so.
 /// </summary>
-public sealed class LiveBoard(
+public sealed class RunningGatheringsCache(
     GatheringQueries gatherings,
     FigureQueries figures,
     RelayDirectory relays,

@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// Who takes part, by name: finds whom a text mentions as <c>@姓名</c>. Namesakes are all meant, unless
 /// the author chose among them.
 /// </summary>
-public sealed partial class NameBook
+public sealed partial class MentionIndex
 {
     /// <summary>Members whom one message can mention by name.</summary>
     public const int Max = 10;
@@ -15,7 +15,7 @@ public sealed partial class NameBook
     private readonly Dictionary<string, string[]>.AlternateLookup<ReadOnlySpan<char>> _members;
     private readonly int _longest;
 
-    public NameBook(IEnumerable<(string Member, string Name)> people)
+    public MentionIndex(IEnumerable<(string Member, string Name)> people)
     {
         var members = people
             .Where(static who => who.Name.Length > 0)

@@ -1,7 +1,7 @@
 namespace Grains.Gatherings;
 
 /// <summary>The votes of a meeting, and who counts in them.</summary>
-public sealed class VoteBook(AttendanceBook attendance)
+public sealed class VotesState(AttendanceState attendance)
 {
     private readonly List<BallotBox> _boxes = [];
     private readonly HashSet<string> _excluded = [];

@@ -13,7 +13,7 @@ namespace Modules.Meetings;
 public sealed record SlideView(string Name, string Text, byte[]? Picture);
 
 /// <summary>The pages that were asked for last, ready to send. It does not ask who may see them.</summary>
-public sealed class SlideShelf(Decks decks, MediaStore media, TimeProvider clock) : IWebFeature
+public sealed class SlideCache(Decks decks, MediaStore media, TimeProvider clock) : IWebFeature
 {
     private const int MaxPages = 64;
 

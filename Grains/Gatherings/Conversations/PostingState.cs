@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 /// What the room remembers of posting: ids already taken (so that a retry answers the same seq), who wrote what,
 /// and the pace. Rebuilt from the log; the pace starts afresh with an activation.
 /// </summary>
-public sealed class PostingBook(RoomOptions options)
+public sealed class PostingState(RoomOptions options)
 {
     private readonly Dictionary<long, PostedMessage> _posts = [];
     private readonly Dictionary<string, Pace> _paces = [];
