@@ -16,10 +16,10 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Stored> _gatherings = [];
     private readonly List<LedgerEntry> _ledger = [];
-    private readonly List<ParticipationFact> _participation = [];
+    private readonly List<ParticipationWrite> _participation = [];
     private readonly List<Award> _due = [];
     private readonly List<PostingRules> _rules = [];
-    private readonly List<ConsentFact> _consents = [];
+    private readonly List<ConsentWrite> _consents = [];
     private readonly ConcurrentDictionary<string, (Commit Outcome, bool Written)> _faults = new();
 
     public sealed class Stored
@@ -31,12 +31,12 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         public List<Excuse> Excuses { get; } = [];
         public List<Reminder> Reminders { get; } = [];
         public List<MinutesVersion> Minutes { get; } = [];
-        public Dictionary<(long, string, string), ReactionFact> Reactions { get; } = [];
+        public Dictionary<(long, string, string), ReactionWrite> Reactions { get; } = [];
         public Dictionary<(long Seq, string Member), string?> Flags { get; } = [];
-        public Dictionary<long, AppealFact> Appeals { get; } = [];
+        public Dictionary<long, AppealWrite> Appeals { get; } = [];
         public Dictionary<string, PollForm> Prepared { get; } = [];
         public List<Ballot> Ballots { get; } = [];
-        public List<AuditFact> Audit { get; } = [];
+        public List<AuditWrite> Audit { get; } = [];
         public Dictionary<string, BallotCount> BallotCounts { get; } = [];
     }
 
@@ -63,7 +63,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
             }
         }
     }
-    public IReadOnlyList<ParticipationFact> Participation
+    public IReadOnlyList<ParticipationWrite> Participation
     {
         get
         {
@@ -86,14 +86,14 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
     /// <summary>Takes back a fault that nobody met.</summary>
     public void Heal(string owner) => _faults.TryRemove(owner, out _);
 
-    public Task<Commit> AppendAsync(FactBatch batch, CancellationToken cancellation = default)
+    public Task<Commit> AppendAsync(WriteBatch batch, CancellationToken cancellation = default)
     {
         lock (_gate)
         {
             var owner = batch switch
             {
-                GatheringFacts { Entries.Count: > 0 } facts => facts.Gathering,
-                LedgerFacts { Entries.Count: > 0 } facts => facts.Member,
+                GatheringWrites { Entries.Count: > 0 } writes => writes.Gathering,
+                LedgerWrites { Entries.Count: > 0 } writes => writes.Member,
                 _ => "",
             };
             if (!_faults.TryRemove(owner, out var fault))
@@ -110,23 +110,23 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         }
     }
 
-    private Commit Write(FactBatch batch) =>
+    private Commit Write(WriteBatch batch) =>
         batch switch
         {
-            GatheringFacts facts => Write(facts),
-            LedgerFacts facts => Write(facts),
+            GatheringWrites writes => Write(writes),
+            LedgerWrites writes => Write(writes),
             _ => Commit.Done,
         };
 
-    private Commit Write(GatheringFacts facts)
+    private Commit Write(GatheringWrites writes)
     {
-        var stored = _gatherings[facts.Gathering];
+        var stored = _gatherings[writes.Gathering];
         var known = stored.Log.Where(e => e.ClientId is not null).Select(e => (e.Author, e.ClientId)).ToHashSet();
         if (
-            stored.Row.Fence != facts.Fence
-            || stored.Row.Head != facts.Head
-            || facts.Entries.Any(e => e.ClientId is not null && !known.Add((e.Author, e.ClientId)))
-            || facts.Ballots.Any(b =>
+            stored.Row.Fence != writes.Fence
+            || stored.Row.Head != writes.Head
+            || writes.Entries.Any(e => e.ClientId is not null && !known.Add((e.Author, e.ClientId)))
+            || writes.Ballots.Any(b =>
                 stored.Ballots.Exists(s => s.Poll == b.Poll && s.Member == b.Member && s.Choices is null)
             )
         )
@@ -134,22 +134,22 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
             return Commit.Fenced;
         }
 
-        stored.Log.AddRange(facts.Entries);
-        stored.Audit.AddRange(facts.Audit);
-        stored.Marks.AddRange(facts.Marks);
-        foreach (var reaction in facts.Reactions)
+        stored.Log.AddRange(writes.Entries);
+        stored.Audit.AddRange(writes.Audit);
+        stored.Marks.AddRange(writes.Marks);
+        foreach (var reaction in writes.Reactions)
         {
             stored.Reactions[(reaction.Seq, reaction.Member, reaction.Emoji)] = reaction;
         }
 
-        foreach (var fact in facts.Facts)
+        foreach (var write in writes.Facts)
         {
-            Write(stored, fact);
+            Write(stored, write);
         }
 
-        stored.Ballots.RemoveAll(s => facts.Ballots.Any(b => s.Poll == b.Poll && s.Member == b.Member));
-        stored.Ballots.AddRange(facts.Ballots);
-        foreach (var count in facts.BallotCounts)
+        stored.Ballots.RemoveAll(s => writes.Ballots.Any(b => s.Poll == b.Poll && s.Member == b.Member));
+        stored.Ballots.AddRange(writes.Ballots);
+        foreach (var count in writes.BallotCounts)
         {
             if (count.Counts is null)
             {
@@ -161,14 +161,14 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
             }
         }
 
-        _due.AddRange(facts.Awards);
-        stored.Row = stored.Row with { Head = facts.Head + facts.Entries.Count, AliveAt = facts.At };
+        _due.AddRange(writes.Awards);
+        stored.Row = stored.Row with { Head = writes.Head + writes.Entries.Count, AliveAt = writes.At };
         return Commit.Done;
     }
 
-    private void Write(Stored stored, IRoomFact fact)
+    private void Write(Stored stored, IRoomWrite write)
     {
-        switch (fact)
+        switch (write)
         {
             case GatheringTerms terms:
                 stored.Row = stored.Row with { Terms = terms };
@@ -180,13 +180,13 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
                 stored.Excuses.RemoveAll(e => e.Member == excuse.Member);
                 stored.Excuses.AddRange(excuse.IsWithdrawn ? [] : [excuse]);
                 break;
-            case RulesFact rules:
+            case RulesWrite rules:
                 _rules.Add(rules.Rules);
                 break;
-            case ConsentFact consent:
+            case ConsentWrite consent:
                 _consents.Add(consent);
                 break;
-            case FlagFact flag:
+            case FlagWrite flag:
                 stored.Flags.TryAdd((flag.Seq, flag.Member), null);
                 break;
             case FlagsSettled settled:
@@ -198,7 +198,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
                 }
 
                 break;
-            case AppealFact appeal:
+            case AppealWrite appeal:
                 stored.Appeals[appeal.Seq] = appeal;
                 break;
             case PollDraft { Form: { } form } poll:
@@ -215,7 +215,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
                 stored.Roster[place] = stored.Roster[place] with { OnSite = mark.On };
                 break;
             case Call
-            or PlanFact
+            or SqlWrite
             or PersonalCall
             or GatheringTouched
             or NotJoined
@@ -225,21 +225,21 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
             or FlagsDecided:
                 break;
             default:
-                throw new NotSupportedException(fact.GetType().Name);
+                throw new NotSupportedException(write.GetType().Name);
         }
     }
 
-    private Commit Write(LedgerFacts facts)
+    private Commit Write(LedgerWrites writes)
     {
-        if (_ledger.Count(e => e.Member == facts.Member) != facts.Head)
+        if (_ledger.Count(e => e.Member == writes.Member) != writes.Head)
         {
             return Commit.Fenced;
         }
 
-        _ledger.AddRange(facts.Entries);
-        _participation.AddRange(facts.Participation);
+        _ledger.AddRange(writes.Entries);
+        _participation.AddRange(writes.Participation);
         _due.RemoveAll(d =>
-            facts.Entries.Any(e =>
+            writes.Entries.Any(e =>
                 e.Member == d.Member && e.Rule == d.Rule && e.Source == d.Source && e.Reversal == d.Reverses
             )
         );
@@ -296,7 +296,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
     public Task<IReadOnlyList<Reminder>> Reminders(string gathering, CancellationToken cancellation) =>
         Read(() => _gatherings[gathering].Reminders);
 
-    public Task<IReadOnlyList<ReactionFact>> Reactions(string gathering, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<ReactionWrite>> Reactions(string gathering, CancellationToken cancellation) =>
         Read(() => _gatherings[gathering].Reactions.Values.Where(r => r.On));
 
     /// <summary>Forgets all posting rules, which would hold for every test's gathering.</summary>

@@ -161,10 +161,10 @@ internal static class JournalCommand
         return round;
     }
 
-    private static GatheringFacts Facts(string gathering, long fence, int round, bool audit)
+    private static GatheringWrites Facts(string gathering, long fence, int round, bool audit)
     {
         var now = TestDate.Now;
-        return new GatheringFacts(gathering, fence, round, now)
+        return new GatheringWrites(gathering, fence, round, now)
         {
             Entries =
             [
@@ -178,7 +178,7 @@ internal static class JournalCommand
                     Text: "学习会议精神，谈一点体会。"
                 ),
             ],
-            Audit = audit ? [new AuditFact(now, "m-bench0", "bench.wrote", gathering, "")] : [],
+            Audit = audit ? [new AuditWrite(now, "m-bench0", "bench.wrote", gathering, "")] : [],
         };
     }
 

@@ -36,7 +36,7 @@ internal static class PastCrowd
         foreach (var some in people.Chunk(200))
         {
             await journal.AppendAsync(
-                new RelationFacts
+                new RelationWrites
                 {
                     Writes =
                     [

@@ -67,7 +67,7 @@ internal static class PastDues
         async Task CommitAsync(Changes changes)
         {
             if (
-                await journal.AppendAsync(new RelationFacts { Writes = changes.Writes })
+                await journal.AppendAsync(new RelationWrites { Writes = changes.Writes })
                 is var outcome
                     and not Commit.Done
             )

@@ -33,7 +33,7 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
         IssueTasks();
         AgreeGoals();
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        await journal.AppendAsync(new RelationFacts { Writes = _changes.Writes });
+        await journal.AppendAsync(new RelationWrites { Writes = _changes.Writes });
     }
 
     /// <summary>

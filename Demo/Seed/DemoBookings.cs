@@ -40,7 +40,7 @@ internal sealed class DemoBookings(RosterPlan roster, RosterMember member, DateT
             )
         );
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        if (await journal.AppendAsync(new RelationFacts { Writes = _changes.Writes }) != Commit.Done)
+        if (await journal.AppendAsync(new RelationWrites { Writes = _changes.Writes }) != Commit.Done)
         {
             throw new InvalidOperationException("The demo's venues and duty could not be recorded.");
         }

@@ -73,7 +73,7 @@ internal static class DemoChat
         var (chat, from, until) = (RoomId.OfChat(node), now.AddMinutes(-Lines[0].Ago), now.AddDays(3));
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         await journal.AppendAsync(
-            new RelationFacts
+            new RelationWrites
             {
                 Writes = new Changes()
                     .Must(
@@ -83,7 +83,7 @@ internal static class DemoChat
                     .Writes,
             }
         );
-        var (entries, reactions, counters) = (new List<Entry>(), new List<ReactionFact>(), new List<ReactionCount>());
+        var (entries, reactions, counters) = (new List<Entry>(), new List<ReactionWrite>(), new List<ReactionCount>());
         foreach (var (index, (ago, who, text, likes, to)) in Lines.Index())
         {
             var (seq, author, at) = (index + 1, people[who % people.Count], now.AddMinutes(-ago));
@@ -110,14 +110,14 @@ internal static class DemoChat
                 people
                     .Where(it => it.Id != author.Id)
                     .Take(count)
-                    .Select(it => new ReactionFact(seq, it.Id, emoji, On: true, at))
+                    .Select(it => new ReactionWrite(seq, it.Id, emoji, On: true, at))
             );
             counters.AddRange(count > 0 ? [new ReactionCount(seq, emoji, count)] : []);
         }
 
         entries.Add(new Entry(entries.Count + 1, EntryKind.Reactions, entries[^1].At, Counters: [.. counters]));
         await journal.AppendAsync(
-            new GatheringFacts(chat, 0, 0, entries[^1].At) { Entries = entries, Reactions = reactions }
+            new GatheringWrites(chat, 0, 0, entries[^1].At) { Entries = entries, Reactions = reactions }
         );
     }
 }

@@ -56,7 +56,7 @@ internal sealed class DemoContacts(RosterPlan plan, RosterMember member, DateTim
             .Then(Post("sl-demo", Joint, "科创园联合党支部书记", -16))
             .Then(Candidates("sl-demo", head, secretary));
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        await journal.AppendAsync(new RelationFacts { Writes = changes.Writes });
+        await journal.AppendAsync(new RelationWrites { Writes = changes.Writes });
     }
 
     private static string Unknown() => Guid.NewGuid().ToString("N");

@@ -72,7 +72,7 @@ internal static class DemoCoverage
         }
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        await journal.AppendAsync(new RelationFacts { Writes = changes.Writes });
+        await journal.AppendAsync(new RelationWrites { Writes = changes.Writes });
 
         Sql Sample(DateOnly day, int gained) =>
             CoverageService.Measured(

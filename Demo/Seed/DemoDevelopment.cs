@@ -19,7 +19,7 @@ internal static class DemoDevelopment
         var today = new HubCalendar().DateOf(now);
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         await journal.AppendAsync(
-            new RelationFacts
+            new RelationWrites
             {
                 Writes =
                 [

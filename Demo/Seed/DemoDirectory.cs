@@ -74,6 +74,6 @@ internal static class DemoDirectory
         }
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        await journal.AppendAsync(new RelationFacts { Writes = changes.Writes });
+        await journal.AppendAsync(new RelationWrites { Writes = changes.Writes });
     }
 }

@@ -152,7 +152,7 @@ internal static class DemoDues
         async Task Write(Changes changes)
         {
             if (
-                await journal.AppendAsync(new RelationFacts { Writes = changes.Writes })
+                await journal.AppendAsync(new RelationWrites { Writes = changes.Writes })
                 is var outcome
                     and not Commit.Done
             )

@@ -39,7 +39,7 @@ internal sealed class DemoElections(RosterPlan plan, RosterMember member, DateTi
             .Then(Evaluation("ev-demo-form", year))
             .Then(GradedEvaluation("ev-demo-grades", year - 1));
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        await journal.AppendAsync(new RelationFacts { Writes = changes.Writes });
+        await journal.AppendAsync(new RelationWrites { Writes = changes.Writes });
     }
 
     private Changes Suggestions() =>

@@ -36,6 +36,6 @@ internal static class DemoGrid
             );
         units.ForEach(unit => changes.Must($"update node set sector_parent = {Id} where id = {unit.Id}"));
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        await journal.AppendAsync(new RelationFacts { Writes = changes.Writes });
+        await journal.AppendAsync(new RelationWrites { Writes = changes.Writes });
     }
 }

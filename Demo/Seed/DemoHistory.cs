@@ -67,14 +67,14 @@ internal sealed class DemoHistory(HubDatabase database, RosterPlan plan, TimePro
     {
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         await MeetAsync(journal, Ago(MetDaysAgo));
-        await journal.AppendAsync(new RelationFacts { Writes = Merge(Ago(MergedDaysAgo)).Writes });
+        await journal.AppendAsync(new RelationWrites { Writes = Merge(Ago(MergedDaysAgo)).Writes });
         await new RosterWriter(database, DemoTime.Ago(clock, CameDaysAgo)).ImportAsync(
             RosterPlan.Empty with
             {
                 Members = [_arrival],
             }
         );
-        await journal.AppendAsync(new RelationFacts { Writes = Leave(Ago(LeftDaysAgo)).Writes });
+        await journal.AppendAsync(new RelationWrites { Writes = Leave(Ago(LeftDaysAgo)).Writes });
     }
 
     /// <summary>Last, because the other parts of the demo find a branch's people on its own roster.</summary>
@@ -112,7 +112,7 @@ internal sealed class DemoHistory(HubDatabase database, RosterPlan plan, TimePro
         }
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        await journal.AppendAsync(new RelationFacts { Writes = changes.Writes });
+        await journal.AppendAsync(new RelationWrites { Writes = changes.Writes });
     }
 
     private static bool Votes(RosterMember member) =>

@@ -26,7 +26,7 @@ internal static class DemoOutreach
         var changes = Ties(plan, enterprises, now.WholeMilliseconds())
             .Then(await Pockets(database, plan, pocket, now.WholeMilliseconds()));
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        await journal.AppendAsync(new RelationFacts { Writes = changes.Writes });
+        await journal.AppendAsync(new RelationWrites { Writes = changes.Writes });
     }
 
     private static Changes Ties(RosterPlan plan, RosterPlan enterprises, DateTimeOffset now)

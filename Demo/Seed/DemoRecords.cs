@@ -75,7 +75,7 @@ internal static class DemoRecords
                 """
             );
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        await journal.AppendAsync(new RelationFacts { Writes = changes.Writes });
+        await journal.AppendAsync(new RelationWrites { Writes = changes.Writes });
     }
 
     /// <summary>Done once, by the way anybody does it.</summary>

@@ -141,7 +141,7 @@ internal static class DemoTenant
     {
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         await journal.AppendAsync(
-            new RelationFacts
+            new RelationWrites
             {
                 Writes = new Changes()
                     .Must(

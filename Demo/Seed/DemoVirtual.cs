@@ -95,7 +95,7 @@ internal static class DemoVirtual
                 1
             );
             var outcome = await journal.AppendAsync(
-                new RelationFacts
+                new RelationWrites
                 {
                     Writes =
                     [

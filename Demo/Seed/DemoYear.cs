@@ -89,7 +89,7 @@ internal static class DemoYear
             await WriteAsync(ago, RosterPlan.Empty with { Members = came });
             var at = DemoTime.Ago(clock, ago * MonthDays).GetUtcNow().WholeMilliseconds();
             await journal.AppendAsync(
-                new RelationFacts
+                new RelationWrites
                 {
                     Writes =
                     [

@@ -116,7 +116,7 @@ internal sealed class Scene(HubDatabase database)
         return (await Gatherings.Take(charter.Id, None))!;
     }
 
-    public static GatheringFacts Facts(GatheringRow row, long head, params Entry[] entries) =>
+    public static GatheringWrites Facts(GatheringRow row, long head, params Entry[] entries) =>
         new(row.Charter.Id, row.Fence, head, Noon + TimeSpan.FromSeconds(head)) { Entries = entries };
 
     public static Entry Message(long seq, string? client = null, string author = "m-1", string text = "你好") =>

@@ -276,7 +276,7 @@ internal sealed class GatheringGrain(
 
     public Draft Begin(Room state, string node) => state.Begin(Now, node);
 
-    public FactBatch? Seal(Room state, Draft draft)
+    public WriteBatch? Seal(Room state, Draft draft)
     {
         state.Recording.CheckRecording(draft);
         state.Stage.Microphones.Check(draft.At);

@@ -89,7 +89,7 @@ public sealed record GatheringTerms(
     [property: Id(2)] DateTimeOffset ClosesAt,
     [property: Id(3)] DateTimeOffset? ClosedAt,
     [property: Id(4)] int SlowSeconds
-) : IRoomFact
+) : IRoomWrite
 {
     /// <summary>
     /// By how much the clock on the wall was set since the opening. The room goes by its own time (<see cref="RoomClock"/>);
@@ -112,7 +112,7 @@ public sealed record GatheringTerms(
     /// <summary>Its roster was frozen. Otherwise it is for whomever it would invite today.</summary>
     public bool HasRoster() => OpenedAt is not null || Voided;
 
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must(
             $"""
             update gathering

@@ -46,7 +46,7 @@ internal sealed class Ledger(
     /// <summary>
     /// Decides the awards in order; what comes of them is in the facts, and the pushes follow their commit.
     /// </summary>
-    public async Task<(LedgerFacts Facts, PointsPush[] Pushes)> Enter(IReadOnlyList<Award> awards)
+    public async Task<(LedgerWrites Facts, PointsPush[] Pushes)> Enter(IReadOnlyList<Award> awards)
     {
         var facts = new List<LedgerEntry>();
         var pushes = new List<PointsPush>();
@@ -63,7 +63,7 @@ internal sealed class Ledger(
             }
         }
 
-        return (new LedgerFacts(member, start) { Entries = facts }, [.. pushes]);
+        return (new LedgerWrites(member, start) { Entries = facts }, [.. pushes]);
     }
 
     /// <summary>The push for an entry that is in the ledger: with the figures of its day as they are now.</summary>

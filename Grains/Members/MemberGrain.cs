@@ -22,7 +22,7 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         var award = new Award(Id, PointRules.Visit, visit, now);
         if (await (await Open()).Same(award) is [])
         {
-            await Enter([award], [new ParticipationFact(Id, "login", visit, now)]);
+            await Enter([award], [new ParticipationWrite(Id, "login", visit, now)]);
         }
 
         // Thousands come in at once, and most of them earn nothing more for a while.
@@ -46,14 +46,14 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         return [.. pushes];
     }
 
-    private async Task<PointsPush[]> Enter(Award[] awards, ParticipationFact[] participation)
+    private async Task<PointsPush[]> Enter(Award[] awards, ParticipationWrite[] participation)
     {
         // Fenced: another activation wrote in between. Once more, from what it left.
         for (var attempt = 0; attempt < 2; attempt++)
         {
             var ledger = attempt == 0 ? await Open() : await OpenAt(await store.Head(Id, CancellationToken.None));
-            var (facts, pushes) = await ledger.Enter(awards);
-            var outcome = await journal.AppendAsync(facts with { Participation = participation });
+            var (writes, pushes) = await ledger.Enter(awards);
+            var outcome = await journal.AppendAsync(writes with { Participation = participation });
             if (outcome == Commit.Done)
             {
                 ledger.Committed();

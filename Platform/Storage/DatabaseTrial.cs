@@ -13,7 +13,7 @@ public sealed record TriedConstruct(string Zh, string Construct, string? Fault, 
 /// <param name="Schema">The last step of the schema that it has taken; 0: it is empty.</param>
 /// <param name="Ahead">How far this machine's clock is ahead of the database's.</param>
 /// <param name="LastEntry">When the audit's newest entry was made, unless the hub has not believed that time.</param>
-public sealed record DatabaseFacts(string Version, long Schema, TimeSpan Ahead, DateTimeOffset? LastEntry)
+public sealed record DatabaseInfo(string Version, long Schema, TimeSpan Ahead, DateTimeOffset? LastEntry)
 {
     /// <summary>The last step that this program knows.</summary>
     public static int KnownSchema => Migration.All[^1].Version;
@@ -142,7 +142,7 @@ public static class DatabaseTrial
     ];
 
     /// <exception cref="DbException">The database does not answer.</exception>
-    public static async Task<DatabaseFacts> FactsAsync(HubDatabase database, CancellationToken cancellation)
+    public static async Task<DatabaseInfo> FactsAsync(HubDatabase database, CancellationToken cancellation)
     {
         var schema = await database.HasTableAsync("schema_version", cancellation)
             ? await database.FirstAsync<long>(
@@ -168,7 +168,7 @@ public static class DatabaseTrial
             null,
             cancellation
         );
-        return new DatabaseFacts(
+        return new DatabaseInfo(
             version!,
             schema,
             (await DatabaseClock.CompareAsync(database, TimeProvider.System, cancellation)).Ahead,

@@ -11,7 +11,7 @@ internal static class DatabaseCheck
     private static readonly Bilingual Subject = new("数据库", "database");
 
     /// <returns>One finding for each construct, or a single one where the database does not answer.</returns>
-    public static async Task<(DatabaseFacts? Facts, List<Finding> Findings)> RunAsync(
+    public static async Task<(DatabaseInfo? Facts, List<Finding> Findings)> RunAsync(
         StorageOptions storage,
         CancellationToken cancellation
     )
@@ -110,22 +110,22 @@ internal static class DatabaseCheck
         }
     }
 
-    private static Finding Schema(DatabaseFacts facts, Bilingual version) =>
+    private static Finding Schema(DatabaseInfo facts, Bilingual version) =>
         facts.Schema == 0
             ? Finding.Ok(
                 Subject,
                 new($"{version.Zh}，还是空库，首次启动时建表", $"{version.En}, empty: the first start fills it")
             )
-        : facts.Schema < DatabaseFacts.KnownSchema
+        : facts.Schema < DatabaseInfo.KnownSchema
             ? Finding.Warn(
                 Subject,
                 new(
-                    $"{version.Zh}：下次启动会把表结构从第 {facts.Schema} 版升级到第 {DatabaseFacts.KnownSchema} 版",
-                    $"{version.En}: the next start takes its schema from step {facts.Schema} to {DatabaseFacts.KnownSchema}"
+                    $"{version.Zh}：下次启动会把表结构从第 {facts.Schema} 版升级到第 {DatabaseInfo.KnownSchema} 版",
+                    $"{version.En}: the next start takes its schema from step {facts.Schema} to {DatabaseInfo.KnownSchema}"
                 ),
                 new("请先备份", "make a backup first")
             )
-        : facts.Schema > DatabaseFacts.KnownSchema
+        : facts.Schema > DatabaseInfo.KnownSchema
             ? Finding.Warn(
                 Subject,
                 new(

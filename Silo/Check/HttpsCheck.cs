@@ -94,7 +94,7 @@ internal static class HttpsCheck
     }
 
     private static IEnumerable<Finding> Warnings(ServedCertificate? served) =>
-        (served is null ? [] : CertificateFacts.Of(served.Context.Value).Warnings).Select(static it =>
+        (served is null ? [] : CertificateInfo.Of(served.Context.Value).Warnings).Select(static it =>
             Finding.Warn(
                 new("证书", "certificate"),
                 new(it.Zh, it.En),

@@ -63,7 +63,7 @@ internal static class AccountCommand
         var ended = await new AccountService(database).Reset(
             member.Member,
             InitialCode.Hash(code),
-            new AuditFact(clock.GetUtcNow(), "hub", AccountActions.Code, member.Member, ""),
+            new AuditWrite(clock.GetUtcNow(), "hub", AccountActions.Code, member.Member, ""),
             cancellation
         );
         await output.WriteLineAsync($"new sign-in code of {member.Name}: {code}");

@@ -160,15 +160,15 @@ public sealed class RetentionClockTests
 
     private static RetentionJob Job(IServiceProvider services) => services.GetRequiredService<RetentionJob>();
 
-    private static AuditFact Fact(DateTimeOffset at, string action) => new(at, "m-1", action, "g-1", "all");
+    private static AuditWrite Fact(DateTimeOffset at, string action) => new(at, "m-1", action, "g-1", "all");
 
     private static Task<HubDatabase> OpenAsync(TemporaryFolder folder) =>
         HubDatabase.OpenAsync(new StorageOptions { Data = folder.Path });
 
-    private static async Task FillAsync(HubDatabase database, params AuditFact[] facts)
+    private static async Task FillAsync(HubDatabase database, params AuditWrite[] writes)
     {
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditFacts(facts)));
+        Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditWrites(writes)));
     }
 
     private static async Task<string[]> KeptAsync(HubDatabase database) =>

@@ -53,9 +53,9 @@ public sealed class AcknowledgementTests : IAsyncLifetime
         public TaskCompletionSource Released { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
         public bool IsUp => inner.IsUp;
 
-        public async Task<Commit> AppendAsync(FactBatch batch, CancellationToken cancellation = default)
+        public async Task<Commit> AppendAsync(WriteBatch batch, CancellationToken cancellation = default)
         {
-            if (batch is GatheringFacts facts && facts.Entries.Any(static it => it.Kind == EntryKind.Message))
+            if (batch is GatheringWrites writes && writes.Entries.Any(static it => it.Kind == EntryKind.Message))
             {
                 Reached.TrySetResult();
                 await Released.Task;

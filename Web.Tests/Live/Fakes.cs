@@ -212,7 +212,7 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
     public Task<IReadOnlyList<Reminder>> Reminders(string gathering, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
-    public Task<IReadOnlyList<ReactionFact>> Reactions(string gathering, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<ReactionWrite>> Reactions(string gathering, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
     public Task<PollRows> Polls(string gathering, CancellationToken cancellation) => throw new NotSupportedException();

@@ -61,7 +61,7 @@ internal static class DemoSummons
             );
         }
 
-        if (await journal.AppendAsync(new RelationFacts { Writes = lines.Writes }) is not Commit.Done and var outcome)
+        if (await journal.AppendAsync(new RelationWrites { Writes = lines.Writes }) is not Commit.Done and var outcome)
         {
             throw new InvalidOperationException($"The demo's guests were not stored: {outcome}.");
         }

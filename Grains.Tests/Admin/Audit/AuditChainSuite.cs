@@ -36,12 +36,12 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         var gathering = await scene.GatheringAsync(await scene.NodeAsync());
         await using var journal = Journal(fixture.Database);
         var audit = new[] { Fact(1), Fact(2) };
-        var fact = new AuditFact(Scene.Noon, "m-1", "room.close", gathering.Charter.Id, "引号\"，换行\n，表情🙂");
-        Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditFacts(audit)));
-        Assert.Equal(Commit.Done, await journal.AppendAsync(new RelationFacts { Audit = audit }));
+        var write = new AuditWrite(Scene.Noon, "m-1", "room.close", gathering.Charter.Id, "引号\"，换行\n，表情🙂");
+        Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditWrites(audit)));
+        Assert.Equal(Commit.Done, await journal.AppendAsync(new RelationWrites { Audit = audit }));
         Assert.Equal(
             Commit.Done,
-            await journal.AppendAsync(Scene.Facts(gathering, 0, Scene.Message(1)) with { Audit = [fact] })
+            await journal.AppendAsync(Scene.Facts(gathering, 0, Scene.Message(1)) with { Audit = [write] })
         );
 
         var verdict = await VerifyAsync();
@@ -68,8 +68,8 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
                 .SelectMany(n =>
                     new[]
                     {
-                        one.AppendAsync(new AuditFacts([Fact(n), Fact(n)])),
-                        two.AppendAsync(new RelationFacts { Audit = [Fact(n)] }),
+                        one.AppendAsync(new AuditWrites([Fact(n), Fact(n)])),
+                        two.AppendAsync(new RelationWrites { Audit = [Fact(n)] }),
                     }
                 )
         );
@@ -90,7 +90,7 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         );
         string[] subjects = [one.Charter.Id, "nowhere", other.Charter.Node, other.Charter.Id, one.Charter.Id];
         await using var journal = Journal(fixture.Database);
-        await journal.AppendAsync(new AuditFacts([.. subjects.Select(subject => Fact(1) with { Subject = subject })]));
+        await journal.AppendAsync(new AuditWrites([.. subjects.Select(subject => Fact(1) with { Subject = subject })]));
 
         var rows = await fixture.Database.QueryAsync<(string Subject, string Place, string Salt)>(
             "select subject, place, salt from audit where action = 'test.did' order by id",
@@ -120,7 +120,7 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
                 .SelectMany(n =>
                     new[]
                     {
-                        journal.AppendAsync(new AuditFacts([Fact(n), Fact(n)])),
+                        journal.AppendAsync(new AuditWrites([Fact(n), Fact(n)])),
                         ThroughViewAsync(old, Fact(n), Fact(n)),
                     }
                 )
@@ -136,13 +136,13 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var probe = new BreakableCommits();
         await using var journal = new JournalWriter(fixture.Database, NullLogger.Instance, probe, JournalLimits.Queued);
-        Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditFacts([Fact(1)])));
+        Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditWrites([Fact(1)])));
         probe.BreakBefore();
-        Assert.Equal(Commit.Unknown, await journal.AppendAsync(new AuditFacts([Fact(2)])));
-        Assert.Equal(Commit.Done, await JournalFaultSuite.Eventually(journal, new AuditFacts([Fact(3)])));
+        Assert.Equal(Commit.Unknown, await journal.AppendAsync(new AuditWrites([Fact(2)])));
+        Assert.Equal(Commit.Done, await JournalFaultSuite.Eventually(journal, new AuditWrites([Fact(3)])));
         probe.BreakAfter();
-        Assert.Equal(Commit.Unknown, await journal.AppendAsync(new AuditFacts([Fact(4)])));
-        Assert.Equal(Commit.Done, await JournalFaultSuite.Eventually(journal, new AuditFacts([Fact(5)])));
+        Assert.Equal(Commit.Unknown, await journal.AppendAsync(new AuditWrites([Fact(4)])));
+        Assert.Equal(Commit.Done, await JournalFaultSuite.Eventually(journal, new AuditWrites([Fact(5)])));
 
         var verdict = await VerifyAsync();
         Assert.Null(verdict.Break);
@@ -154,10 +154,10 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var gathering = await new Scene(fixture.Database).GatheringAsync();
         await using var journal = Journal(fixture.Database);
-        await journal.AppendAsync(new AuditFacts([Fact(1)]));
+        await journal.AppendAsync(new AuditWrites([Fact(1)]));
         var count = (await VerifyAsync()).Count;
         var stale = Scene.Facts(gathering, 7, Scene.Message(8)) with { Audit = [Fact(2)] };
-        var outcomes = await Task.WhenAll(journal.AppendAsync(stale), journal.AppendAsync(new AuditFacts([Fact(3)])));
+        var outcomes = await Task.WhenAll(journal.AppendAsync(stale), journal.AppendAsync(new AuditWrites([Fact(3)])));
 
         Assert.Equal([Commit.Fenced, Commit.Done], outcomes);
         var verdict = await VerifyAsync();
@@ -247,7 +247,7 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         await using (var journal = Journal(fixture.Database))
         {
             await journal.AppendAsync(
-                new AuditFacts([
+                new AuditWrites([
                     new(old, "m-1", "roster.look", "g-1", "all"),
                     new(old, "m-1", "roster.export", "g-1", "csv"),
                     new(now, "m-1", "roster.look", "g-1", "all"),
@@ -341,17 +341,17 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
     }
 
     // As earlier releases wrote every entry.
-    private static async Task ThroughViewAsync(HubDatabase database, params AuditFact[] facts)
+    private static async Task ThroughViewAsync(HubDatabase database, params AuditWrite[] writes)
     {
         using var lease = await database.WriteAsync(Scene.None);
         await using var transaction = await lease.Connection.BeginTransactionAsync();
-        await AuditRows.AppendAsync(database, lease.Connection, transaction, facts, Scene.None);
+        await AuditRows.AppendAsync(database, lease.Connection, transaction, writes, Scene.None);
         await transaction.CommitAsync();
     }
 
     private static JournalWriter Journal(HubDatabase database) => new(database, NullLogger<JournalWriter>.Instance);
 
-    private static AuditFact Fact(int n) =>
+    private static AuditWrite Fact(int n) =>
         new(Scene.Noon.AddSeconds(n), $"m-{n}", "test.did", $"g-{n}", $"detail {n}");
 
     private Task<AuditVerdict> VerifyAsync(string? expected = null) =>
@@ -362,7 +362,7 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         await using var journal = Journal(fixture.Database);
         Assert.Equal(
             Commit.Done,
-            await journal.AppendAsync(new AuditFacts([.. Enumerable.Range(1, Rows).Select(Fact)]))
+            await journal.AppendAsync(new AuditWrites([.. Enumerable.Range(1, Rows).Select(Fact)]))
         );
         return (await VerifyAsync()).Head;
     }

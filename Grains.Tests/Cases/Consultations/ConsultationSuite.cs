@@ -58,18 +58,18 @@ public abstract class ConsultationSuite(DatabaseFixture fixture) : IAsyncLifetim
             ClosedAt = Scene.Noon.AddMinutes(9),
             Helped = true,
         };
-        var facts = new ConsultationFacts(closed, 0)
+        var writes = new ConsultationWrites(closed, 0)
         {
             Entries = entries,
             Marks = [new("m-1", 2, Scene.Noon), new("m-8", 4, Scene.Noon)],
-            Audit = [new AuditFact(Scene.Noon, "m-9", "consultation.take", row.Id, "")],
+            Audit = [new AuditWrite(Scene.Noon, "m-9", "consultation.take", row.Id, "")],
         };
 
-        Assert.Equal(Commit.Done, await _journal.AppendAsync(facts));
+        Assert.Equal(Commit.Done, await _journal.AppendAsync(writes));
         Assert.Equal(
             Commit.Done,
             await _journal.AppendAsync(
-                facts with
+                writes with
                 {
                     Head = 4,
                     Entries = [],
@@ -107,7 +107,7 @@ public abstract class ConsultationSuite(DatabaseFixture fixture) : IAsyncLifetim
             "c-1",
             Text: "你好"
         );
-        var facts = new ConsultationFacts(
+        var writes = new ConsultationWrites(
             row with
             {
                 Fence = row.Fence + fence,
@@ -120,7 +120,7 @@ public abstract class ConsultationSuite(DatabaseFixture fixture) : IAsyncLifetim
             Marks = [new("m-1", 1, Scene.Noon)],
         };
 
-        Assert.Equal(Commit.Fenced, await _journal.AppendAsync(facts));
+        Assert.Equal(Commit.Fenced, await _journal.AppendAsync(writes));
 
         Assert.Empty(await _consultations.Entries(row.Id, 0, 10, Scene.None));
         Assert.Empty(await _consultations.Marks(row.Id, Scene.None));
@@ -131,7 +131,7 @@ public abstract class ConsultationSuite(DatabaseFixture fixture) : IAsyncLifetim
     public async Task A_client_id_is_taken_once_and_spoils_no_other_batch()
     {
         var (one, two) = (await FoundAsync(), await FoundAsync());
-        static ConsultationFacts Say(Consultation row, long head) =>
+        static ConsultationWrites Say(Consultation row, long head) =>
             new(row, head)
             {
                 Entries =
@@ -294,7 +294,7 @@ public abstract class ConsultationSuite(DatabaseFixture fixture) : IAsyncLifetim
         var media = new MediaStore(fixture.Database, TestDate.Clock);
         var (shown, left) = (await SaveAsync(), await SaveAsync());
         await _journal.AppendAsync(
-            new ConsultationFacts(row, 0)
+            new ConsultationWrites(row, 0)
             {
                 Entries =
                 [
@@ -359,7 +359,7 @@ public abstract class ConsultationSuite(DatabaseFixture fixture) : IAsyncLifetim
         Assert.Equal(
             Commit.Done,
             await _journal.AppendAsync(
-                new ConsultationFacts(next, 0)
+                new ConsultationWrites(next, 0)
                 {
                     Entries = [new(1, ConsultationEntryKind.Opened, Scene.Noon, member.Id, member.Name)],
                 }

@@ -59,8 +59,8 @@ public sealed class SpareKeyTests(PostgresFixture fixture) : IClassFixture<Postg
     private static async Task CountAsync(HubDatabase process, GatheringRow row, int? ballots)
     {
         await using var journal = new JournalWriter(process, NullLogger<JournalWriter>.Instance);
-        var facts = Scene.Facts(row, 0) with { BallotCounts = [new("p-1", ballots is { } some ? [some] : null)] };
-        Assert.Equal(Commit.Done, await journal.AppendAsync(facts));
+        var writes = Scene.Facts(row, 0) with { BallotCounts = [new("p-1", ballots is { } some ? [some] : null)] };
+        Assert.Equal(Commit.Done, await journal.AppendAsync(writes));
     }
 
     private static async Task<int?> StoredAsync(HubDatabase process, GatheringRow row) =>

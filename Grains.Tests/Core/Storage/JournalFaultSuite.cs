@@ -76,7 +76,7 @@ public abstract class JournalFaultSuite(DatabaseFixture fixture)
         var first = Append(0);
         await inside.WaitAsync();
         var waiting = new[] { Append(1), Append(2), Append(3) };
-        var refused = journal.AppendAsync(new AuditFacts([]));
+        var refused = journal.AppendAsync(new AuditWrites([]));
 
         Assert.True(refused.IsCompleted);
         Assert.Equal(Commit.Unavailable, await refused);
@@ -126,7 +126,7 @@ public abstract class JournalFaultSuite(DatabaseFixture fixture)
     }
 
     /// <summary>Asks again until the journal has found the database: each answer is the event waited for.</summary>
-    internal static async Task<Commit> Eventually(JournalWriter journal, FactBatch batch)
+    internal static async Task<Commit> Eventually(JournalWriter journal, WriteBatch batch)
     {
         using var patience = new CancellationTokenSource(Timing.Hang);
         while (true)

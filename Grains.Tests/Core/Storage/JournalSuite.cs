@@ -65,7 +65,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
                     new(1, "m-3", "👏", false, Scene.Noon),
                 ],
                 Awards = [new Award("m-1", "spoke", id + "/1", Scene.Noon)],
-                Audit = [new AuditFact(Scene.Noon, "m-9", "mute", "m-1", id)],
+                Audit = [new AuditWrite(Scene.Noon, "m-9", "mute", "m-1", id)],
             }
         );
 
@@ -81,7 +81,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal([true, false, true], (await _scene.Gatherings.Marks(id, Scene.None)).Select(mark => mark.Inside));
         Assert.Equal([new Excuse("m-3", "出差", "m-9", Scene.Noon)], await _scene.Gatherings.Excuses(id, Scene.None));
         Assert.Equal(
-            [new ReactionFact(1, "m-2", "👍", true, Scene.Noon)],
+            [new ReactionWrite(1, "m-2", "👍", true, Scene.Noon)],
             await _scene.Gatherings.Reactions(id, Scene.None)
         );
         Assert.Equal(
@@ -134,7 +134,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
 
         Assert.Equal(
             Commit.Done,
-            await _journal.AppendAsync(new GatheringFacts(row.Charter.Id, row.Fence, 0, Scene.Noon.AddMinutes(9)))
+            await _journal.AppendAsync(new GatheringWrites(row.Charter.Id, row.Fence, 0, Scene.Noon.AddMinutes(9)))
         );
 
         var again = (await _scene.Gatherings.Take(row.Charter.Id, Scene.None))!;
@@ -221,7 +221,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal([award], await _scene.Gatherings.Due(id, 10, Scene.None));
 
         var paid = await _journal.AppendAsync(
-            new LedgerFacts(member, 0)
+            new LedgerWrites(member, 0)
             {
                 Entries = [Scene.Earned(member, 1, id + "/1")],
                 Participation = [new(member, "post", id + "/1", Scene.Noon)],
@@ -240,7 +240,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var member = Scene.Id("m-");
         Task<Commit> Append(long head, LedgerEntry entry) =>
-            _journal.AppendAsync(new LedgerFacts(member, head) { Entries = [entry] });
+            _journal.AppendAsync(new LedgerWrites(member, head) { Entries = [entry] });
 
         Assert.Equal(Commit.Done, await Append(0, Scene.Earned(member, 1, "g/1")));
         Assert.Equal(Commit.Fenced, await Append(0, Scene.Earned(member, 1, "g/2")));
@@ -253,7 +253,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task Participation_told_twice_is_kept_once()
     {
         var member = Scene.Id("m-");
-        var batch = new LedgerFacts(member, 0) { Participation = [new(member, "login", "2026-03-10", Scene.Noon)] };
+        var batch = new LedgerWrites(member, 0) { Participation = [new(member, "login", "2026-03-10", Scene.Noon)] };
 
         Assert.Equal(Commit.Done, await _journal.AppendAsync(batch));
         Assert.Equal(Commit.Done, await _journal.AppendAsync(batch));
@@ -296,7 +296,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
 
         await Assert.ThrowsAsync<ArgumentException>(() => _journal.AppendAsync(Scene.Facts(row, 0, Scene.Message(2))));
         await Assert.ThrowsAsync<ArgumentException>(() =>
-            _journal.AppendAsync(new LedgerFacts("m-1", 0) { Entries = [Scene.Earned("m-2", 1, "g/1")] })
+            _journal.AppendAsync(new LedgerWrites("m-1", 0) { Entries = [Scene.Earned("m-2", 1, "g/1")] })
         );
     }
 

@@ -65,7 +65,7 @@ public sealed class PostgresAwayTests
         await server.StartServerAsync();
         Assert.Equal(
             Commit.Done,
-            await JournalFaultSuite.Eventually(journal, new AuditFacts([new(Scene.Noon, "m-1", "back", "hub", "")]))
+            await JournalFaultSuite.Eventually(journal, new AuditWrites([new(Scene.Noon, "m-1", "back", "hub", "")]))
         );
         foreach (var row in rooms)
         {
@@ -110,7 +110,7 @@ public sealed class PostgresAwayTests
         await thaw.DisposeAsync();
         Assert.Equal(
             Commit.Done,
-            await JournalFaultSuite.Eventually(journal, new AuditFacts([new(Scene.Noon, "m-1", "back", "hub", "")]))
+            await JournalFaultSuite.Eventually(journal, new AuditWrites([new(Scene.Noon, "m-1", "back", "hub", "")]))
         );
         var again = (await Retry(() => scene.Gatherings.Take(row.Charter.Id, Scene.None)))!;
         // The write that was under way when time stood still may have been made after all: then it is there once.

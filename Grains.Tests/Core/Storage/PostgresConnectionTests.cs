@@ -36,7 +36,7 @@ public sealed class PostgresConnectionTests
                         database,
                         connection,
                         transaction,
-                        [new AuditFact(Scene.Noon, "m-1", action, "hub", "")],
+                        [new AuditWrite(Scene.Noon, "m-1", action, "hub", "")],
                         default
                     );
                     await meanwhile();

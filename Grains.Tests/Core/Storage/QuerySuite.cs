@@ -415,7 +415,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal(
             Commit.Done,
             await journal.AppendAsync(
-                new GatheringFacts(charter.Id, row.Fence, 0, Noon.AddMinutes(30))
+                new GatheringWrites(charter.Id, row.Fence, 0, Noon.AddMinutes(30))
                 {
                     Entries =
                     [
@@ -450,7 +450,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal(
             Commit.Done,
             await journal.AppendAsync(
-                new LedgerFacts(Member("乙"), 0)
+                new LedgerWrites(Member("乙"), 0)
                 {
                     Entries =
                     [

@@ -26,13 +26,13 @@ public abstract class ConductSuite(DatabaseFixture fixture)
         Assert.Equivalent(new RulesRows(null, 0, []), await Rows(), strict: true);
 
         var above = new PostingRules(committee.Id, 3, "上级规则");
-        var consent = new ConsentFact(committee.Id, 3, "m-1", HubCalendar.Usual.FirstMoment(Scene.Noon, 0));
+        var consent = new ConsentWrite(committee.Id, 3, "m-1", HubCalendar.Usual.FirstMoment(Scene.Noon, 0));
         await journal.AppendAsync(
             Scene.Facts(row, 0) with
             {
                 Facts =
                 [
-                    new RulesFact(above, "m-9", Scene.Noon),
+                    new RulesWrite(above, "m-9", Scene.Noon),
                     consent with
                     {
                         At = Scene.Noon,
@@ -52,15 +52,15 @@ public abstract class ConductSuite(DatabaseFixture fixture)
             {
                 Facts =
                 [
-                    new RulesFact(own with { Version = 1 }, "m-9", Scene.Noon),
-                    new RulesFact(own, "m-9", Scene.Noon),
+                    new RulesWrite(own with { Version = 1 }, "m-9", Scene.Noon),
+                    new RulesWrite(own, "m-9", Scene.Noon),
                 ],
             }
         );
         Assert.Equivalent(new RulesRows(own, 2, [consent]), await Rows(), strict: true);
         Assert.Equal(
             Commit.Fenced,
-            await journal.AppendAsync(Scene.Facts(row, 0) with { Facts = [new RulesFact(own, "m-8", Scene.Noon)] })
+            await journal.AppendAsync(Scene.Facts(row, 0) with { Facts = [new RulesWrite(own, "m-8", Scene.Noon)] })
         );
 
         Task<RulesRows> Rows() => _scene.Gatherings.PostingRules(row.Charter, Scene.None);

@@ -20,16 +20,16 @@ public abstract class FlagSuite(DatabaseFixture fixture)
         var row = await _scene.GatheringAsync();
         var id = row.Charter.Id;
         var log = new LogQueries(fixture.Database);
-        var appeal = new AppealFact(1, "m-1", "断章取义", Scene.Noon);
+        var appeal = new AppealWrite(1, "m-1", "断章取义", Scene.Noon);
         await Write(
             Scene.Facts(row, 0, Scene.Message(1), Scene.Message(2)) with
             {
                 Facts =
                 [
-                    new FlagFact(1, "m-2", "离题", Scene.Noon),
-                    new FlagFact(1, "m-3", "不实", Scene.Noon.AddSeconds(1)),
-                    new FlagFact(2, "m-2", "广告", Scene.Noon),
-                    new FlagFact(1, "m-2", "又一次", Scene.Noon),
+                    new FlagWrite(1, "m-2", "离题", Scene.Noon),
+                    new FlagWrite(1, "m-3", "不实", Scene.Noon.AddSeconds(1)),
+                    new FlagWrite(2, "m-2", "广告", Scene.Noon),
+                    new FlagWrite(1, "m-2", "又一次", Scene.Noon),
                 ],
             }
         );
@@ -75,6 +75,6 @@ public abstract class FlagSuite(DatabaseFixture fixture)
         Assert.False((await log.Edits(id, 1)).Hidden);
         Assert.Equal("您好", (await log.About(id, [Scene.Message(1)])).Told(Scene.Message(1)).Text);
 
-        async Task Write(GatheringFacts facts) => Assert.Equal(Commit.Done, await journal.AppendAsync(facts));
+        async Task Write(GatheringWrites writes) => Assert.Equal(Commit.Done, await journal.AppendAsync(writes));
     }
 }

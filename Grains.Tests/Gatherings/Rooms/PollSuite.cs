@@ -238,7 +238,7 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
         await Write(Counted(4));
         Assert.Equal(4, await Stored());
 
-        GatheringFacts Counted(int ballots) => Scene.Facts(row, 0) with { BallotCounts = [new("p-1", [ballots])] };
+        GatheringWrites Counted(int ballots) => Scene.Facts(row, 0) with { BallotCounts = [new("p-1", [ballots])] };
 
         async Task<int> Stored() =>
             (await Scene.Gatherings.Polls(row.Charter.Id, Scene.None)).Counts.Single().Counts!.Single();
@@ -302,5 +302,5 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
         return row.Charter.Id;
     }
 
-    private async Task Write(GatheringFacts facts) => Assert.Equal(Commit.Done, await _journal.AppendAsync(facts));
+    private async Task Write(GatheringWrites writes) => Assert.Equal(Commit.Done, await _journal.AppendAsync(writes));
 }

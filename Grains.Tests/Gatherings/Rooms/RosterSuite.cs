@@ -67,7 +67,7 @@ public abstract class RosterSuite(DatabaseFixture fixture, ITestOutputHelper out
         var sector = Node(root, "互联网党委");
         var branch = Node(root, "车库支部") with { Region = "110108", Sector = sector.Id };
         var person = Scene.Person(branch.Id);
-        var command = new CommandFact("m-officer", Scene.Id("r-"), Scene.Noon, "import", "done");
+        var command = new CommandWrite("m-officer", Scene.Id("r-"), Scene.Noon, "import", "done");
 
         await new RosterWriter(fixture.Database, TestDate.Clock).ImportAsync(
             new RosterPlan([root, branch, sector], [person], []),

@@ -23,7 +23,7 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
     {
         var accounts = hub.Services.GetRequiredService<AccountService>();
         var member = await MemberAsync();
-        var record = new AuditFact(Scene.Noon, "m-officer", AccountActions.Code, member, "");
+        var record = new AuditWrite(Scene.Noon, "m-officer", AccountActions.Code, member, "");
         await accounts.Reset(member, "old", record, Scene.None);
 
         await Links.Link(member, Provider.WeCom, $"own-{member}");

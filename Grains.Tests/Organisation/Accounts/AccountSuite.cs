@@ -34,7 +34,7 @@ public abstract class AccountSuite(DatabaseFixture fixture)
     {
         var member = await MemberAsync("old");
         await _store.Open(member, Session(member, 0), "old", "old", Scene.None);
-        var record = new AuditFact(Scene.Noon, "m-officer", AccountActions.Code, member, "");
+        var record = new AuditWrite(Scene.Noon, "m-officer", AccountActions.Code, member, "");
 
         Assert.Equal([Id(member, 0)], await _store.Reset(member, "new", record, Scene.None));
         Assert.Null(await _store.Open(member, Session(member, 1), "old", "old", Scene.None));

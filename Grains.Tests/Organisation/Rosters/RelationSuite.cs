@@ -67,18 +67,18 @@ public abstract class RelationSuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var node = await _scene.NodeAsync();
         var member = await _scene.MemberAsync(node);
-        var command = new CommandFact(member.Id, "r-1", Scene.Noon, "subject", "made");
+        var command = new CommandWrite(member.Id, "r-1", Scene.Noon, "subject", "made");
         var other = await _scene.NodeAsync();
-        var facts = new RelationFacts
+        var writes = new RelationWrites
         {
             Command = command,
             Writes = [Change(member.Id, 0, other.Id)],
-            Audit = [new AuditFact(Scene.Noon, member.Id, "test.moved", member.Id, "")],
+            Audit = [new AuditWrite(Scene.Noon, member.Id, "test.moved", member.Id, "")],
         };
-        Assert.Equal(Commit.Done, await _journal.AppendAsync(facts));
+        Assert.Equal(Commit.Done, await _journal.AppendAsync(writes));
         Assert.Equal(
             Commit.Fenced,
-            await _journal.AppendAsync(facts with { Writes = [Change(member.Id, 1, node.Id)] })
+            await _journal.AppendAsync(writes with { Writes = [Change(member.Id, 1, node.Id)] })
         );
         Assert.Equal(command, await new CommandStore(fixture.Database).Find(member.Id, "r-1", Scene.None));
         Assert.Null(await new CommandStore(fixture.Database).Find("m-other", "r-1", Scene.None));
@@ -103,7 +103,7 @@ public abstract class RelationSuite(DatabaseFixture fixture) : IAsyncLifetime
         );
 
     private Task<Commit> AppendAsync(StandingChange change) =>
-        _journal.AppendAsync(new RelationFacts { Writes = [change] });
+        _journal.AppendAsync(new RelationWrites { Writes = [change] });
 
     private Task<long> HomesAsync(string member) =>
         _scene.ScalarAsync<long>(

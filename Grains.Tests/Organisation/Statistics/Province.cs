@@ -30,7 +30,7 @@ internal sealed class Province(GrainsOverStorage hub)
         return await hub
             .Services.GetRequiredService<IJournal>()
             .AppendAsync(
-                new RelationFacts
+                new RelationWrites
                 {
                     Writes =
                     [

@@ -130,7 +130,7 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
         while ((await _tree.Store.Standing(member, default))! is var standing && standing.Node != target)
         {
             await journal.AppendAsync(
-                new RelationFacts
+                new RelationWrites
                 {
                     Writes =
                     [

@@ -147,7 +147,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
             .Select(i => _tree.DoAsync(new Asked(nodes[i % 2], new MergeNode(TreeScene.Request(), nodes[2]))));
         var changes = members.Select(member =>
             journal.AppendAsync(
-                new RelationFacts
+                new RelationWrites
                 {
                     Writes =
                     [
@@ -175,7 +175,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(
             Commit.Fenced,
             await journal.AppendAsync(
-                new RelationFacts
+                new RelationWrites
                 {
                     Writes =
                     [

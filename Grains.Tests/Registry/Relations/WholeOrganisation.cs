@@ -265,7 +265,7 @@ internal sealed partial class WholeOrganisation
         return await _hub
             .Services.GetRequiredService<IJournal>()
             .AppendAsync(
-                new RelationFacts
+                new RelationWrites
                 {
                     Writes =
                     [
@@ -281,7 +281,7 @@ internal sealed partial class WholeOrganisation
                             _tree.Officer.Member
                         ),
                     ],
-                    Audit = [new AuditFact(_hub.Clock.GetUtcNow(), _tree.Officer.Member, "test.correct", member, "")],
+                    Audit = [new AuditWrite(_hub.Clock.GetUtcNow(), _tree.Officer.Member, "test.correct", member, "")],
                 }
             );
     }

@@ -247,7 +247,7 @@ public abstract class CardSuite(GrainsOverStorage hub)
             Commit.Done,
             await hub
                 .Services.GetRequiredService<IJournal>()
-                .AppendAsync(new GatheringFacts(charter.Id, row.Fence, row.Head, now) { Marks = [.. marks] })
+                .AppendAsync(new GatheringWrites(charter.Id, row.Fence, row.Head, now) { Marks = [.. marks] })
         );
     }
 

@@ -148,7 +148,7 @@ internal sealed class Town(GrainsOverStorage hub)
         var journal = hub.Services.GetRequiredService<IJournal>();
         while (
             await journal.AppendAsync(
-                new AuditFacts([new AuditFact(hub.Clock.GetUtcNow(), "hub", "test.back", "town", "")])
+                new AuditWrites([new AuditWrite(hub.Clock.GetUtcNow(), "hub", "test.back", "town", "")])
             ) != Commit.Done
         )
         {

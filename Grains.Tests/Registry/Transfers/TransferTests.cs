@@ -272,7 +272,7 @@ public abstract class TransferSuite(GrainsOverStorage hub)
                 "m-test"
             );
             var accept = town.AdvanceAsync(id, town.ToOfficer, TransferState.TargetCommitteeReceived);
-            var other = await journal.AppendAsync(new RelationFacts { Writes = [change] });
+            var other = await journal.AppendAsync(new RelationWrites { Writes = [change] });
             Town.Ok(await accept);
             var after = (
                 await hub.Services.GetRequiredService<IOrganisationStore>().Standing(member, CancellationToken.None)

@@ -118,7 +118,7 @@ public abstract partial class AssessmentSuite
     {
         var gathering = (await _scene.GatheringAsync(_branch)).Charter.Id;
         var friday = Now.AddDays(4);
-        IRoomFact[] facts =
+        IRoomWrite[] writes =
         [
             new FlagRaised(1, friday),
             new FlagRaised(1, friday),
@@ -130,7 +130,7 @@ public abstract partial class AssessmentSuite
         ];
         Assert.Null(
             await Get<CommandRunner>()
-                .Run(new Changes().Write(facts.Select(it => new StatementWrite(it.Row(gathering)))))
+                .Run(new Changes().Write(writes.Select(it => new StatementWrite(it.Row(gathering)))))
         );
         Reach(Today.AddDays(8));
         var share = Assert.Single(

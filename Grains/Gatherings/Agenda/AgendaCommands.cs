@@ -28,9 +28,9 @@ public sealed record GoToItem(Actor Actor, [property: Id(0)] int Item) : RoomCom
 }
 
 [method: ExplicitConstructor]
-public sealed record ItemGist(int Item, string Text) : IRoomFact
+public sealed record ItemGist(int Item, string Text) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must(
             $"""
             insert into agenda_gist (gathering, item, text) values ({gathering}, {Item}, {Text})
@@ -40,9 +40,9 @@ public sealed record ItemGist(int Item, string Text) : IRoomFact
 }
 
 /// <summary>The study item that the room shows on top.</summary>
-internal sealed record StudyMaterial(string Item) : IRoomFact
+internal sealed record StudyMaterial(string Item) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must(
             $"""
             insert into study_gathering (gathering, item) values ({gathering}, {Item})

@@ -104,9 +104,9 @@ public sealed record RosterLine(
     internal Belonging Belonging => new(Category, Relation, Granted: Granted);
 }
 
-internal sealed record Newcomer(RosterLine Line) : IRoomFact
+internal sealed record Newcomer(RosterLine Line) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must(
             $"""
             insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible)
@@ -136,14 +136,14 @@ public sealed record Excuse(
     [property: Id(1)] string Reason,
     [property: Id(2)] string By,
     [property: Id(3)] DateTimeOffset At
-) : IRoomFact
+) : IRoomWrite
 {
     /// <summary>请假 takes one tap. The reason can follow.</summary>
     public const string NoReason = "—";
 
     public bool IsWithdrawn => Reason.Length == 0;
 
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         IsWithdrawn
             ? Sql.May($"delete from excuse where gathering = {gathering} and member = {Member}")
             : Sql.May(

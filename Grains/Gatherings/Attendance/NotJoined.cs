@@ -8,9 +8,9 @@ namespace Grains.Gatherings;
 /// Notes at the end of a gathering who of those expected has never signed in. They stay in 应到 and 缺席, but the summons was not
 /// theirs to miss: joining later does not turn it into an absence without excuse.
 /// </summary>
-public sealed record NotJoined : IRoomFact
+public sealed record NotJoined : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.May(
             $"""
             update roster_line set not_joined = 1

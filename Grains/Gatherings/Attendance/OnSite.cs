@@ -23,14 +23,14 @@ public sealed record CheckIn(Actor Actor) : RoomCommand(Actor)
 }
 
 /// <summary>An officer ticks the people in the hall whenever there is time, so the moment does not make anybody late.</summary>
-internal sealed record TickedOnSite(string Member) : IRoomFact
+internal sealed record TickedOnSite(string Member) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.May($"update roster_line set ticked = 1 where gathering = {gathering} and member = {Member}");
 }
 
-internal sealed record OnSiteMark(string Member, bool On) : IRoomFact
+internal sealed record OnSiteMark(string Member, bool On) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must($"update roster_line set on_site = {On} where gathering = {gathering} and member = {Member}");
 }

@@ -251,11 +251,11 @@ public sealed class RollCall(Room room)
         Sql own = $"gathering = {room.Id} and member = {who.Member}";
         var since = room.Attendance.Unseat(who);
         draft.Add(
-            PlanFact.May(
+            SqlWrite.May(
                 $"delete from attendance_mark where {own} and (at > {since} or (at = {since} and (inside = 1 or {who.FirstIn is null} = 1)))"
             )
         );
-        draft.Add(PlanFact.May($"update roster_line set ticked = 0 where {own} and {who.FirstIn is null} = 1"));
+        draft.Add(SqlWrite.May($"update roster_line set ticked = 0 where {own} and {who.FirstIn is null} = 1"));
         if (!who.OnSite)
         {
             draft.Audit(actor.Member, AttendanceActions.OffSite, room.Id, who.Member);

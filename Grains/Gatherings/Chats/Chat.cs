@@ -57,18 +57,18 @@ internal sealed record ChatRow(
 internal sealed record ChatMember(string Member, string Name, DateTimeOffset Since);
 
 /// <summary>A message stays on top until a date.</summary>
-internal sealed record NoticeFact(long Seq, DateTimeOffset Until) : IRoomFact
+internal sealed record NoticeWrite(long Seq, DateTimeOffset Until) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must($"insert into chat_notice (chat, seq, until) values ({gathering}, {Seq}, {Until})");
 }
 
 /// <summary>
 /// Notifies everyone in the chat about a notice or an @所有人; their phones ring if they have not read it after a while.
 /// </summary>
-internal sealed record NoticeCall(long Seq, string Author, DateTimeOffset At) : IRoomFact
+internal sealed record NoticeCall(long Seq, string Author, DateTimeOffset At) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering)
+    RowWrite IRoomWrite.Row(string gathering)
     {
         var (call, node) = ($"{gathering}/{Seq}", RoomId.NodeOfChat(gathering));
         Sql members = $"""

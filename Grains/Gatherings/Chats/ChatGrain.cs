@@ -122,7 +122,7 @@ internal sealed class ChatGrain(
 
     public Draft Begin(ChatRoom state, string node) => state.Log.Begin(Now, node);
 
-    public FactBatch? Seal(ChatRoom state, Draft draft) => draft.IsEmpty ? null : draft.ToFacts();
+    public WriteBatch? Seal(ChatRoom state, Draft draft) => draft.IsEmpty ? null : draft.ToFacts();
 
     public ValueTask Publish(ChatRoom state, Draft draft)
     {

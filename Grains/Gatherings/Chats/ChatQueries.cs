@@ -94,7 +94,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     /// <summary>
     /// What the room is before the last part of its log, and who has tapped what under the notices among that.
     /// </summary>
-    internal async Task<(RoomState Before, IReadOnlyList<ReactionFact> Reactions)> Before(
+    internal async Task<(RoomState Before, IReadOnlyList<ReactionWrite> Reactions)> Before(
         ChatRow chat,
         DateTimeOffset now,
         CancellationToken cancellation
@@ -144,13 +144,13 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     }
 
     /// <summary>Reactions that stand under what follows <paramref name="after"/> and under these entries.</summary>
-    internal Task<IReadOnlyList<ReactionFact>> Reactions(
+    internal Task<IReadOnlyList<ReactionWrite>> Reactions(
         string chat,
         long after,
         long[] seqs,
         CancellationToken cancellation = default
     ) =>
-        database.Query<ReactionFact>(
+        database.Query<ReactionWrite>(
             $"""
             select seq, member, emoji, 1 as "on", at from reaction where gathering = {chat}
                 and (seq > {after} or seq in {seqs}) order by seq, member, emoji

@@ -57,7 +57,7 @@ internal sealed class ChatRoom : IConversationHost
     {
         if (message.Value is { } until)
         {
-            draft.Add(new NoticeFact(message.Seq, DateTimeOffset.FromUnixTimeMilliseconds(until)));
+            draft.Add(new NoticeWrite(message.Seq, DateTimeOffset.FromUnixTimeMilliseconds(until)));
         }
 
         if (message.IsNotice || message.ToAll == ToAll.Notified)

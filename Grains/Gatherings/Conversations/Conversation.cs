@@ -172,7 +172,7 @@ public sealed class Conversation : ITalk
 
         if (Reactions.Set(react.Seq, react.Emoji, react.Actor.Member, react.On))
         {
-            draft.Add(new ReactionFact(react.Seq, react.Actor.Member, react.Emoji, react.On, draft.At));
+            draft.Add(new ReactionWrite(react.Seq, react.Actor.Member, react.Emoji, react.On, draft.At));
         }
 
         return Done with

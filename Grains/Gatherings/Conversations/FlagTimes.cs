@@ -5,9 +5,9 @@ namespace Grains.Gatherings;
 
 /// <summary>Notes when a flag came and for which organisation, without who raised it.</summary>
 /// <param name="ThreadNode">See <see cref="ITalk.ThreadNode"/>.</param>
-internal sealed record FlagRaised(long Seq, DateTimeOffset At, string ThreadNode = "") : IRoomFact
+internal sealed record FlagRaised(long Seq, DateTimeOffset At, string ThreadNode = "") : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.May(
             $"""
             insert into flag_time (gathering, seq, nth, at, node)
@@ -19,9 +19,9 @@ internal sealed record FlagRaised(long Seq, DateTimeOffset At, string ThreadNode
         );
 }
 
-internal sealed record FlagsDecided(long Seq, DateTimeOffset At) : IRoomFact
+internal sealed record FlagsDecided(long Seq, DateTimeOffset At) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.May(
             $"update flag_time set decided_at = {At} where gathering = {gathering} and seq = {Seq} and decided_at is null"
         );

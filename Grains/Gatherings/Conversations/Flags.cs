@@ -63,9 +63,9 @@ public sealed record EscalateAppeal(Actor Actor, [property: Id(0)] long Seq) : R
 /// A member flagged a message: one row per (message, member). No entry of the log: only officers learn of it, without
 /// the name.
 /// </summary>
-public sealed record FlagFact(long Seq, string Member, string Reason, DateTimeOffset At) : IRoomFact
+public sealed record FlagWrite(long Seq, string Member, string Reason, DateTimeOffset At) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.May(
             $"""
             insert into flag (gathering, seq, member, reason, at) values ({gathering}, {Seq}, {Member}, {Reason}, {At})
@@ -78,13 +78,13 @@ public sealed record FlagFact(long Seq, string Member, string Reason, DateTimeOf
 /// <param name="Outcome">
 /// <see cref="Hidden"/> or <see cref="Dismissed"/>; stored. Those of a message that its author took back are deleted once decided.
 /// </param>
-public sealed record FlagsSettled(long Seq, string Outcome) : IRoomFact
+public sealed record FlagsSettled(long Seq, string Outcome) : IRoomWrite
 {
     public const string Hidden = "hidden";
     public const string Dismissed = "dismissed";
     public const string TakenBack = "taken-back";
 
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Outcome == TakenBack
             ? Sql.May($"delete from flag where gathering = {gathering} and seq = {Seq}")
             : Sql.May(
@@ -95,7 +95,7 @@ public sealed record FlagsSettled(long Seq, string Outcome) : IRoomFact
 /// <summary>The author of a hidden message appeals; once decided it stays decided.</summary>
 /// <param name="Restored">Null: not decided.</param>
 [method: ExplicitConstructor]
-public sealed record AppealFact(
+public sealed record AppealWrite(
     long Seq,
     string Member,
     string Text,
@@ -104,9 +104,9 @@ public sealed record AppealFact(
     string? DecidedBy = null,
     DateTimeOffset? DecidedAt = null,
     bool Escalated = false
-) : IRoomFact
+) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must(
             $"""
             insert into appeal (gathering, seq, member, text, at, restored, decided_by, decided_at)
@@ -121,7 +121,7 @@ public sealed record AppealFact(
 /// <summary>What is stored of flags and appeals of a gathering.</summary>
 public sealed record FlagRows(
     IReadOnlyList<(long Seq, string Member, bool Settled)> Flags,
-    IReadOnlyList<AppealFact> Appeals
+    IReadOnlyList<AppealWrite> Appeals
 );
 
 /// <summary>Flags that wait for an officer, and appeals.</summary>
@@ -129,7 +129,7 @@ public sealed class FlagsState
 {
     private readonly HashSet<(long Seq, string Member)> _flagged = [];
     private readonly HashSet<long> _open = [];
-    private readonly Dictionary<long, AppealFact> _appeals = [];
+    private readonly Dictionary<long, AppealWrite> _appeals = [];
 
     public bool IsOpen(long seq) => _open.Contains(seq);
 
@@ -137,7 +137,7 @@ public sealed class FlagsState
 
     public int FlagsBy(string member) => _flagged.Count(f => f.Member == member && IsOpen(f.Seq));
 
-    public AppealFact? AppealOf(long seq) => _appeals.GetValueOrDefault(seq);
+    public AppealWrite? AppealOf(long seq) => _appeals.GetValueOrDefault(seq);
 
     /// <summary>Seqs of the member's appeals that were denied; null if there are none.</summary>
     public long[]? DeniedTo(string member) =>
@@ -171,7 +171,7 @@ public sealed class FlagsState
         }
     }
 
-    public void Apply(FlagFact flag)
+    public void Apply(FlagWrite flag)
     {
         _flagged.Add((flag.Seq, flag.Member));
         _open.Add(flag.Seq);
@@ -179,5 +179,5 @@ public sealed class FlagsState
 
     public void Apply(FlagsSettled settled) => _open.Remove(settled.Seq);
 
-    public void Apply(AppealFact appeal) => _appeals[appeal.Seq] = appeal;
+    public void Apply(AppealWrite appeal) => _appeals[appeal.Seq] = appeal;
 }

@@ -51,11 +51,11 @@ public sealed class Moderation(ITalk talk)
             return new RoomAnswer(refusal);
         }
 
-        var fact = new FlagFact(flag.Seq, flag.Actor.Member, reason, draft.At);
+        var write = new FlagWrite(flag.Seq, flag.Actor.Member, reason, draft.At);
         // Not audited: the author may be able to read the audit and must not learn who flagged.
-        draft.Add(fact);
+        draft.Add(write);
         draft.Add(new FlagRaised(flag.Seq, draft.At, talk.ThreadNode));
-        Flags.Apply(fact);
+        Flags.Apply(write);
         return Done with { At = draft.At };
     }
 
@@ -170,7 +170,7 @@ public sealed class Moderation(ITalk talk)
 
         Put(
             draft,
-            new AppealFact(
+            new AppealWrite(
                 appeal.Seq,
                 appeal.Actor.Member,
                 text,
@@ -290,7 +290,7 @@ public sealed class Moderation(ITalk talk)
     {
         if (outcome == FlagsSettled.TakenBack && Flags.IsOpen(seq))
         {
-            draft.Add(PlanFact.May(FlagEvidence.RemoveUploads(talk.Id, seq)));
+            draft.Add(SqlWrite.May(FlagEvidence.RemoveUploads(talk.Id, seq)));
         }
 
         var settled = new FlagsSettled(seq, outcome);
@@ -299,7 +299,7 @@ public sealed class Moderation(ITalk talk)
         Flags.Apply(settled);
     }
 
-    private void Put(Draft draft, AppealFact appeal)
+    private void Put(Draft draft, AppealWrite appeal)
     {
         draft.Add(appeal);
         Flags.Apply(appeal);

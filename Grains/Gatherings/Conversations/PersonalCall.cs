@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// A message answers or mentions the member: a line for them, if they still take part there. Its author rings nobody's phone
 /// all day.
 /// </summary>
-public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, string Member) : IRoomFact
+public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, string Member) : IRoomWrite
 {
     /// <summary>So many messages of one author ring somebody's phone within a day, from one place.</summary>
     public const int MaxRings = 3;
@@ -28,7 +28,7 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
                 and s.until is null and c.node in (b.id, b.parent))
             """;
 
-    RowWrite IRoomFact.Row(string gathering)
+    RowWrite IRoomWrite.Row(string gathering)
     {
         var (line, node) = ($"{gathering}/{Seq}", RoomId.IsChat(gathering) ? RoomId.NodeOfChat(gathering) : "");
         Sql members = $"""

@@ -59,7 +59,7 @@ public sealed class PostingConsents(EntryLog log)
         }
 
         var rules = new PostingRules(node, ++_ownVersion, text);
-        draft.Add(new RulesFact(rules, set.Actor.Member, draft.At));
+        draft.Add(new RulesWrite(rules, set.Actor.Member, draft.At));
         Consent(draft, rules, set.Actor.Member);
         return log.Order(
             draft,
@@ -96,7 +96,7 @@ public sealed class PostingConsents(EntryLog log)
 
     private void Consent(Draft draft, PostingRules rules, string member)
     {
-        draft.Add(new ConsentFact(rules.Node, rules.Version, member, draft.At));
+        draft.Add(new ConsentWrite(rules.Node, rules.Version, member, draft.At));
         _consents.Add((rules.Node, rules.Version, member));
     }
 }

@@ -17,9 +17,9 @@ public sealed record PostingRules(
 }
 
 /// <summary>A new version was published.</summary>
-public sealed record RulesFact(PostingRules Rules, string By, DateTimeOffset At) : IRoomFact
+public sealed record RulesWrite(PostingRules Rules, string By, DateTimeOffset At) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must(
             $"""
             insert into posting_rules (node, version, text, published_by, at)
@@ -31,9 +31,9 @@ public sealed record RulesFact(PostingRules Rules, string By, DateTimeOffset At)
 /// <summary>A member has accepted a version: one row, wherever it was accepted.</summary>
 /// <param name="At">Only its day is stored. People accept just before they write, so the minute would name an unsigned text's author.</param>
 [method: ExplicitConstructor]
-public sealed record ConsentFact(string Node, int Version, string Member, DateTimeOffset At) : IRoomFact
+public sealed record ConsentWrite(string Node, int Version, string Member, DateTimeOffset At) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.May(
             $"""
             insert into posting_consent (node, version, member, at)
@@ -47,7 +47,7 @@ public sealed record ConsentFact(string Node, int Version, string Member, DateTi
 /// What is stored: the rules that hold for a node now, the newest version of its own (0: none), and who has accepted
 /// which.
 /// </summary>
-public sealed record RulesRows(PostingRules? Current, int OwnVersion, IReadOnlyList<ConsentFact> Consents);
+public sealed record RulesRows(PostingRules? Current, int OwnVersion, IReadOnlyList<ConsentWrite> Consents);
 
 /// <summary>
 /// Publishes a new version for the gathering's node (≤<see cref="RoomLimits.RulesCodePoints"/>); it holds in this room

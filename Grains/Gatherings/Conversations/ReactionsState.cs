@@ -15,11 +15,11 @@ public sealed class ReactionsState
     private readonly HashSet<(long Seq, string Emoji)> _pending = [];
 
     /// <summary>Restores what stands; a counter that the log does not know yet becomes pending.</summary>
-    public void Load(IReadOnlyList<ReactionFact> standing)
+    public void Load(IReadOnlyList<ReactionWrite> standing)
     {
-        foreach (var fact in standing)
+        foreach (var write in standing)
         {
-            Put(fact.Seq, fact.Emoji, fact.Member);
+            Put(write.Seq, write.Emoji, write.Member);
         }
 
         foreach (var key in _standing.Keys.Union(_told.Keys))
@@ -37,12 +37,12 @@ public sealed class ReactionsState
     /// <summary>
     /// What stands under an entry that lies before the part of the log that was read: it was told before.
     /// </summary>
-    public void Recall(IReadOnlyList<ReactionFact> standing)
+    public void Recall(IReadOnlyList<ReactionWrite> standing)
     {
-        foreach (var fact in standing)
+        foreach (var write in standing)
         {
-            Put(fact.Seq, fact.Emoji, fact.Member);
-            _told[(fact.Seq, fact.Emoji)] = Count((fact.Seq, fact.Emoji));
+            Put(write.Seq, write.Emoji, write.Member);
+            _told[(write.Seq, write.Emoji)] = Count((write.Seq, write.Emoji));
         }
     }
 

@@ -56,7 +56,7 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
 
         foreach (var statement in Erase(command.Seq, message, how))
         {
-            draft.Add(PlanFact.May(statement));
+            draft.Add(SqlWrite.May(statement));
         }
 
         var entry = moderation.TakeAway(draft, command.Seq, message.Author, "", FlagsSettled.TakenBack);

@@ -41,7 +41,7 @@ public sealed class FilmShow(Room room)
         if (next is not null && staying is null)
         {
             Sql played = $"update film set played = 1 where id = {next.Id}";
-            draft.Add(PlanFact.May(played));
+            draft.Add(SqlWrite.May(played));
             draft.Audit(cue.Actor.Member, StageActions.Film, room.Id, next.Id);
         }
 

@@ -64,9 +64,9 @@ public sealed record Close(Actor Actor) : RoomCommand(Actor), IOrder
 
 /// <summary>Somebody was reminded alone.</summary>
 [method: ExplicitConstructor]
-public sealed record Reminder(string Member, DateTimeOffset At) : IRoomFact
+public sealed record Reminder(string Member, DateTimeOffset At) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.May($"update roster_line set reminded_at = {At} where gathering = {gathering} and member = {Member}");
 }
 

@@ -137,7 +137,7 @@ internal sealed class BreakoutGrain(
 
     public Draft Begin(GroupRoom state, string node) => state.Log.Begin(clock.Now(), node);
 
-    public FactBatch? Seal(GroupRoom state, Draft draft)
+    public WriteBatch? Seal(GroupRoom state, Draft draft)
     {
         state.Microphones.Check(draft.At);
         return draft.IsEmpty ? null : draft.ToFacts();

@@ -180,7 +180,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         {
             long? at = on ? draft.At.ToUnixTimeMilliseconds() : null;
             Proceed(draft, Proceedings with { Group = group with { CalledAt = at } });
-            draft.Add(PlanFact.Must($"update breakout set called_at = {at ?? 0} where id = {Log.Id}"));
+            draft.Add(SqlWrite.Must($"update breakout set called_at = {at ?? 0} where id = {Log.Id}"));
         }
 
         return Done with

@@ -35,7 +35,7 @@ internal sealed class GroupSummary(GroupRoom room)
         {
             room.Proceed(draft, room.Proceedings with { Group = next });
             draft.Add(
-                PlanFact.Must(
+                SqlWrite.Must(
                     $"update breakout set summary = {text}, handed_in = {next.HandedIn} where id = {room.Log.Id}"
                 )
             );

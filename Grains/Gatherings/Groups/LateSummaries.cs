@@ -44,7 +44,7 @@ public sealed class LateSummaries(Room room)
         if (text != row.Summary)
         {
             _rows[row.Id] = row with { Summary = text };
-            draft.Add(PlanFact.Must($"update breakout set summary = {text} where id = {row.Id}"));
+            draft.Add(SqlWrite.Must($"update breakout set summary = {text} where id = {row.Id}"));
             draft.Audit(member, GroupActions.LateSummary, room.Id, row.Id);
         }
 

@@ -70,7 +70,7 @@ public sealed class Splitting(Room room)
             var id = RoomId.OfGroup(room.Id, round, nth + 1);
             Groups.Add(id, group);
             draft.Add(
-                PlanFact.Must(
+                SqlWrite.Must(
                     $"""
                     insert into breakout (id, gathering, round, number, question, name, unit, seats, ended, summary,
                         handed_in, head, fence, alive_at)
@@ -219,7 +219,7 @@ public sealed class Splitting(Room room)
     {
         if (Groups is not null)
         {
-            draft.Add(PlanFact.May($"update breakout set ended = 1 where gathering = {room.Id} and ended = 0"));
+            draft.Add(SqlWrite.May($"update breakout set ended = 1 where gathering = {room.Id} and ended = 0"));
             (draft.ChangedGroups ??= []).UnionWith(Groups.Ids);
             Groups = null;
             room.Proceed(draft, room.Proceedings with { Split = null, HadGroups = true });
@@ -247,7 +247,7 @@ public sealed class Splitting(Room room)
 
     private static void Store(string group, GroupSeat[] seats, Draft draft)
     {
-        draft.Add(PlanFact.Must($"update breakout set seats = {GroupSeat.Write(seats)} where id = {group}"));
+        draft.Add(SqlWrite.Must($"update breakout set seats = {GroupSeat.Write(seats)} where id = {group}"));
         (draft.ChangedGroups ??= []).Add(group);
     }
 

@@ -222,13 +222,13 @@ public sealed class Lifecycle(Room room)
     private void KeepFromWebhooks(Draft draft)
     {
         draft.Add(room.Terms);
-        draft.Add(PlanFact.May(Webhooks.Cancel(room.Id)));
+        draft.Add(SqlWrite.May(Webhooks.Cancel(room.Id)));
     }
 
     // It ends as a meeting that was not held, in the one commit that takes its records away.
     private void EndTrial(Draft draft)
     {
-        Array.ForEach(Trials.Forget(room.Id), fact => draft.Add(fact));
+        Array.ForEach(Trials.Forget(room.Id), write => draft.Add(write));
         room.Change(draft, room.Terms with { Proceedings = Proceedings.None });
         room.Planning.CallOff(draft, GatheringState.NotHeld, reason: null);
     }

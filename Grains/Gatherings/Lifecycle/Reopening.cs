@@ -49,8 +49,8 @@ public sealed class Reopening(Room room)
 
         // The next end writes these again.
         room.Lifecycle.Minutes = null;
-        draft.Add(PlanFact.May($"delete from minutes where gathering = {room.Id} and signed_at is null"));
-        draft.Add(PlanFact.May($"update roster_line set not_joined = 0, lapsed = 0 where gathering = {room.Id}"));
+        draft.Add(SqlWrite.May($"delete from minutes where gathering = {room.Id} and signed_at is null"));
+        draft.Add(SqlWrite.May($"update roster_line set not_joined = 0, lapsed = 0 where gathering = {room.Id}"));
         draft.Add(new GatheringTouched());
         draft.Audit(actor.Member, RoomActions.Reopen, room.Id);
         draft.News.Add(("opened", null));

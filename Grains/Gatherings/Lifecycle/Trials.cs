@@ -23,37 +23,37 @@ public static class Trials
     /// <summary>
     /// Takes away all that a room stores. The rows of the log stay without their content, because a log has no gaps.
     /// </summary>
-    internal static PlanFact[] Forget(string id) =>
+    internal static SqlWrite[] Forget(string id) =>
         [
-            PlanFact.May(
+            SqlWrite.May(
                 $"""
                 update message set kind = case when kind in ('Opened', 'Closed') then kind else 'Reactions' end,
                     author = null, client_id = null, target = null, body = {LogPrivacy.Blank}
                 where gathering = {id}
                 """
             ),
-            PlanFact.May(DueLines.Forget(id, Listed(id))),
-            PlanFact.May(CommandFact.ForgetMade(SummonerOf(id), id)),
-            PlanFact.May($"delete from attendance_mark where gathering = {id}"),
-            PlanFact.May($"delete from reaction where gathering = {id}"),
-            PlanFact.May($"delete from ballot where gathering = {id}"),
-            PlanFact.May($"delete from prepared_poll where gathering = {id}"),
-            PlanFact.May($"delete from flag where gathering = {id}"),
-            PlanFact.May($"delete from flag_time where gathering = {id}"),
-            PlanFact.May($"delete from appeal where gathering = {id}"),
-            PlanFact.May($"delete from agenda_gist where gathering = {id}"),
-            PlanFact.May($"delete from minutes_field where gathering = {id}"),
-            PlanFact.May(MediaStore.Remove(Photos(id))),
-            PlanFact.May($"delete from minutes_photo where gathering = {id}"),
-            PlanFact.May($"delete from agenda_proposal where gathering = {id}"),
-            PlanFact.May($"delete from meeting_paper where gathering = {id}"),
-            PlanFact.May(MediaStore.Remove($"gathering = {id}")),
-            PlanFact.May($"delete from guest_link where gathering = {id}"),
-            PlanFact.May($"delete from hall where gathering = {id}"),
-            .. Decks.Erase(id).Append(Films.Erase(id)).Concat(Breakouts.Erase(id)).Select(PlanFact.May),
-            .. OpinionRows.Forget(id).Select(PlanFact.May),
-            PlanFact.May($"delete from breakout where gathering = {id}"),
-            PlanFact.May(InboxLines.Remove($"place = {id}")),
+            SqlWrite.May(DueLines.Forget(id, Listed(id))),
+            SqlWrite.May(CommandWrite.ForgetMade(SummonerOf(id), id)),
+            SqlWrite.May($"delete from attendance_mark where gathering = {id}"),
+            SqlWrite.May($"delete from reaction where gathering = {id}"),
+            SqlWrite.May($"delete from ballot where gathering = {id}"),
+            SqlWrite.May($"delete from prepared_poll where gathering = {id}"),
+            SqlWrite.May($"delete from flag where gathering = {id}"),
+            SqlWrite.May($"delete from flag_time where gathering = {id}"),
+            SqlWrite.May($"delete from appeal where gathering = {id}"),
+            SqlWrite.May($"delete from agenda_gist where gathering = {id}"),
+            SqlWrite.May($"delete from minutes_field where gathering = {id}"),
+            SqlWrite.May(MediaStore.Remove(Photos(id))),
+            SqlWrite.May($"delete from minutes_photo where gathering = {id}"),
+            SqlWrite.May($"delete from agenda_proposal where gathering = {id}"),
+            SqlWrite.May($"delete from meeting_paper where gathering = {id}"),
+            SqlWrite.May(MediaStore.Remove($"gathering = {id}")),
+            SqlWrite.May($"delete from guest_link where gathering = {id}"),
+            SqlWrite.May($"delete from hall where gathering = {id}"),
+            .. Decks.Erase(id).Append(Films.Erase(id)).Concat(Breakouts.Erase(id)).Select(SqlWrite.May),
+            .. OpinionRows.Forget(id).Select(SqlWrite.May),
+            SqlWrite.May($"delete from breakout where gathering = {id}"),
+            SqlWrite.May(InboxLines.Remove($"place = {id}")),
         ];
 
     private static Sql Photos(string id) => $"id in (select media from minutes_photo where gathering = {id})";

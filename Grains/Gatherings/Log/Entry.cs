@@ -214,7 +214,7 @@ public sealed record ReactionCount(
 /// <summary>A member put (<paramref name="On"/>) or withdrew a reaction: one row per (entry, member, emoji).</summary>
 [GenerateSerializer, Immutable, Alias("reaction-fact")]
 [method: ExplicitConstructor]
-public sealed record ReactionFact(
+public sealed record ReactionWrite(
     [property: Id(0)] long Seq,
     [property: Id(1)] string Member,
     [property: Id(2)] string Emoji,

@@ -60,12 +60,12 @@ public sealed record DutyClaim(string Id, string Zh, string En, bool Chosen, boo
 
 /// <summary>What a signature says that the gathering was.</summary>
 [GenerateSerializer, Immutable, Alias("served-duties")]
-public sealed record ServedDuties([property: Id(0)] GatheringType Kind, [property: Id(1)] string[] Duties) : IRoomFact
+public sealed record ServedDuties([property: Id(0)] GatheringType Kind, [property: Id(1)] string[] Duties) : IRoomWrite
 {
     [Id(2)]
     public int? ForYear { get; init; }
 
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must(
             $"update gathering set type = {Kind}, duties = {string.Join(' ', Duties)}, for_year = {ForYear} where id = {gathering}"
         );

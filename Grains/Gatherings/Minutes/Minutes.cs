@@ -18,7 +18,7 @@ public sealed record MinutesVersion(
     [property: Id(4)] string? SignedByName,
     [property: Id(5)] DateTimeOffset? SignedAt,
     [property: Id(6)] string? Reason
-) : IRoomFact
+) : IRoomWrite
 {
     public MinutesVersion SignedAs(
         Actor actor,
@@ -29,7 +29,7 @@ public sealed record MinutesVersion(
     ) => new(Version + 1, at, Body with { Remarks = remarks, Record = record }, actor.Member, actor.Name, at, reason);
 
     // A version that is signed already stays as it is.
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must(
             $"""
             insert into minutes (gathering, version, at, body, signed_by, signed_by_name, signed_at, reason)

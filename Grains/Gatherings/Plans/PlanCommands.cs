@@ -35,7 +35,7 @@ public sealed record AcceptInvitation(Actor Actor) : RoomCommand(Actor)
     internal override RoomAnswer DecideIn(Room room, Draft draft)
     {
         draft.Add(
-            PlanFact.May(
+            SqlWrite.May(
                 $"insert into meeting_reply (gathering, member) values ({room.Id}, {Actor.Member}) on conflict do nothing"
             )
         );
@@ -57,7 +57,7 @@ public sealed record AcceptProposal(Actor Actor, [property: Id(0)] string Propos
         var answer = room.Decide(new SetAgenda(Actor, [.. items, new AgendaItem(Title)], Edits.Was(new { items })), draft);
         if (answer.Refusal is null)
         {
-            draft.Add(PlanFact.Must(ProposalRows.Close(Proposal, ProposalState.Accepted, "", draft.At)));
+            draft.Add(SqlWrite.Must(ProposalRows.Close(Proposal, ProposalState.Accepted, "", draft.At)));
             draft.Audit(Actor.Member, PlanActions.DecideProposal, room.Id);
         }
 

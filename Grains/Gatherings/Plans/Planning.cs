@@ -63,7 +63,7 @@ public sealed class Planning(Room room)
         var isMoved = opensAt != room.Charter.OpensAt || place != room.Charter.Place;
         room.Charter = changed;
         draft.Add(
-            PlanFact.May(
+            SqlWrite.May(
                 $"""
                 update gathering set opens_at = {opensAt}, place = {place}, topic = {topic}, for_year = {edit.ForYear},
                     revision = revision + 1
@@ -93,9 +93,9 @@ public sealed class Planning(Room room)
         room.Change(draft, room.Terms with { ClosesAt = draft.At + (room.Terms.ClosesAt - room.Charter.OpensAt) });
         room.Charter = room.Charter with { OpensAt = draft.At };
         draft.Add(
-            PlanFact.May($"update gathering set opens_at = {draft.At}, revision = revision + 1 where id = {room.Id}")
+            SqlWrite.May($"update gathering set opens_at = {draft.At}, revision = revision + 1 where id = {room.Id}")
         );
-        draft.Add(PlanFact.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
+        draft.Add(SqlWrite.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
         draft.Audit(actor.Member, PlanActions.Start, room.Id);
     }
 
@@ -121,7 +121,7 @@ public sealed class Planning(Room room)
         CallOff(draft, GatheringState.Cancelled, reason);
         if (cancel.Quiet)
         {
-            draft.Add(PlanFact.May($"update gathering set cancelled_quietly = 1 where id = {room.Id}"));
+            draft.Add(SqlWrite.May($"update gathering set cancelled_quietly = 1 where id = {room.Id}"));
         }
         else
         {
@@ -150,9 +150,9 @@ public sealed class Planning(Room room)
     {
         room.Change(draft, room.Terms with { State = state, OpenedAt = null, ClosedAt = draft.At });
         ForgetReplies(draft);
-        draft.Add(PlanFact.May($"delete from roster_line where gathering = {room.Id}"));
+        draft.Add(SqlWrite.May($"delete from roster_line where gathering = {room.Id}"));
         draft.Add(
-            PlanFact.May(
+            SqlWrite.May(
                 $"update gathering set frozen = 0, cancel_reason = {reason}, revision = revision + 1 where id = {room.Id}"
             )
         );
@@ -188,9 +188,9 @@ public sealed class Planning(Room room)
 
     private void ForgetReplies(Draft draft)
     {
-        draft.Add(PlanFact.May($"delete from meeting_reply where gathering = {room.Id}"));
-        draft.Add(PlanFact.May($"delete from excuse where gathering = {room.Id}"));
-        draft.Add(PlanFact.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
+        draft.Add(SqlWrite.May($"delete from meeting_reply where gathering = {room.Id}"));
+        draft.Add(SqlWrite.May($"delete from excuse where gathering = {room.Id}"));
+        draft.Add(SqlWrite.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
     }
 
     private void NotifyInvited(Draft draft, Urgency urgency, string place, Actor actor)
@@ -198,6 +198,6 @@ public sealed class Planning(Room room)
         var line = $"{place}/{draft.At.ToUnixTimeMilliseconds()}";
         Sql members =
             $"select distinct w.member from ({Rosters.Invited(room.Charter)}) w where w.member <> {actor.Member}";
-        draft.Add(PlanFact.May(InboxLines.Add(members, line, urgency, place, draft.At)));
+        draft.Add(SqlWrite.May(InboxLines.Add(members, line, urgency, place, draft.At)));
     }
 }

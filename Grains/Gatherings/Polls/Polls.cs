@@ -137,9 +137,9 @@ public sealed record PollState(
 /// A poll was prepared (again), or where <paramref name="Form"/> is null taken back or opened: prepared polls are no
 /// part of the log.
 /// </summary>
-public sealed record PollDraft(string Poll, PollForm? Form) : IRoomFact
+public sealed record PollDraft(string Poll, PollForm? Form) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Form is null
             ? Sql.May($"delete from prepared_poll where gathering = {gathering} and poll = {Poll}")
             : Sql.Must(

@@ -68,7 +68,7 @@ public sealed class QuestionTime(Room room)
         {
             if (room.Conversation.Reactions.Set(merge.Into, QuestionState.UpVote, member, on: true))
             {
-                draft.Add(new ReactionFact(merge.Into, member, QuestionState.UpVote, true, draft.At));
+                draft.Add(new ReactionWrite(merge.Into, member, QuestionState.UpVote, true, draft.At));
             }
         }
 

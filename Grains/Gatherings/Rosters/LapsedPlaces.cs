@@ -39,7 +39,7 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
                 ? secretaries
                 : Rosters.Invited(charter with { OpensAt = draft.At });
         draft.Add(
-            PlanFact.May(
+            SqlWrite.May(
                 $"""
                 update roster_line set lapsed = 1 where gathering = {charter.Id}
                     and member in (select member from roster_line where gathering = {charter.Id} except {keeping})

@@ -18,7 +18,7 @@ public sealed record RoundRow(
     RoundStage Stage,
     int? People,
     long Version
-) : IRoomFact
+) : IRoomWrite
 {
     public bool IsRunning => Stage is RoundStage.Writing or RoundStage.Judging;
 
@@ -30,7 +30,7 @@ public sealed record RoundRow(
             """;
 
     // The version belongs to those who write outside the room.
-    Platform.Storage.Journal.RowWrite IRoomFact.Row(string gathering) =>
+    Platform.Storage.Journal.RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must(
             $"""
             insert into opinion_round (gathering, number, request, seq, question, minutes, asked_by, opened_at,
@@ -55,8 +55,8 @@ public sealed class OpinionRows(string gathering, int round)
     public long KeyOf(string deviceKey) => SecretTally.NumberOf($"{gathering}/{round}/{deviceKey}");
 
     /// <summary>An opinion gets its row when it comes out. A row that was stored while it waited is completed.</summary>
-    public PlanFact Insert(OpinionCard card, int batch) =>
-        PlanFact.Must(
+    public SqlWrite Insert(OpinionCard card, int batch) =>
+        SqlWrite.Must(
             $"""
             insert into opinion (gathering, id, round, text, author, batch)
             values ({gathering}, {card.Id}, {round}, {card.Text}, {card.Author}, {batch})
@@ -64,14 +64,14 @@ public sealed class OpinionRows(string gathering, int round)
             """
         );
 
-    public PlanFact Unsign(OpinionCard card) =>
-        PlanFact.May($"update opinion set author = null where gathering = {gathering} and id = {card.Id}");
+    public SqlWrite Unsign(OpinionCard card) =>
+        SqlWrite.May($"update opinion set author = null where gathering = {gathering} and id = {card.Id}");
 
-    public PlanFact Delete(string id) =>
-        PlanFact.May($"delete from opinion where gathering = {gathering} and id = {id}");
+    public SqlWrite Delete(string id) =>
+        SqlWrite.May($"delete from opinion where gathering = {gathering} and id = {id}");
 
-    public PlanFact Store(OpinionResult result) =>
-        PlanFact.May(
+    public SqlWrite Store(OpinionResult result) =>
+        SqlWrite.May(
             $"""
             update opinion set joined = {result.Joined}, seen = {result.Seen}, standing = {result.Standing},
                 judged = {result.Judged}, agreed = {result.Agreed}
@@ -80,7 +80,7 @@ public sealed class OpinionRows(string gathering, int round)
         );
 
     /// <summary>For a round whose judgments were lost.</summary>
-    public PlanFact WithoutOrder() => PlanFact.May($"update opinion set standing = 0 where {OfRound}");
+    public SqlWrite WithoutOrder() => SqlWrite.May($"update opinion set standing = 0 where {OfRound}");
 
     /// <summary>
     /// Afterwards nothing stored says which opinions came in together, or in which order the room's people accepted the posting
@@ -92,7 +92,7 @@ public sealed class OpinionRows(string gathering, int round)
             at >= {HubCalendar.Usual.FirstMoment(openedAt, daysAgo: 0)}
                 and member in (select member from roster_line where gathering = {gathering})
             """;
-        draft.Add(PlanFact.May($"update opinion set batch = 1 where {OfRound}"));
+        draft.Add(SqlWrite.May($"update opinion set batch = 1 where {OfRound}"));
         draft.Rewrites =
         [
             .. draft.Rewrites,

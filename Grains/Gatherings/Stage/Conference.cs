@@ -21,7 +21,7 @@ public sealed partial class Conference(Room room)
 
         if (link is not null || room.Proceedings.ConferenceAt is not null)
         {
-            draft.Add(PlanFact.Must($"update gathering set conference = {link} where id = {room.Id}"));
+            draft.Add(SqlWrite.Must($"update gathering set conference = {link} where id = {room.Id}"));
             var at = Math.Max(draft.At.ToUnixTimeMilliseconds(), (room.Proceedings.ConferenceAt ?? 0) + 1);
             room.Proceed(draft, room.Proceedings with { ConferenceAt = link is null ? null : at });
             draft.Audit(set.Actor.Member, StageActions.Conference, room.Id);
@@ -49,7 +49,7 @@ public sealed partial class Conference(Room room)
         {
             room.Attendance.FollowConference(who, draft.At);
             draft.Add(
-                PlanFact.May(
+                SqlWrite.May(
                     $"update roster_line set conference_at = {draft.At} where gathering = {room.Id} and member = {who.Member}"
                 )
             );
@@ -65,8 +65,8 @@ public sealed partial class Conference(Room room)
     {
         if (room.Proceedings.ConferenceAt is not null)
         {
-            draft.Add(PlanFact.May($"update gathering set conference = null where id = {room.Id}"));
-            draft.Add(PlanFact.May($"update roster_line set conference_at = null where gathering = {room.Id}"));
+            draft.Add(SqlWrite.May($"update gathering set conference = null where id = {room.Id}"));
+            draft.Add(SqlWrite.May($"update roster_line set conference_at = null where gathering = {room.Id}"));
             room.Proceed(draft, room.Proceedings with { ConferenceAt = null });
         }
     }

@@ -83,7 +83,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
         var isBegun = await database.WriteAsync(
             async (_, transaction) =>
                 await transaction.Execute(insert) == 1
-                && await transaction.Execute(CommandFact.Made(gathering, clock.Now(), id)) == 1,
+                && await transaction.Execute(CommandWrite.Made(gathering, clock.Now(), id)) == 1,
             CancellationToken.None
         );
         return isBegun ? null
@@ -132,7 +132,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
     {
         Sql slides = $"delete from slide where deck in (select id from deck where gathering = {gathering})";
         Sql decks = $"delete from deck where gathering = {gathering}";
-        return [slides, decks, CommandFact.ForgetMadeIn(gathering)];
+        return [slides, decks, CommandWrite.ForgetMadeIn(gathering)];
     }
 
     private Task<int> Empty(string deck, Sql then) =>

@@ -124,7 +124,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
             update deck set left_on = {page.Page}, shown = case when shown < {page.Shown} then {page.Shown} else shown end
             where id = {page.Deck}
             """;
-        draft.Add(PlanFact.May(shown));
+        draft.Add(SqlWrite.May(shown));
         if (before is null)
         {
             draft.Audit(page.By, StageActions.Show, room.Id, page.Deck);

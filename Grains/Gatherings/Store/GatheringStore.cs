@@ -20,7 +20,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         CancellationToken cancellation
     )
     {
-        var made = CommandFact.Made(charter.Summoner, charter.SummonedAt, charter.Id);
+        var made = CommandWrite.Made(charter.Summoner, charter.SummonedAt, charter.Id);
         return database.WriteAsync(
             async (_, transaction) =>
             {
@@ -173,8 +173,8 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             cancellation
         );
 
-    public Task<IReadOnlyList<ReactionFact>> Reactions(string gathering, CancellationToken cancellation) =>
-        database.Query<ReactionFact>(
+    public Task<IReadOnlyList<ReactionWrite>> Reactions(string gathering, CancellationToken cancellation) =>
+        database.Query<ReactionWrite>(
             $"""select seq, member, emoji, 1 as "on", at from reaction where gathering = {gathering} order by seq, member, emoji""",
             cancellation
         );
@@ -214,7 +214,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         var consents =
             rules.Count == 0
                 ? []
-                : await database.Query<ConsentFact>(
+                : await database.Query<ConsentWrite>(
                     $"select node, version, member, at from posting_consent where node in {nodes}",
                     cancellation
                 );
@@ -234,7 +234,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
                 """,
                 cancellation
             ),
-            await database.Query<AppealFact>(
+            await database.Query<AppealWrite>(
                 $"""
                 select seq, member, text, at, restored, decided_by, decided_at, escalated from appeal
                     where gathering = {gathering} order by seq

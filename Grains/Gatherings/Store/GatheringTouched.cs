@@ -4,7 +4,7 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>The gathering has closed or was signed.</summary>
-public sealed record GatheringTouched : IRoomFact
+public sealed record GatheringTouched : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) => Sql.May(DutyTouch.Row(gathering, null, DutyTouch.GatheringTurn));
+    RowWrite IRoomWrite.Row(string gathering) => Sql.May(DutyTouch.Row(gathering, null, DutyTouch.GatheringTurn));
 }

@@ -33,7 +33,7 @@ public interface IGatheringStore
     Task<IReadOnlyList<Reminder>> Reminders(string gathering, CancellationToken cancellation);
 
     /// <summary>Reactions that stand now (those withdrawn are left out).</summary>
-    Task<IReadOnlyList<ReactionFact>> Reactions(string gathering, CancellationToken cancellation);
+    Task<IReadOnlyList<ReactionWrite>> Reactions(string gathering, CancellationToken cancellation);
 
     /// <summary>Prepared polls, ballots, and the counts of anonymous polls.</summary>
     Task<PollRows> Polls(string gathering, CancellationToken cancellation);

@@ -8,9 +8,9 @@ namespace Grains.Gatherings;
 /// minute is not called with the others. One statement, however many they are.
 /// </summary>
 /// <param name="Only">The one member it is for; null: all.</param>
-internal sealed record Call(DateTimeOffset At, string? Only = null) : IRoomFact
+internal sealed record Call(DateTimeOffset At, string? Only = null) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering)
+    RowWrite IRoomWrite.Row(string gathering)
     {
         // A reminder in the same millisecond as the summons is a line of its own.
         var call = $"{gathering}/{At.ToUnixTimeMilliseconds() + (Only is null ? 0 : 1)}";

@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 
 /// <summary>An @所有人 in a meeting: a line for everybody on the roster. No phone rings at a seat.</summary>
 /// <param name="Absent">Their open pages are told. The others get the message itself.</param>
-public sealed record RosterCall(long Seq, string Author, DateTimeOffset At, string[] Absent) : IRoomFact
+public sealed record RosterCall(long Seq, string Author, DateTimeOffset At, string[] Absent) : IRoomWrite
 {
     /// <summary>Selects the members who are inside now.</summary>
     public static Sql Seated(string gathering) =>
@@ -14,7 +14,7 @@ public sealed record RosterCall(long Seq, string Author, DateTimeOffset At, stri
                 and id in (select max(id) from attendance_mark where gathering = {gathering} group by member)
             """;
 
-    RowWrite IRoomFact.Row(string gathering)
+    RowWrite IRoomWrite.Row(string gathering)
     {
         var line = $"{gathering}/{Seq}";
         Sql members = $"select member from roster_line where gathering = {gathering} and member <> {Author}";

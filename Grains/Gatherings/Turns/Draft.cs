@@ -5,7 +5,7 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>A rare fact of a gathering that stands beside its log: it knows the statement that stores it.</summary>
-public interface IRoomFact
+public interface IRoomWrite
 {
     public RowWrite Row(string gathering);
 }
@@ -18,12 +18,12 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
 {
     private readonly List<Entry> _entries = [];
     private readonly List<AttendanceMark> _marks = [];
-    private readonly List<ReactionFact> _reactions = [];
+    private readonly List<ReactionWrite> _reactions = [];
     private readonly List<Award> _awards = [];
-    private readonly List<AuditFact> _audit = [];
+    private readonly List<AuditWrite> _audit = [];
     private readonly Dictionary<(string Poll, string Member), Ballot> _ballots = [];
     private readonly Dictionary<string, Func<BallotCount>> _counts = [];
-    private readonly List<IRoomFact> _facts = [];
+    private readonly List<IRoomWrite> _facts = [];
     private readonly List<(Changes Changes, string By)> _changes = [];
 
     public DateTimeOffset At => at;
@@ -73,7 +73,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
 
     /// <summary>The state has changed, or a flag or an appeal is new or decided.</summary>
     public bool ChangesDesk =>
-        News.Count > 0 || _facts.Exists(static it => it is FlagFact or FlagsSettled or AppealFact or MinutesVersion);
+        News.Count > 0 || _facts.Exists(static it => it is FlagWrite or FlagsSettled or AppealWrite or MinutesVersion);
 
     public long NextSeq => head + _entries.Count + 1;
 
@@ -81,13 +81,13 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
 
     public void Add(AttendanceMark mark) => _marks.Add(mark);
 
-    public void Add(ReactionFact reaction) => _reactions.Add(reaction);
+    public void Add(ReactionWrite reaction) => _reactions.Add(reaction);
 
     public void Add(Award award) => _awards.AddRange(IsTrial ? [] : [award]);
 
     public void Add(Ballot ballot) => _ballots[(ballot.Poll, ballot.Member)] = ballot;
 
-    public void Add(IRoomFact fact) => _facts.Add(fact);
+    public void Add(IRoomWrite write) => _facts.Add(write);
 
     /// <summary>
     /// Changes outside the room that must be committed with it, such as the standing that a vote decides.
@@ -162,7 +162,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
         // Posting rules are the organisation's, and hold after a trial too.
         if (!IsTrial || action == RoomActions.PostingRules)
         {
-            _audit.Add(new AuditFact(at, actor, action, subject, detail));
+            _audit.Add(new AuditWrite(at, actor, action, subject, detail));
         }
     }
 
@@ -173,7 +173,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
         return new RoomAnswer(null, entry.Seq, entry.At, entry.ClientId);
     }
 
-    public GatheringFacts ToFacts() =>
+    public GatheringWrites ToFacts() =>
         new(gathering, fence, head, at)
         {
             Entries = _entries,
@@ -191,8 +191,8 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             [
                 .. _facts,
                 .. Told.Where(member => !IsTrial && !Guests.IsGuest(member) && !Bots.IsBot(member))
-                    .Select(member => PlanFact.May(new Notification(member, Urgency.Soon, at).Line)),
-                .. Terms is null ? [] : new IRoomFact[] { Terms },
+                    .Select(member => SqlWrite.May(new Notification(member, Urgency.Soon, at).Line)),
+                .. Terms is null ? [] : new IRoomWrite[] { Terms },
             ],
         };
 }

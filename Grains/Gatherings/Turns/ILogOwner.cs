@@ -17,7 +17,7 @@ public interface ILogOwner<TState, TDraft> : IGrainBase
     TDraft Begin(TState state, string node);
 
     /// <summary>Ends the deciding. Null if there is nothing to store.</summary>
-    FactBatch? Seal(TState state, TDraft draft);
+    WriteBatch? Seal(TState state, TDraft draft);
 
     /// <summary>Tells others what has been committed.</summary>
     ValueTask Publish(TState state, TDraft draft);

@@ -154,9 +154,9 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
     /// <summary>Commits and publishes. If it throws, nothing has been stored.</summary>
     private async ValueTask<Refusal?> Finish(TState state, TDraft draft)
     {
-        var facts = owner.Seal(state, draft);
+        var writes = owner.Seal(state, draft);
         _probe?.Reached(_id, TurnStep.Sealed);
-        if (facts is not null && await Store(facts) is { } failure)
+        if (writes is not null && await Store(writes) is { } failure)
         {
             return failure;
         }
@@ -175,7 +175,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         return null;
     }
 
-    private async ValueTask<Refusal?> Store(FactBatch facts)
+    private async ValueTask<Refusal?> Store(WriteBatch writes)
     {
         if (!_hasFence)
         {
@@ -184,7 +184,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
             return _hasFence ? Rulebook.Overtaken : Rulebook.DiskFull;
         }
 
-        var outcome = await Append(facts);
+        var outcome = await Append(writes);
         _fullAt = outcome == Commit.DiskFull ? _clock.GetUtcNow() : null;
         if (outcome == Commit.DiskFull)
         {
@@ -196,14 +196,14 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
             Drop();
         }
 
-        return outcome == Commit.Done ? null : Rulebook.Of(outcome) with { FaultId = facts.FaultId };
+        return outcome == Commit.Done ? null : Rulebook.Of(outcome) with { FaultId = writes.FaultId };
     }
 
-    private async ValueTask<Commit> Append(FactBatch facts)
+    private async ValueTask<Commit> Append(WriteBatch writes)
     {
         try
         {
-            var outcome = await journal.AppendAsync(facts);
+            var outcome = await journal.AppendAsync(writes);
             _probe?.Reached(_id, TurnStep.Committed);
             return outcome;
         }

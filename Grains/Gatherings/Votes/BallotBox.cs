@@ -191,7 +191,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         return Vote with { State = VoteState.Closed, Present = present, Needed = needed, Result = result };
     }
 
-    public IRoomFact Row(DateTimeOffset now) =>
+    public IRoomWrite Row(DateTimeOffset now) =>
         new VoteRow(Vote, VoteText.Write(Rolls), now, IsSealed && !IsOpen ? now + MarksKept : null);
 
     private IEnumerable<VoteLine> WrittenIn(PaperCount? paper) =>
@@ -224,9 +224,9 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     }
 
     private sealed record VoteRow(VoteRecord Vote, string Rolls, DateTimeOffset At, DateTimeOffset? ForgetAt)
-        : IRoomFact
+        : IRoomWrite
     {
-        RowWrite IRoomFact.Row(string gathering) =>
+        RowWrite IRoomWrite.Row(string gathering) =>
             Sql.Must(
                 $"""
                 insert into vote (gathering, id, seq, topic, subject, state, opened_at, forget_at, body, rolls)

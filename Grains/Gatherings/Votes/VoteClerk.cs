@@ -102,7 +102,7 @@ internal sealed class VoteClerk(
         };
         if (answer.Refusal is null)
         {
-            draft.Add(new Changes().May(CommandFact.Made(actor.Member, draft.At, room.Charter.Id, request.Id)), actor.Member);
+            draft.Add(new Changes().May(CommandWrite.Made(actor.Member, draft.At, room.Charter.Id, request.Id)), actor.Member);
         }
 
         return answer;

@@ -129,7 +129,7 @@ internal sealed class VoteStore(
     {
         public override IEnumerable<RowWrite> Rows() => [];
 
-        public override void Write(FactWriter writer) =>
+        public override void Write(RowWriter writer) =>
             PollSeals.Of(writer.Database).Write(writer, Gathering, new BallotCount(Key, Counts: null));
 
         public override void Committed(HubDatabase database) =>

@@ -10,7 +10,7 @@ internal static class AuditedWrites
     /// <summary>Runs the statements and adds the fact to the audit, in one transaction.</summary>
     public static Task WriteAudited(
         this HubDatabase database,
-        AuditFact fact,
+        AuditWrite write,
         Sql[] statements,
         CancellationToken cancellation
     ) =>
@@ -22,7 +22,7 @@ internal static class AuditedWrites
                     await transaction.Execute(statement);
                 }
 
-                await AuditRows.AppendAsync(database, connection, transaction, [fact], cancellation);
+                await AuditRows.AppendAsync(database, connection, transaction, [write], cancellation);
                 return true;
             },
             cancellation

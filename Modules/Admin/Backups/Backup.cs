@@ -86,7 +86,7 @@ public static class Backup
             isReferred = manifest.MediaInBucket > 0;
             // An older schema may have neither table.
             await database.WriteAudited(
-                new AuditFact(manifest.At, "hub", BackupActions.Write, "backup", manifest.AuditHead),
+                new AuditWrite(manifest.At, "hub", BackupActions.Write, "backup", manifest.AuditHead),
                 Has("backup") ? [Record(manifest, path, new FileInfo(path).Length, clock.GetElapsedTime(started))] : [],
                 cancellation
             );

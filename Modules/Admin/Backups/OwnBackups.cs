@@ -62,7 +62,7 @@ public sealed class OwnBackups(HubDatabase database, IOptions<BackupOptions> set
         Sql settle = $"update daily_backup set home = {(await DatabaseHome.Of(database)).Text}, adopts = 1";
         Sql forget = $"delete from backup_place";
         await database.WriteAudited(
-            new AuditFact(now, "hub", BackupActions.TakeOver, "backup", ""),
+            new AuditWrite(now, "hub", BackupActions.TakeOver, "backup", ""),
             [
                 settle,
                 forget,

@@ -178,7 +178,7 @@ public sealed class Restore
             database,
             lease.Connection,
             transaction,
-            [new AuditFact(now, "hub", BackupActions.Restore, "backup", _manifest.AuditHead)],
+            [new AuditWrite(now, "hub", BackupActions.Restore, "backup", _manifest.AuditHead)],
             cancellation
         );
         await transaction.CommitAsync(cancellation);

@@ -40,7 +40,7 @@ internal static class AppleRequirements
             );
         }
 
-        if (CertificateFacts.NamesOf(own).Length == 0)
+        if (CertificateInfo.NamesOf(own).Length == 0)
         {
             yield return Refused("names", "没有使用者可选名称（SAN）", "it has no subject alternative name");
         }

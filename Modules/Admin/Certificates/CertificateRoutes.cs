@@ -33,7 +33,7 @@ public sealed class CertificateRoutes : IRoutes
         group.MapLazyPost("/certificate", Install).WithMetadata(Upload);
     }
 
-    private static Answer<CertificateFacts> Check(
+    private static Answer<CertificateInfo> Check(
         CertificateUpload upload,
         HttpRequest request,
         CertificateService service

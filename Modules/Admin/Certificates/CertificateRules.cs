@@ -123,7 +123,7 @@ public sealed class CertificateRules(HubCalendar calendar, TimeProvider clock) :
 
     private static Refusal? CheckName(X509Certificate2 own, string host)
     {
-        string[] names = [.. CertificateFacts.NamesOf(own).Take(MaxNamesTold)];
+        string[] names = [.. CertificateInfo.NamesOf(own).Take(MaxNamesTold)];
         if (names.Length == 0)
         {
             return HttpsRefusals.NoName;

@@ -12,7 +12,7 @@ public sealed record CertificateUpload(string[]? Files, [Optional] string? Passw
 }
 
 /// <param name="Certificate">Absent behind a proxy.</param>
-public sealed record HttpsState(CertificateSource Source, CertificateFacts? Certificate, HttpsView Https);
+public sealed record HttpsState(CertificateSource Source, CertificateInfo? Certificate, HttpsView Https);
 
 /// <summary>What the set-up and the operators do with the hub's certificate.</summary>
 public sealed class CertificateService(
@@ -29,14 +29,14 @@ public sealed class CertificateService(
     {
         var view = HttpsView.Of(request, https, address, clock);
         return https.ServedTo(request) is { } served
-            ? new HttpsState(served.Source, CertificateFacts.Of(served.Context.Value), view)
+            ? new HttpsState(served.Source, CertificateInfo.Of(served.Context.Value), view)
             : new HttpsState(CertificateSource.Proxy, null, view);
     }
 
-    public Answer<CertificateFacts> Check(HttpRequest request, CertificateUpload upload)
+    public Answer<CertificateInfo> Check(HttpRequest request, CertificateUpload upload)
     {
         var (pair, refusal) = Read(request, upload);
-        return pair is null ? refusal! : CertificateFacts.Of(pair.Open());
+        return pair is null ? refusal! : CertificateInfo.Of(pair.Open());
     }
 
     public async Task<Answer<HttpsState>> Install(HttpRequest request, CertificateUpload upload, string actorId)

@@ -38,7 +38,7 @@ public sealed class UploadedCertificates(HubDatabase database, TimeProvider cloc
             where uploaded_certificate.chain <> excluded.chain or uploaded_certificate.host <> excluded.host
             returning host
             """;
-        await Change(store, actorId, HttpsActions.Install, CertificateFacts.FingerprintOf(own));
+        await Change(store, actorId, HttpsActions.Install, CertificateInfo.FingerprintOf(own));
     }
 
     /// <summary>False where there was none.</summary>
@@ -54,7 +54,7 @@ public sealed class UploadedCertificates(HubDatabase database, TimeProvider cloc
                     return false;
                 }
 
-                var record = new AuditFact(clock.Now(), actorId, action, host, detail);
+                var record = new AuditWrite(clock.Now(), actorId, action, host, detail);
                 await AuditRows.AppendAsync(database, connection, transaction, [record], CancellationToken.None);
                 return true;
             },

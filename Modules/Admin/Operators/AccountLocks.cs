@@ -49,7 +49,7 @@ public sealed class AccountLocks(HubDatabase database, TimeProvider clock) : IFe
                     database,
                     connection,
                     transaction,
-                    [new AuditFact(now, caller.Id, LockActions.Of(step), member, "")],
+                    [new AuditWrite(now, caller.Id, LockActions.Of(step), member, "")],
                     CancellationToken.None
                 );
                 return (state[0], ended);

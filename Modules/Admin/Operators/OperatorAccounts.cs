@@ -136,7 +136,7 @@ public sealed partial class OperatorAccounts(HubDatabase database, TimeProvider 
                         database,
                         connection,
                         transaction,
-                        [new AuditFact(clock.Now(), "hub", action, subject, detail)],
+                        [new AuditWrite(clock.Now(), "hub", action, subject, detail)],
                         CancellationToken.None
                     );
                 }

@@ -367,14 +367,14 @@ public sealed class DirectoryRuns(
             connection,
             transaction,
             [
-                new AuditFact(
+                new AuditWrite(
                     now,
                     "hub",
                     DirectoryActions.Run,
                     "directory",
                     $"entries {run.Entries}, gone {run.Gone}, left {run.Leavers}, linked {run.Linked}"
                 ),
-                .. left.Select(member => new AuditFact(now, "hub", DirectoryActions.Left, member, "")),
+                .. left.Select(member => new AuditWrite(now, "hub", DirectoryActions.Left, member, "")),
             ],
             default
         );

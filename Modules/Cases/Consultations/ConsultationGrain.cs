@@ -150,7 +150,7 @@ internal sealed class ConsultationGrain(
 
     public ConsultationDraft Begin(ConsultationThread state, string node) => new(clock.Now());
 
-    public FactBatch? Seal(ConsultationThread state, ConsultationDraft draft) =>
+    public WriteBatch? Seal(ConsultationThread state, ConsultationDraft draft) =>
         state.IsChanged ? state.ToFacts() : null;
 
     // Not awaited: who misses it sees by the head that something is missing, and reads it.

@@ -14,7 +14,7 @@ internal sealed class ConsultationThread(Consultation row)
     private readonly Dictionary<string, ReadMark> _marks = [];
     private readonly List<ConsultationEntry> _entries = [];
     private readonly List<ReadMark> _read = [];
-    private readonly List<AuditFact> _audit = [];
+    private readonly List<AuditWrite> _audit = [];
     private readonly List<(string Member, DateTimeOffset At)> _alerts = [];
     private ConsultationEntryKind _last;
     private bool _changed;
@@ -126,9 +126,9 @@ internal sealed class ConsultationThread(Consultation row)
     }
 
     public void Audit(DateTimeOffset at, string actor, string action, string detail = "") =>
-        _audit.Add(new AuditFact(at, actor, action, Row.Id, detail));
+        _audit.Add(new AuditWrite(at, actor, action, Row.Id, detail));
 
-    public ConsultationFacts ToFacts() =>
+    public ConsultationWrites ToFacts() =>
         new(Row, Head - _entries.Count)
         {
             Entries = [.. _entries],

@@ -184,10 +184,10 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         ];
         Array.ForEach(excuses, room.Attendance.Apply);
         // Whether somebody has signed in since says nothing about a meeting of months ago.
-        IRoomFact[] facts = isBackfill ? [.. excuses] : [.. excuses, new NotJoined()];
+        IRoomWrite[] writes = isBackfill ? [.. excuses] : [.. excuses, new NotJoined()];
         var changes = new Changes()
             .Must($"update node set name = name where id = {place.Id} and not exists ({twin})")
-            .Then(Store(room, roster, present, facts, request.Ledger?.Counted))
+            .Then(Store(room, roster, present, writes, request.Ledger?.Counted))
             .Then(StoreLedger(id, request, roster))
             .Then(Notify(isBackfill ? [] : present.Where(it => it != actor.Member), charter))
             .Audit(VoteActions.EnterLate, id);
@@ -374,7 +374,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         Room room,
         IReadOnlyList<RosterLine> roster,
         string[] present,
-        IRoomFact[] further,
+        IRoomWrite[] further,
         HeadCount? counted
     )
     {
@@ -390,7 +390,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             };
         }
 
-        IRoomFact[] facts = [room.Terms, .. further, draft, new GatheringTouched()];
+        IRoomWrite[] writes = [room.Terms, .. further, draft, new GatheringTouched()];
         var changes = new Changes()
             .Must(GatheringStore.Insert(room.Charter, room.Terms, room.Log.Epoch))
             .Must($"update gathering set frozen = 1, head = {room.Log.Head} where id = {room.Id}")
@@ -399,7 +399,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             )
             .Then(PastPeople.Insert(room.Id, roster))
             .Must($"insert into late_entry (gathering) values ({room.Id})")
-            .Write(facts.Select(fact => new StatementWrite(fact.Row(room.Id))));
+            .Write(writes.Select(write => new StatementWrite(write.Row(room.Id))));
         foreach (var member in present)
         {
             changes.Must(

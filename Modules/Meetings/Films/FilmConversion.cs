@@ -154,7 +154,7 @@ internal sealed class FilmConversion(MediaTool? ffmpeg, DirectoryInfo folder, Ti
         ffmpeg!.ExitCodeAsync(
             folder,
             $"-nostdin -y -v error -progress {ProgressFile} -protocol_whitelist file -format_whitelist {Formats} "
-                + $"-max_pixels {PictureFacts.MaxPixels} -threads 2 -i {FilmConverter.Input} {output}",
+                + $"-max_pixels {PictureInfo.MaxPixels} -threads 2 -i {FilmConverter.Input} {output}",
             [],
             cancellation
         );

@@ -59,7 +59,7 @@ public sealed class FilmMaker(
         if (await films.Find(caller.Id, id) is { } known && known.Failure(clock.Now()) is null)
         {
             SentContent.Include(await SHA256.HashDataAsync(file, cancellation));
-            if (await commands.Recall(caller.Id, CommandFact.Making(id)) is null)
+            if (await commands.Recall(caller.Id, CommandWrite.Making(id)) is null)
             {
                 SentContent.Note(Repeat.Unknown);
             }

@@ -210,5 +210,5 @@ internal sealed record MeetingAward(Award Award) : RelationWrite
 {
     public override IEnumerable<RowWrite> Rows() => [];
 
-    public override void Write(FactWriter writer) => LedgerFacts.WriteDue(writer, Caps.GroupOf(Award.Source), [Award]);
+    public override void Write(RowWriter writer) => LedgerWrites.WriteDue(writer, Caps.GroupOf(Award.Source), [Award]);
 }

@@ -55,14 +55,14 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
                 async (connection, transaction) =>
                 {
                     await transaction.Execute(RetentionConfirmations.Add(held.Kind, now));
-                    var fact = new AuditFact(
+                    var write = new AuditWrite(
                         now,
                         actorId,
                         RetentionActions.Confirm,
                         "retention",
                         $"{held.Kind} {held.Count} {held.Due}"
                     );
-                    await AuditRows.AppendAsync(database, connection, transaction, [fact], default);
+                    await AuditRows.AppendAsync(database, connection, transaction, [write], default);
                     return null;
                 },
                 default

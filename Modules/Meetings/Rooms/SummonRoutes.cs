@@ -150,7 +150,7 @@ public sealed partial class SummonRoutes : IRoutes
             return refused;
         }
 
-        var answer = await commands.InGrain(acting.Actor.Member, CommandFact.Making(charter.Id), () =>
+        var answer = await commands.InGrain(acting.Actor.Member, CommandWrite.Making(charter.Id), () =>
             grains.GetGrain<IGatheringGrain>(charter.Id).Summon(acting, charter, TimeSpan.FromMinutes(minutes), plan)
         );
         return answer is { Refusal: null, Gathering: { } brief }

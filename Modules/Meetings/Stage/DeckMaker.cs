@@ -134,7 +134,7 @@ public sealed class DeckMaker(
                 return (refusal, null);
             }
         }
-        else if (await commands.Recall(caller.Id, CommandFact.Making(id)) is null)
+        else if (await commands.Recall(caller.Id, CommandWrite.Making(id)) is null)
         {
             SentContent.Note(Repeat.Unknown);
         }

@@ -30,11 +30,11 @@ internal static class MeetingPoints
     }
 
     public static Sql TakeBack(string gathering, DateTimeOffset now) =>
-        LedgerFacts.MakeDue(gathering, Reversals(gathering, now));
+        LedgerWrites.MakeDue(gathering, Reversals(gathering, now));
 
     /// <summary>Each counts for its first day, where taking it back has made room under the caps.</summary>
     public static Sql GiveAgain(string gathering, DateTimeOffset takenAt) =>
-        LedgerFacts.MakeDue(gathering, Renewals(gathering, takenAt));
+        LedgerWrites.MakeDue(gathering, Renewals(gathering, takenAt));
 
     private static Sql Reversals(string gathering, DateTimeOffset now) =>
         $"""

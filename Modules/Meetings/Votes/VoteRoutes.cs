@@ -29,7 +29,7 @@ public sealed class VoteRoutes : IRoutes
         api.MapLazyPost(
             "/gatherings/{id}/votes",
             (string id, VoteRequest request, VotingRoom room, Acting acting, CommandStore commands) =>
-                commands.InGrain(acting.Actor.Member, CommandFact.Making(id, request.Id), () =>
+                commands.InGrain(acting.Actor.Member, CommandWrite.Making(id, request.Id), () =>
                     room.Conduct(acting, new OpenVote(request))
                 )
         );

@@ -153,7 +153,7 @@ public sealed class CensusService(
 
         if (await Find(request.Id) is { } there)
         {
-            await done.Recall(actor.Member, CommandFact.Making(there.Id));
+            await done.Recall(actor.Member, CommandWrite.Making(there.Id));
             return there.OpenedBy == actor.Member && there.Node == node.Id && there.Title == title
                 ? null
                 : Rulebook.Conflict;
@@ -187,9 +187,9 @@ public sealed class CensusService(
         }
 
         var census = new Census(id, node.Id, node.Path, title, actor.Member, now.Ms(), request.ClosesAt, null);
-        if (!await Freeze(census, CommandFact.Made(actor.Member, now, id)))
+        if (!await Freeze(census, CommandWrite.Made(actor.Member, now, id)))
         {
-            await done.Recall(actor.Member, CommandFact.Making(id));
+            await done.Recall(actor.Member, CommandWrite.Making(id));
         }
 
         grains.GetGrain<IBranchGrain>(node.Id).Notice(new Notice(Kind, id)).Ignore();

@@ -48,8 +48,8 @@ public sealed record TopicPlace(string Id, string Name);
 public sealed record TopicsView(Topic[] Items, string? Next, IReadOnlyList<TopicPlace> Places);
 
 /// <summary>A reply moves its topic to the top. A flag does not, which would give it away.</summary>
-internal sealed record TopicReplied(DateTimeOffset At) : IRoomFact
+internal sealed record TopicReplied(DateTimeOffset At) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must($"update forum_topic set active_at = {At} where id = {gathering}");
 }

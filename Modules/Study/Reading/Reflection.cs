@@ -70,7 +70,7 @@ public sealed record ReflectionPage(bool Officer, ReflectionView[] Items, IReadO
 public sealed record StudyReply(string Item, string Title, long Seq, string Name, string Text, DateTimeOffset At);
 
 /// <summary>A 心得 as it is looked for; its words are in the log.</summary>
-internal sealed record ReflectionFact(
+internal sealed record ReflectionWrite(
     long Seq,
     string Member,
     long Nth,
@@ -78,9 +78,9 @@ internal sealed record ReflectionFact(
     long Root,
     Worth Worth,
     DateTimeOffset At
-) : IRoomFact
+) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must(
             $"""
             insert into reflection (item, seq, member, nth, parent, root, worth, at)
@@ -90,9 +90,9 @@ internal sealed record ReflectionFact(
 }
 
 /// <summary>A 心得 is shown to nobody any more, or again where <paramref name="Gone"/> is null.</summary>
-internal sealed record ReflectionGone(long Seq, Gone? Gone, long Entry) : IRoomFact
+internal sealed record ReflectionGone(long Seq, Gone? Gone, long Entry) : IRoomWrite
 {
-    RowWrite IRoomFact.Row(string gathering) =>
+    RowWrite IRoomWrite.Row(string gathering) =>
         Gone is null
             ? Sql.Must($"update reflection set gone = null where item = {gathering} and seq = {Seq}")
             : Sql.Must(

@@ -94,7 +94,7 @@ internal sealed class ReflectionThread : ITalk
         _worths[entry.Seq] = worth;
         Write(draft, entry);
         draft.Add(
-            new ReflectionFact(entry.Seq, post.Actor.Member, ++own.Count, post.ReplyTo, _roots[entry.Seq], worth, draft.At)
+            new ReflectionWrite(entry.Seq, post.Actor.Member, ++own.Count, post.ReplyTo, _roots[entry.Seq], worth, draft.At)
         );
         if (post.ReplyTo is { } to && Posting.AuthorOf(to) is { } answered && answered != post.Actor.Member)
         {

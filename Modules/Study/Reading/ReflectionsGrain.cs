@@ -53,7 +53,7 @@ internal sealed class ReflectionsGrain(
 
     public Draft Begin(ReflectionThread state, string node) => state.Begin(clock.Now());
 
-    public FactBatch? Seal(ReflectionThread state, Draft draft) =>
+    public WriteBatch? Seal(ReflectionThread state, Draft draft) =>
         draft.IsEmpty ? null : draft.ToFacts() with { BelowItem = true };
 
     public ValueTask Publish(ReflectionThread state, Draft draft)

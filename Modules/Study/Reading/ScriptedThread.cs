@@ -24,7 +24,7 @@ public static class ScriptedThread
                 PairSet.Of(it.Text).Letters < ReflectionRules.MinLetters ? Worth.Short : Worth.Point
             ),
         ];
-        var facts = new GatheringFacts(item, 1, 0, said[^1].At)
+        var writes = new GatheringWrites(item, 1, 0, said[^1].At)
         {
             BelowItem = true,
             Entries =
@@ -47,7 +47,7 @@ public static class ScriptedThread
             [
                 .. said.Select(
                     (it, i) =>
-                        new ReflectionFact(
+                        new ReflectionWrite(
                             i + 1,
                             it.Member,
                             it.Nth,
@@ -70,13 +70,13 @@ public static class ScriptedThread
                     )),
             ],
         };
-        var thread = new RelationFacts
+        var thread = new RelationWrites
         {
             Writes = new Changes().Must(ThreadRows.Create(item, 0, 1, said[0].At)).Writes,
         };
         if (
             await journal.AppendAsync(thread) is not Commit.Done and var refused
-            || await journal.AppendAsync(facts) is not Commit.Done and var refusedToo
+            || await journal.AppendAsync(writes) is not Commit.Done and var refusedToo
         )
         {
             throw new InvalidOperationException($"What was said below {item} could not be written.");

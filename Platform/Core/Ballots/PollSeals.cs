@@ -62,7 +62,7 @@ public abstract class PollSeals(HubDatabase database)
     /// <summary>The keys that can still be had, the stored one first.</summary>
     public abstract Task<byte[][]> Keys(string gathering, string poll);
 
-    public void Write(FactWriter writer, string gathering, BallotCount count)
+    public void Write(RowWriter writer, string gathering, BallotCount count)
     {
         if (count.Counts is null)
         {
@@ -88,9 +88,9 @@ public abstract class PollSeals(HubDatabase database)
         }
     }
 
-    protected abstract void Keep(FactWriter writer, string gathering, string poll, byte[] plain, bool keepsKey);
+    protected abstract void Keep(RowWriter writer, string gathering, string poll, byte[] plain, bool keepsKey);
 
-    protected virtual void End(FactWriter writer, string gathering, string poll) =>
+    protected virtual void End(RowWriter writer, string gathering, string poll) =>
         writer.Write(Sql.May($"delete from ballot_count where gathering = {gathering} and poll = {poll}"));
 
     protected abstract void Replace(string gathering, string poll, byte[] key);
@@ -169,7 +169,7 @@ internal sealed class FilePollSeals : PollSeals
     public override Task<byte[][]> Keys(string gathering, string poll) =>
         Task.FromResult<byte[][]>(Find(gathering, poll) is { } key ? [key] : []);
 
-    protected override void Keep(FactWriter writer, string gathering, string poll, byte[] plain, bool keepsKey)
+    protected override void Keep(RowWriter writer, string gathering, string poll, byte[] plain, bool keepsKey)
     {
         var held = Find(gathering, poll);
         var key = keepsKey && held is not null ? held : NewKey();

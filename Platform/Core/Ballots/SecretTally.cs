@@ -102,7 +102,7 @@ public sealed record SealedTally(string Owner, string Seal, SecretTally? Tally) 
 {
     public override IEnumerable<RowWrite> Rows() => [];
 
-    public override void Write(FactWriter writer) =>
+    public override void Write(RowWriter writer) =>
         PollSeals.Of(writer.Database).Write(writer, Owner, new BallotCount(Seal, Tally?.Seal().Counts));
 
     public override void Committed(HubDatabase database) =>

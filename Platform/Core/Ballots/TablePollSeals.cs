@@ -83,7 +83,7 @@ internal sealed class TablePollSeals(HubDatabase database) : PollSeals(database)
         return false;
     }
 
-    protected override void Keep(FactWriter writer, string gathering, string poll, byte[] plain, bool keepsKey)
+    protected override void Keep(RowWriter writer, string gathering, string poll, byte[] plain, bool keepsKey)
     {
         var key = Pending[(gathering, poll)] =
             keepsKey && _held.TryGetValue((gathering, poll), out var held) ? held : NewKey();
@@ -98,7 +98,7 @@ internal sealed class TablePollSeals(HubDatabase database) : PollSeals(database)
         );
     }
 
-    protected override void End(FactWriter writer, string gathering, string poll)
+    protected override void End(RowWriter writer, string gathering, string poll)
     {
         writer.Write(Sql.May($"delete from poll_key where gathering = {gathering} and poll = {poll}"));
         base.End(writer, gathering, poll);

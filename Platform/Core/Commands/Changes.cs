@@ -124,12 +124,12 @@ public sealed class Changes
     private List<(string Action, string Subject, string Detail)> Audited =>
         _audit is [] && _defaultAudit is { } entry ? [entry] : _audit;
 
-    public RelationFacts Facts(string actor, CommandFact? command, DateTimeOffset now) =>
+    public RelationWrites Facts(string actor, CommandWrite? command, DateTimeOffset now) =>
         new()
         {
             Command = command,
             Writes = _writes,
-            Audit = [.. Audited.Select(entry => new AuditFact(now, actor, entry.Action, entry.Subject, entry.Detail))],
+            Audit = [.. Audited.Select(entry => new AuditWrite(now, actor, entry.Action, entry.Subject, entry.Detail))],
         };
 
     public Changes AfterCommit(Action<IGrainFactory> notify)

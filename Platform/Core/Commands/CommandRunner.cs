@@ -51,7 +51,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
             var changes = await decide(now);
             var refusal = await Commit(
                 member,
-                CommandFact.Sent(member, request, now, subject, changes.Result),
+                CommandWrite.Sent(member, request, now, subject, changes.Result),
                 now,
                 changes
             );
@@ -115,7 +115,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     public async Task<Refusal?> Run(Changes changes, string actorId = Hub) => await Commit(actorId, null, clock.Now(), changes);
 
     // Where a commit is not known to be done, nobody is told anything.
-    private async Task<Refusal?> Commit(string actor, CommandFact? command, DateTimeOffset now, Changes changes)
+    private async Task<Refusal?> Commit(string actor, CommandWrite? command, DateTimeOffset now, Changes changes)
     {
         var outside = OutsideDecision.TakeRecord(actor, now);
         if (changes.Refusal is { } refusal)
@@ -123,17 +123,17 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
             return refusal;
         }
 
-        var facts = (outside is null ? changes : changes.Then(outside)).Facts(actor, command, now);
-        if (await journal.AppendAsync(facts) is not Platform.Storage.Journal.Commit.Done and var outcome)
+        var writes = (outside is null ? changes : changes.Then(outside)).Facts(actor, command, now);
+        if (await journal.AppendAsync(writes) is not Platform.Storage.Journal.Commit.Done and var outcome)
         {
-            if (outcome != Platform.Storage.Journal.Commit.Fenced || facts.FaultId is not null)
+            if (outcome != Platform.Storage.Journal.Commit.Fenced || writes.FaultId is not null)
             {
-                JobTurn.CommitFailed(facts.FaultId);
+                JobTurn.CommitFailed(writes.FaultId);
             }
 
             return Rulebook.Of(outcome) with
             {
-                FaultId = facts.FaultId,
+                FaultId = writes.FaultId,
             };
         }
 

@@ -8,7 +8,7 @@ namespace Platform.Core;
 /// <param name="Result">What a retry is answered with, such as the id of what was made.</param>
 /// <param name="Fingerprint">See <see cref="SentContent.Fingerprint"/>.</param>
 [method: ExplicitConstructor]
-public sealed record CommandFact(
+public sealed record CommandWrite(
     string Actor,
     string Id,
     DateTimeOffset At,
@@ -24,7 +24,7 @@ public sealed record CommandFact(
             """;
 
     /// <summary>The command of the current request.</summary>
-    public static CommandFact Sent(string actor, string id, DateTimeOffset at, string subject, string result) =>
+    public static CommandWrite Sent(string actor, string id, DateTimeOffset at, string subject, string result) =>
         new(actor, id, at, subject, result, SentContent.Fingerprint(id));
 
     /// <summary>Stands for the request id of a command that has only the id of what it makes.</summary>
@@ -59,14 +59,14 @@ public sealed class CommandStore(HubDatabase database) : IFeature, IExpiring
     private static readonly TimeSpan FingerprintsKept = TimeSpan.FromDays(7);
 
     /// <summary>The command; null where this actor has sent none under this id.</summary>
-    public Task<CommandFact?> Find(string actor, string id, CancellationToken cancellation) =>
-        database.First<CommandFact>(
+    public Task<CommandWrite?> Find(string actor, string id, CancellationToken cancellation) =>
+        database.First<CommandWrite>(
             $"select actor, id, at, subject, result, fingerprint from command where actor = {actor} and id = {id}",
             cancellation
         );
 
     /// <summary>As <see cref="Find"/>, and tells <see cref="SentContent"/> how the current request compares with it.</summary>
-    public async Task<CommandFact?> Recall(string actor, string id)
+    public async Task<CommandWrite?> Recall(string actor, string id)
     {
         var done = await Find(actor, id, CancellationToken.None);
         if (done is not null)

@@ -7,7 +7,7 @@ internal sealed record FrequentWrite(RowStatement Statement, object?[] Values) :
 {
     public override IEnumerable<RowWrite> Rows() => [new(Statement.Each, Statement.Must, Values)];
 
-    public override void Write(FactWriter writer) =>
+    public override void Write(RowWriter writer) =>
         Values
             .Aggregate(writer.OrderedRows(Statement), static (row, value) =>
                 value is long number ? row.Bind(number) : row.Bind((string?)value)

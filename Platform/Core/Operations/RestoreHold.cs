@@ -65,7 +65,7 @@ public sealed class RestoreHold(HubDatabase database) : IFeature
                     database,
                     connection,
                     transaction,
-                    [new AuditFact(now, actorId, BackupActions.Confirm, "backup", "")],
+                    [new AuditWrite(now, actorId, BackupActions.Confirm, "backup", "")],
                     cancellation
                 );
                 return true;

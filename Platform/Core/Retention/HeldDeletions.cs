@@ -33,8 +33,8 @@ public sealed class HeldDeletions(HubDatabase database) : IFeature, IWatch
                     return false;
                 }
 
-                AuditFact fact = new(now, actorId, RetentionActions.Allow, "retention", $"{request.Kind} {request.Count}");
-                await AuditRows.AppendAsync(database, connection, transaction, [fact], default);
+                AuditWrite write = new(now, actorId, RetentionActions.Allow, "retention", $"{request.Kind} {request.Count}");
+                await AuditRows.AppendAsync(database, connection, transaction, [write], default);
                 return true;
             },
             default

@@ -71,8 +71,8 @@ public sealed partial class ClockGuard(
                     }
 
                     await transaction.Execute($"delete from misdated_span where true_at > {now + MaxGap}");
-                    AuditFact fact = new(now, actorId, ClockActions.Confirm, "clock", $"{trusted:u}");
-                    await AuditRows.AppendAsync(database, connection, transaction, [fact], cancellation);
+                    AuditWrite write = new(now, actorId, ClockActions.Confirm, "clock", $"{trusted:u}");
+                    await AuditRows.AppendAsync(database, connection, transaction, [write], cancellation);
                     return true;
                 },
                 cancellation

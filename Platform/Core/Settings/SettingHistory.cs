@@ -80,7 +80,7 @@ public sealed class SettingHistory(IReadOnlyList<SettingChange> changes)
                         database,
                         connection,
                         transaction,
-                        [new AuditFact(now, Actor, SettingActions.Change, setting.Key, "")],
+                        [new AuditWrite(now, Actor, SettingActions.Change, setting.Key, "")],
                         cancellation
                     );
                 }

@@ -13,8 +13,8 @@ public sealed class AccessLog(IJournal journal, TimeProvider clock) : IWebFeatur
 
     public async Task<Refusal?> NoteAsync(string actor, string action, IReadOnlyList<string> subjects, string detail)
     {
-        var facts = new AuditFacts([.. subjects.Select(it => new AuditFact(clock.Now(), actor, action, it, detail))]);
-        return (subjects.Count == 0 ? Commit.Done : await journal.AppendAsync(facts)) switch
+        var writes = new AuditWrites([.. subjects.Select(it => new AuditWrite(clock.Now(), actor, action, it, detail))]);
+        return (subjects.Count == 0 ? Commit.Done : await journal.AppendAsync(writes)) switch
         {
             Commit.Done => null,
             Commit.DiskFull => Rulebook.Unrecordable,

@@ -111,7 +111,7 @@ public sealed class MediaConverter(
         Task<bool> RunAsync(string filters) =>
             _ffmpeg.RunAsync(
                 folder,
-                $"-nostdin -y -v error -protocol_whitelist file -f mov -max_pixels {PictureFacts.MaxPixels} -threads 2 -i in "
+                $"-nostdin -y -v error -protocol_whitelist file -f mov -max_pixels {PictureInfo.MaxPixels} -threads 2 -i in "
                     + $"-map 0:V:0 -map 0:a:0? -map_metadata -1 -map_chapters -1 -t {UploadLimits.VideoSeconds} "
                     + $"-filter_threads 2 -vf fps=30,{filters},format=yuv420p -threads 2 "
                     + "-c:v libx264 -preset veryfast -crf 24 -maxrate 3M -bufsize 6M "

@@ -13,7 +13,7 @@ public static class PictureHeader
     /// </summary>
     public const int Enough = 256 * 1024;
 
-    public static PictureFacts? Read(ReadOnlySpan<byte> bytes)
+    public static PictureInfo? Read(ReadOnlySpan<byte> bytes)
     {
         var facts = bytes switch
         {
@@ -27,7 +27,7 @@ public static class PictureHeader
         return facts is { Width: > 0, Height: > 0 } ? facts : null;
     }
 
-    private static PictureFacts? Png(ReadOnlySpan<byte> bytes) =>
+    private static PictureInfo? Png(ReadOnlySpan<byte> bytes) =>
         bytes.Length >= 24 && bytes[12..16].SequenceEqual("IHDR"u8)
             ? Sized(
                 PictureKind.Png,
@@ -36,7 +36,7 @@ public static class PictureHeader
             )
             : null;
 
-    private static PictureFacts? Gif(ReadOnlySpan<byte> bytes) =>
+    private static PictureInfo? Gif(ReadOnlySpan<byte> bytes) =>
         bytes.Length >= 10
             ? Sized(
                 PictureKind.Gif,
@@ -45,7 +45,7 @@ public static class PictureHeader
             )
             : null;
 
-    private static PictureFacts? WebP(ReadOnlySpan<byte> bytes)
+    private static PictureInfo? WebP(ReadOnlySpan<byte> bytes)
     {
         if (bytes.Length < 30)
         {
@@ -75,7 +75,7 @@ public static class PictureHeader
     }
 
     /// <summary>Walks the segments up to the frame header (SOF0–SOF15 without DHT, JPG and DAC).</summary>
-    private static PictureFacts? Jpeg(ReadOnlySpan<byte> bytes)
+    private static PictureInfo? Jpeg(ReadOnlySpan<byte> bytes)
     {
         var at = 2;
         while (at + 9 < bytes.Length && bytes[at] == 0xFF)
@@ -115,6 +115,6 @@ public static class PictureHeader
 
     private static uint UInt24(ReadOnlySpan<byte> bytes) => bytes[0] | ((uint)bytes[1] << 8) | ((uint)bytes[2] << 16);
 
-    private static PictureFacts? Sized(PictureKind kind, uint width, uint height) =>
-        width <= int.MaxValue && height <= int.MaxValue ? new PictureFacts(kind, (int)width, (int)height) : null;
+    private static PictureInfo? Sized(PictureKind kind, uint width, uint height) =>
+        width <= int.MaxValue && height <= int.MaxValue ? new PictureInfo(kind, (int)width, (int)height) : null;
 }

@@ -10,7 +10,7 @@ public enum PictureKind
 }
 
 /// <summary>What a picture's own header says.</summary>
-public readonly record struct PictureFacts(PictureKind Kind, int Width, int Height)
+public readonly record struct PictureInfo(PictureKind Kind, int Width, int Height)
 {
     /// <summary>
     /// Most pixels a picture may unfold to (50 million): more is a decompression bomb for the phones that show it.

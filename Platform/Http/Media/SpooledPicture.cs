@@ -9,13 +9,13 @@ public sealed class SpooledPicture : IAsyncDisposable
 {
     private readonly FileStream _file;
 
-    private SpooledPicture(FileStream file, PictureFacts facts)
+    private SpooledPicture(FileStream file, PictureInfo facts)
     {
         _file = file;
         Facts = facts;
     }
 
-    public PictureFacts Facts { get; }
+    public PictureInfo Facts { get; }
 
     /// <summary>It came as HEIC.</summary>
     public bool IsConverted { get; private init; }
@@ -68,7 +68,7 @@ public sealed class SpooledPicture : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _file.DisposeAsync();
 
-    private static async Task<PictureFacts?> LookAsync(FileStream file, CancellationToken cancellation)
+    private static async Task<PictureInfo?> LookAsync(FileStream file, CancellationToken cancellation)
     {
         file.Position = 0;
         var start = new byte[Math.Min(PictureHeader.Enough, file.Length)];

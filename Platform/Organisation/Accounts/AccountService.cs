@@ -244,7 +244,7 @@ public sealed class AccountService(HubDatabase database) : IFeature
     public Task<IReadOnlyList<string>> Reset(
         string member,
         string hash,
-        AuditFact record,
+        AuditWrite record,
         CancellationToken cancellation
     ) =>
         database.WriteAsync(
@@ -292,7 +292,7 @@ public sealed class AccountService(HubDatabase database) : IFeature
                         connection,
                         transaction,
                         code.Member,
-                        new AuditFact(now, code.Member, AccountActions.Reset, code.Member, ""),
+                        new AuditWrite(now, code.Member, AccountActions.Reset, code.Member, ""),
                         cancellation
                     ),
             cancellation
@@ -305,7 +305,7 @@ public sealed class AccountService(HubDatabase database) : IFeature
         DbConnection connection,
         DbTransaction transaction,
         string member,
-        AuditFact record,
+        AuditWrite record,
         CancellationToken cancellation
     )
     {

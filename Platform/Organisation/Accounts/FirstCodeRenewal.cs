@@ -45,7 +45,7 @@ public sealed class FirstCodeRenewal(HubDatabase database)
 
                 // No officer has seen the new codes.
                 await IdentityLock.AfterNewCodes(database, transaction, [.. hashes.Keys], RosterAct.Hub.Actor, now);
-                var record = new AuditFact(now, RosterAct.Hub.Actor, AccountActions.Code, "", $"{hashes.Count}");
+                var record = new AuditWrite(now, RosterAct.Hub.Actor, AccountActions.Code, "", $"{hashes.Count}");
                 await AuditRows.AppendAsync(database, connection, transaction, [record], cancellation);
                 return hashes.Count;
             },

@@ -264,7 +264,7 @@ public sealed class Identities(
             database,
             connection,
             transaction,
-            [new AuditFact(now, member.Id, AccountActions.Link, member.Id, provider.ToString())],
+            [new AuditWrite(now, member.Id, AccountActions.Link, member.Id, provider.ToString())],
             default
         );
         return true;

@@ -281,7 +281,7 @@ public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IF
             database,
             connection,
             transaction,
-            [new AuditFact(now, actorId, action, member, "")],
+            [new AuditWrite(now, actorId, action, member, "")],
             default
         );
         return true;

@@ -17,7 +17,7 @@ public readonly record struct RosterProgress(string Stage, int Rows, int Total);
 /// <summary>
 /// Who imports, for the record. <paramref name="Command"/>: what makes a repeated import the same one.
 /// </summary>
-public sealed record RosterAct(string Actor, CommandFact? Command = null)
+public sealed record RosterAct(string Actor, CommandWrite? Command = null)
 {
     /// <summary>The hub itself: its operator at the command line, or the demo.</summary>
     public static RosterAct Hub { get; } = new("hub");
@@ -359,7 +359,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
             transaction.Connection!,
             transaction,
             [
-                (new AuditFact(now, act.Actor, ImportActions.Write, root, counts), root),
+                (new AuditWrite(now, act.Actor, ImportActions.Write, root, counts), root),
                 .. Entries(plan, act.Actor, now),
             ],
             cancellation
@@ -370,7 +370,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
     /// One for each organisation that got something, where its own officers find it, and one for each post, as an
     /// appointment has.
     /// </summary>
-    private static IEnumerable<(AuditFact Fact, string Place)> Entries(
+    private static IEnumerable<(AuditWrite Fact, string Place)> Entries(
         RosterPlan plan,
         string actor,
         DateTimeOffset now
@@ -392,13 +392,13 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                 CultureInfo.InvariantCulture,
                 $"nodes {(founded.Contains(node) ? 1 : 0)}, members {members.GetValueOrDefault(node)}, enterprises {enterprises.GetValueOrDefault(node)}"
             );
-            yield return (new AuditFact(now, actor, ImportActions.Branch, node, detail), node);
+            yield return (new AuditWrite(now, actor, ImportActions.Branch, node, detail), node);
         }
 
         foreach (var (_, updated) in plan.Updates)
         {
             yield return (
-                new AuditFact(now, actor, ImportActions.Update, updated.Actor.Member, ""),
+                new AuditWrite(now, actor, ImportActions.Update, updated.Actor.Member, ""),
                 updated.Actor.Node
             );
         }
@@ -406,7 +406,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
         foreach (var office in plan.Offices)
         {
             yield return (
-                new AuditFact(now, actor, OfficeActions.Appoint, office.Member, $"{office.Node} {office.Role}"),
+                new AuditWrite(now, actor, OfficeActions.Appoint, office.Member, $"{office.Node} {office.Role}"),
                 homes.GetValueOrDefault(office.Member, office.Node)
             );
         }

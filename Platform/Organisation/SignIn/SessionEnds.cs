@@ -52,7 +52,7 @@ public sealed class SessionEnds(
     /// <summary>Puts a new sign-in code (already hashed) in the place of the password: every session ends.</summary>
     public async Task ResetAsync(string member, string hash, string actorId)
     {
-        var record = new AuditFact(clock.Now(), actorId, AccountActions.Code, member, "");
+        var record = new AuditWrite(clock.Now(), actorId, AccountActions.Code, member, "");
         Notify(member, await accounts.Reset(member, hash, record, CancellationToken.None));
         cache.ForgetMember(member);
     }

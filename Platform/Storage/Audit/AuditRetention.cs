@@ -62,7 +62,7 @@ public sealed class AuditRetention(HubDatabase database, TimeProvider time)
                     connection,
                     transaction,
                     [
-                        new AuditFact(
+                        new AuditWrite(
                             time.GetUtcNow(),
                             actor,
                             AuditActions.Policy,
@@ -119,7 +119,7 @@ public sealed class AuditRetention(HubDatabase database, TimeProvider time)
                         connection,
                         transaction,
                         [
-                            new AuditFact(
+                            new AuditWrite(
                                 now,
                                 "hub",
                                 AuditRemovals.Action,

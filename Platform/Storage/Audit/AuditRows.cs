@@ -42,7 +42,7 @@ public static class AuditRows
         HubDatabase database,
         DbConnection connection,
         DbTransaction transaction,
-        IEnumerable<(AuditFact Fact, string Place)> facts,
+        IEnumerable<(AuditWrite Fact, string Place)> writes,
         CancellationToken cancellation
     )
     {
@@ -51,10 +51,10 @@ public static class AuditRows
 
         await database.OrderAsync(connection, transaction, cancellation);
         var (id, hash) = await connection.QuerySingleAsync<(long, string)>(Command(HoldSql));
-        await database.Bulk.WriteAsync(connection, transaction, Table, facts.Select(Link), cancellation);
+        await database.Bulk.WriteAsync(connection, transaction, Table, writes.Select(Link), cancellation);
         await connection.ExecuteAsync(Command(MoveSql, new { Id = id, Hash = hash }));
 
-        object?[] Link((AuditFact Fact, string Place) entry)
+        object?[] Link((AuditWrite Fact, string Place) entry)
         {
             var ((at, actor, action, subject, detail), place) = entry;
             var salt = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SaltBytes));
@@ -72,23 +72,23 @@ public static class AuditRows
         HubDatabase database,
         DbConnection connection,
         DbTransaction transaction,
-        IEnumerable<AuditFact> facts,
+        IEnumerable<AuditWrite> writes,
         CancellationToken cancellation
     )
     {
         await database.OrderAsync(connection, transaction, cancellation);
-        foreach (var fact in facts)
+        foreach (var write in writes)
         {
             await connection.ExecuteAsync(
                 new CommandDefinition(
                     AppendNamedSql,
                     new
                     {
-                        At = fact.At.Ms(),
-                        fact.Actor,
-                        fact.Action,
-                        fact.Subject,
-                        fact.Detail,
+                        At = write.At.Ms(),
+                        write.Actor,
+                        write.Action,
+                        write.Subject,
+                        write.Detail,
                     },
                     transaction,
                     cancellationToken: cancellation

@@ -14,7 +14,7 @@ public interface IJournal
     /// <summary>
     /// Hands the batch to the process's single writer and waits for its commit. Never throws for a database fault.
     /// </summary>
-    Task<Commit> AppendAsync(FactBatch batch, CancellationToken cancellation = default);
+    Task<Commit> AppendAsync(WriteBatch batch, CancellationToken cancellation = default);
 }
 
 /// <summary>What became of a batch.</summary>

@@ -15,7 +15,7 @@ internal interface IJournalSession : IDisposable
     /// Writes the batches in the running transaction. Throws where a row is refused or a fence or head differs
     /// (<see cref="RejectedException"/>): then the whole transaction (or savepoint) has to go.
     /// </summary>
-    void Write(ReadOnlySpan<FactBatch> batches);
+    void Write(ReadOnlySpan<WriteBatch> batches);
 
     void Savepoint();
 

@@ -64,7 +64,7 @@ public static class JournalMetrics
 
     internal static void Queued(int change) => Queue.Add(change);
 
-    internal static void Record(ReadOnlySpan<FactBatch> batches, TimeSpan waited, TimeSpan duration)
+    internal static void Record(ReadOnlySpan<WriteBatch> batches, TimeSpan waited, TimeSpan duration)
     {
         Batches.Record(batches.Length);
         Waited.Record(waited.TotalMilliseconds);

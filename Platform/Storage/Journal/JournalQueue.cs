@@ -4,10 +4,10 @@ using Platform.Storage.Queries;
 namespace Platform.Storage.Journal;
 
 /// <summary>A batch and the caller who waits for it.</summary>
-internal sealed class Pending(FactBatch batch)
+internal sealed class Pending(WriteBatch batch)
     : TaskCompletionSource<Commit>(TaskCreationOptions.RunContinuationsAsynchronously)
 {
-    public FactBatch Batch { get; } = batch;
+    public WriteBatch Batch { get; } = batch;
 
     /// <summary>The trace of whoever hands it over, where somebody listens.</summary>
     public ActivityContext? Trace { get; } = Activity.Current?.Context;
@@ -24,7 +24,7 @@ internal sealed class JournalQueue(int capacity)
     private readonly Queue<Pending> _waiting = new();
     private readonly HashSet<string> _sequences = [];
     private readonly object _gate = new();
-    private readonly Company _company = new(JournalLimits.Spacing, TimeProvider.System);
+    private readonly Batching _company = new(JournalLimits.Spacing, TimeProvider.System);
     private long _takenAt;
     private int _callers;
     private bool _isDue;
@@ -143,7 +143,7 @@ internal sealed class JournalQueue(int capacity)
         }
     }
 
-    private bool Joins(FactBatch batch, ref int entries)
+    private bool Joins(WriteBatch batch, ref int entries)
     {
         entries += batch.Growth;
         return batch.Sequence is not { } sequence || _sequences.Add(sequence);

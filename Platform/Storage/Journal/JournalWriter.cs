@@ -18,7 +18,7 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
     private readonly ILogger _log;
     private readonly JournalQueue _queue;
     private readonly List<Pending> _group = [];
-    private readonly FactBatch[] _batches = new FactBatch[JournalLimits.Group];
+    private readonly WriteBatch[] _batches = new WriteBatch[JournalLimits.Group];
     private readonly Commit[] _verdicts = new Commit[JournalLimits.Group];
     private readonly ManualResetEventSlim _stopping = new();
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -46,7 +46,7 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
 
     /// <inheritdoc/>
     /// <exception cref="ArgumentException">Entries do not follow the stated head, or belong to another sequence.</exception>
-    public Task<Commit> AppendAsync(FactBatch batch, CancellationToken cancellation = default)
+    public Task<Commit> AppendAsync(WriteBatch batch, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(batch);
         batch.Check();
@@ -121,7 +121,7 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
     /// <summary>
     /// All in bulk; where a row is refused, once more batch by batch, so that each is judged on its own.
     /// </summary>
-    private bool TryWrite(ReadOnlySpan<FactBatch> batches, Span<Commit> verdicts)
+    private bool TryWrite(ReadOnlySpan<WriteBatch> batches, Span<Commit> verdicts)
     {
         try
         {
@@ -160,7 +160,7 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
         }
     }
 
-    private void WriteOneByOne(IJournalSession session, ReadOnlySpan<FactBatch> batches, Span<Commit> verdicts)
+    private void WriteOneByOne(IJournalSession session, ReadOnlySpan<WriteBatch> batches, Span<Commit> verdicts)
     {
         for (var i = 0; i < batches.Length; i++)
         {
@@ -183,7 +183,7 @@ public sealed class JournalWriter : IJournal, IAsyncDisposable
         }
     }
 
-    private void TryCommit(ReadOnlySpan<FactBatch> batches, Span<Commit> verdicts)
+    private void TryCommit(ReadOnlySpan<WriteBatch> batches, Span<Commit> verdicts)
     {
         try
         {

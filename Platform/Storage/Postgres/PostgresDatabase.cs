@@ -50,7 +50,7 @@ internal sealed class PostgresDatabase : HubDatabase
         "set local lock_timeout = 0; select pg_advisory_xact_lock(6845794); set local lock_timeout = 500";
 
     private const string OrderSql =
-        $"{PostgresFacts.OrderSql}, set_config('idle_in_transaction_session_timeout', '{MaxSilence}', true)";
+        $"{PostgresRowWriter.OrderSql}, set_config('idle_in_transaction_session_timeout', '{MaxSilence}', true)";
 
     private readonly int _secondPoolSize;
     private volatile PostgresPools _pools;

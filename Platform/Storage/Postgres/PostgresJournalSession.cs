@@ -12,13 +12,13 @@ internal sealed class PostgresJournalSession : IJournalSession
     private readonly NpgsqlConnection _connection;
     private readonly CancellationToken _abandoned;
     private readonly BlockingCalls _calls;
-    private readonly PostgresFacts _facts;
+    private readonly PostgresRowWriter _facts;
     private bool _begun;
 
     public PostgresJournalSession(PostgresDatabase database, NpgsqlConnection connection, CancellationToken abandoned)
     {
         (_connection, _abandoned, _calls) = (connection, abandoned, new BlockingCalls(Close, abandoned));
-        _facts = new PostgresFacts(database, connection, _calls);
+        _facts = new PostgresRowWriter(database, connection, _calls);
     }
 
     public bool IsAbandoned => _abandoned.IsCancellationRequested;
@@ -26,7 +26,7 @@ internal sealed class PostgresJournalSession : IJournalSession
     /// <summary>Sent with the first rows, which saves a round trip.</summary>
     public void Begin() => _begun = false;
 
-    public void Write(ReadOnlySpan<FactBatch> batches)
+    public void Write(ReadOnlySpan<WriteBatch> batches)
     {
         var begin = !_begun;
         _begun = true;

@@ -21,7 +21,7 @@ public sealed class GatheredReads<T>(
     public static readonly TimeSpan Spacing = TimeSpan.FromMilliseconds(20);
 
     private readonly TimeProvider _time = time ?? TimeProvider.System;
-    private readonly Company _company = new(Spacing, time ?? TimeProvider.System);
+    private readonly Batching _company = new(Spacing, time ?? TimeProvider.System);
     private readonly Lock _gate = new();
     private Dictionary<string, TaskCompletionSource<T?>> _waiting = new(StringComparer.Ordinal);
     private bool _running;

@@ -10,12 +10,12 @@ namespace Platform.Storage.Sqlite;
 internal sealed class SqliteJournalSession(SqliteDatabase database) : IJournalSession
 {
     private Lease? _lease;
-    private SqliteFacts? _facts;
+    private SqliteRowWriter? _facts;
 
     public void Begin()
     {
         _lease = database.Write();
-        _facts ??= new SqliteFacts(database, (SqliteConnection)_lease.Connection);
+        _facts ??= new SqliteRowWriter(database, (SqliteConnection)_lease.Connection);
         try
         {
             _facts.Run("begin immediate");
@@ -27,7 +27,7 @@ internal sealed class SqliteJournalSession(SqliteDatabase database) : IJournalSe
         }
     }
 
-    public void Write(ReadOnlySpan<FactBatch> batches)
+    public void Write(ReadOnlySpan<WriteBatch> batches)
     {
         foreach (var batch in batches)
         {

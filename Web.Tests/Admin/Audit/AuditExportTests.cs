@@ -174,8 +174,8 @@ public sealed class AuditExportTests(HubServer hub) : IClassFixture<HubServer>, 
             await hub
                 .Services.GetRequiredService<IJournal>()
                 .AppendAsync(
-                    new AuditFacts([
-                        .. actions.Select(action => new AuditFact(
+                    new AuditWrites([
+                        .. actions.Select(action => new AuditWrite(
                             hub.Clock.GetUtcNow(),
                             Tenant.Officer.Id,
                             action,

@@ -114,14 +114,14 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
     {
         var journal = hub.Services.GetRequiredService<IJournal>();
         var detail = $"{Tenant.Root} {Tenant.Member.Id} {Tenant.OfficerElsewhere.Id}";
-        var fact = new AuditFact(
+        var write = new AuditWrite(
             hub.Clock.GetUtcNow(),
             Tenant.Officer.Id,
             OfficeActions.Appoint,
             Tenant.Member.Id,
             detail
         );
-        Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditFacts([fact])));
+        Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditWrites([write])));
 
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);
         var names = (await above.GetAsync($"/api/audit?node={Tenant.Branch}&kind=office"))

@@ -106,7 +106,7 @@ public sealed class CameraTests(HubServer hub) : IClassFixture<HubServer>
         Tools.Require("heif-dec", "heif-convert");
         var stored = await FetchAsync(await UploadAsync("picture", SampleRecordings.Geotagged("photo.heic")), size);
 
-        Assert.Equal(new PictureFacts(PictureKind.Jpeg, 96, 64), PictureHeader.Read(stored.Bytes));
+        Assert.Equal(new PictureInfo(PictureKind.Jpeg, 96, 64), PictureHeader.Read(stored.Bytes));
         Assert.DoesNotMatch(Position, await ExifTool.ReadAsync(stored.Bytes));
     }
 

@@ -256,10 +256,10 @@ public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
     [Fact]
     public void Dimensions_are_read_from_every_format()
     {
-        Assert.Equal(new PictureFacts(PictureKind.Png, 70_000, 3), PictureHeader.Read(Pictures.Png(70_000, 3)));
-        Assert.Equal(new PictureFacts(PictureKind.Gif, 640, 480), PictureHeader.Read(Pictures.Gif(640, 480)));
-        Assert.Equal(new PictureFacts(PictureKind.Jpeg, 4000, 3000), PictureHeader.Read(Pictures.Jpeg(4000, 3000)));
-        Assert.Equal(new PictureFacts(PictureKind.WebP, 1280, 720), PictureHeader.Read(Pictures.WebP(1280, 720)));
+        Assert.Equal(new PictureInfo(PictureKind.Png, 70_000, 3), PictureHeader.Read(Pictures.Png(70_000, 3)));
+        Assert.Equal(new PictureInfo(PictureKind.Gif, 640, 480), PictureHeader.Read(Pictures.Gif(640, 480)));
+        Assert.Equal(new PictureInfo(PictureKind.Jpeg, 4000, 3000), PictureHeader.Read(Pictures.Jpeg(4000, 3000)));
+        Assert.Equal(new PictureInfo(PictureKind.WebP, 1280, 720), PictureHeader.Read(Pictures.WebP(1280, 720)));
     }
 
     [Fact]

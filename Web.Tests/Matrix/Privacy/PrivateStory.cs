@@ -105,7 +105,7 @@ internal sealed class PrivateStory(HubServer hub, Dictionary<string, string> peo
     public async Task IssueCodeAsync(string member)
     {
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
-        var record = new AuditFact(
+        var record = new AuditWrite(
             hub.Clock.Now(),
             people[DemoTenant.HeadquartersSecretary],
             AccountActions.Code,

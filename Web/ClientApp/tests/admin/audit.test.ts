@@ -73,7 +73,7 @@ describe('the audit', () => {
 
   it('records actions by the names that the features have for them alone', () => {
     const literal =
-      /(new AuditFact\(|\.Audit\(|NoteAsync\(|\bAction\s+=\s|\bOrder\(\s*draft,)[^;]*?\$?"[a-z-]+\.[\w{.-]+"/
+      /(new AuditWrite\(|\.Audit\(|NoteAsync\(|\bAction\s+=\s|\bOrder\(\s*draft,)[^;]*?\$?"[a-z-]+\.[\w{.-]+"/
     expect(code.flatMap((it) => it.match(literal)?.[0] ?? [])).toEqual([])
     expect(new Set(actions).size).toBe(actions.length)
   })

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import type { CertificateFacts } from '@/shared/api/schema'
+import type { CertificateInfo } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 
-defineProps<{ facts: CertificateFacts }>()
+defineProps<{ facts: CertificateInfo }>()
 const { t, date, say } = useFormat()
 </script>
 

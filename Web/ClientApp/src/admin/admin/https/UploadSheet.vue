@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef, watch } from 'vue'
-import type { CertificateFacts, CertificateUpload } from '@/shared/api/schema'
+import type { CertificateInfo, CertificateUpload } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import Field from '@/shared/forms/Field.vue'
@@ -18,7 +18,7 @@ const picker = ref<HTMLInputElement>()
 const files = shallowRef<File[]>([])
 const password = ref('')
 const fault = ref<'noFile' | 'tooLarge'>()
-const checked = shallowRef<{ upload: CertificateUpload; facts: CertificateFacts }>()
+const checked = shallowRef<{ upload: CertificateUpload; facts: CertificateInfo }>()
 
 // A certificate and its key may be chosen one after the other.
 function add(event: Event) {

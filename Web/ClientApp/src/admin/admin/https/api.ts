@@ -1,11 +1,11 @@
 import { call } from '@/shared/api/http'
-import type { CertificateFacts, HttpsState, CertificateUpload } from '@/shared/api/schema'
+import type { CertificateInfo, HttpsState, CertificateUpload } from '@/shared/api/schema'
 
 /** The set-up and the operators have the same routes, each behind their own door. */
 export const certificateApi = (door: 'admin' | 'setup', headers?: Record<string, string>) => ({
   state: () => call('GET', `/api/${door}/certificate`, undefined, headers) as Promise<HttpsState>,
   check: (upload: CertificateUpload) =>
-    call('POST', `/api/${door}/certificate/check`, upload, headers) as Promise<CertificateFacts>,
+    call('POST', `/api/${door}/certificate/check`, upload, headers) as Promise<CertificateInfo>,
   install: (upload: CertificateUpload) =>
     call('POST', `/api/${door}/certificate`, upload, headers) as Promise<HttpsState>,
 })

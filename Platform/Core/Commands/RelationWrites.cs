@@ -8,16 +8,16 @@ namespace Platform.Core;
 /// written in the order given, all or none: where a write that has to change a row finds none, or a key exists already,
 /// the answer is <see cref="Commit.Fenced"/>. For rare changes; gatherings and ledgers have batches of their own.
 /// </summary>
-public sealed record RelationFacts : FactBatch
+public sealed record RelationWrites : WriteBatch
 {
     /// <summary>The command that this does, so that sending it again does nothing and answers the same.</summary>
-    public CommandFact? Command { get; init; }
+    public CommandWrite? Command { get; init; }
     public IReadOnlyList<RelationWrite> Writes { get; init; } = [];
-    public IReadOnlyList<AuditFact> Audit { get; init; } = [];
+    public IReadOnlyList<AuditWrite> Audit { get; init; } = [];
 
     public override bool CanWait => Writes.Count > 0 && Writes.All(static write => write is FrequentWrite);
 
-    public override void Write(FactWriter writer)
+    public override void Write(RowWriter writer)
     {
         writer.Order();
         if (Command is not null)
@@ -49,7 +49,7 @@ public abstract record RelationWrite
 {
     public abstract IEnumerable<RowWrite> Rows();
 
-    public virtual void Write(FactWriter writer)
+    public virtual void Write(RowWriter writer)
     {
         foreach (var row in Rows())
         {

@@ -3,7 +3,7 @@ namespace Platform.Storage.Journal;
 /// <summary>
 /// Facts that are committed together, all or none. Each kind stands with its noun and writes its rows itself.
 /// </summary>
-public abstract record FactBatch
+public abstract record WriteBatch
 {
     /// <summary>Set by the journal where an exception stopped the commit: the id that finds it in the log.</summary>
     public string? FaultId { get; internal set; }
@@ -33,7 +33,7 @@ public abstract record FactBatch
     /// <summary>
     /// Hands over its rows. It may be asked again: where one batch of a transaction is refused, the others are written anew.
     /// </summary>
-    public abstract void Write(FactWriter writer);
+    public abstract void Write(RowWriter writer);
 
     /// <summary>Follows the commit, before anybody is answered. It must not wait for the database.</summary>
     public virtual void Committed(HubDatabase database) { }

@@ -8,7 +8,7 @@ namespace Grains.Members;
 /// Entries of one member's ledger, numbered densely from <see cref="Head"/> + 1, and the day's participation.
 /// A second activation collides on (member, seq) or on the idempotency key and gets <see cref="Commit.Fenced"/>.
 /// </summary>
-public sealed record LedgerFacts(string Member, long Head) : FactBatch
+public sealed record LedgerWrites(string Member, long Head) : WriteBatch
 {
     private static readonly RowStatement Enter = RowStatement.Insert(
         "ledger",
@@ -49,7 +49,7 @@ public sealed record LedgerFacts(string Member, long Head) : FactBatch
     );
 
     public IReadOnlyList<LedgerEntry> Entries { get; init; } = [];
-    public IReadOnlyList<ParticipationFact> Participation { get; init; } = [];
+    public IReadOnlyList<ParticipationWrite> Participation { get; init; } = [];
 
     public override string Sequence => Member;
 
@@ -60,7 +60,7 @@ public sealed record LedgerFacts(string Member, long Head) : FactBatch
     /// <summary>
     /// Notes awards that a gathering gives; they stay due until the ledger of their member holds them.
     /// </summary>
-    public static void WriteDue(FactWriter writer, string gathering, IReadOnlyList<Award> awards)
+    public static void WriteDue(RowWriter writer, string gathering, IReadOnlyList<Award> awards)
     {
         var due = writer.Rows(Due);
         foreach (var award in awards)
@@ -92,7 +92,7 @@ public sealed record LedgerFacts(string Member, long Head) : FactBatch
         Check(Entries.All(entry => entry.Member == Member), "A ledger batch is one member's.");
     }
 
-    public override void Write(FactWriter writer)
+    public override void Write(RowWriter writer)
     {
         var (entries, paid, events) = (writer.Rows(Enter), writer.Rows(Paid), writer.Rows(Participate));
         foreach (var entry in Entries)
@@ -114,9 +114,9 @@ public sealed record LedgerFacts(string Member, long Head) : FactBatch
             }
         }
 
-        foreach (var fact in Participation)
+        foreach (var write in Participation)
         {
-            events.Bind(fact.Member).Bind(fact.Kind).Bind(fact.Key).Bind(fact.At).Add();
+            events.Bind(write.Member).Bind(write.Kind).Bind(write.Key).Bind(write.At).Add();
         }
     }
 }
@@ -124,4 +124,4 @@ public sealed record LedgerFacts(string Member, long Head) : FactBatch
 /// <summary>
 /// One raw participation event, kept as it happened (rules §5). <paramref name="Key"/> makes a retry harmless.
 /// </summary>
-public sealed record ParticipationFact(string Member, string Kind, string Key, DateTimeOffset At);
+public sealed record ParticipationWrite(string Member, string Kind, string Key, DateTimeOffset At);

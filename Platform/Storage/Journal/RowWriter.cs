@@ -6,7 +6,7 @@ namespace Platform.Storage.Journal;
 /// Takes the rows of a transaction. SQLite runs each at once. PostgreSQL gathers them and sends all together: the rows of
 /// each <see cref="RowStatement"/> as arrays, then the single statements in their order, then the audit.
 /// </summary>
-public abstract class FactWriter(HubDatabase database)
+public abstract class RowWriter(HubDatabase database)
 {
     public HubDatabase Database => database;
 
@@ -25,7 +25,7 @@ public abstract class FactWriter(HubDatabase database)
     /// </summary>
     public abstract void Order();
 
-    public void Write(IReadOnlyList<AuditFact> audit)
+    public void Write(IReadOnlyList<AuditWrite> audit)
     {
         if (audit.Count == 0)
         {

@@ -4,7 +4,7 @@ namespace Platform.Storage.Queries;
 /// Tells whether work should wait a moment to be done together with others'. One caller who asks again and again never gets
 /// company, so after a few waits in vain it is only tried now and then. For one thread at a time.
 /// </summary>
-internal sealed class Company(TimeSpan wait, TimeProvider time)
+internal sealed class Batching(TimeSpan wait, TimeProvider time)
 {
     internal const int MaxVain = 6;
 

@@ -6,8 +6,8 @@ namespace Platform.Storage.Sqlite;
 /// <summary>
 /// The journal's statements on SQLite, each prepared once. A refused row throws; the caller rolls back.
 /// </summary>
-internal sealed class SqliteFacts(SqliteDatabase database, SqliteConnection connection)
-    : FactWriter(database),
+internal sealed class SqliteRowWriter(SqliteDatabase database, SqliteConnection connection)
+    : RowWriter(database),
         IDisposable
 {
     /// <summary>By <see cref="RowStatement"/>, or by text.</summary>

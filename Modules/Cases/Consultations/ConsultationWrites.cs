@@ -10,11 +10,11 @@ namespace Modules.Cases;
 /// Facts of one consultation. Written only where the stored row still has the fence of <see cref="Row"/> and <see cref="Head"/>;
 /// the head then advances by the number of entries and the row becomes this one.
 /// </summary>
-public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
+public sealed record ConsultationWrites(Consultation Row, long Head) : WriteBatch
 {
     public IReadOnlyList<ConsultationEntry> Entries { get; init; } = [];
     public IReadOnlyList<ReadMark> Marks { get; init; } = [];
-    public IReadOnlyList<AuditFact> Audit { get; init; } = [];
+    public IReadOnlyList<AuditWrite> Audit { get; init; } = [];
     public IReadOnlyList<(string Member, DateTimeOffset At)> Alerts { get; init; } = [];
 
     public override string Sequence => Row.Id;
@@ -23,7 +23,7 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
 
     public override void Check() => CheckDense(Entries, Head, static entry => entry.Seq);
 
-    public override void Write(FactWriter writer)
+    public override void Write(RowWriter writer)
     {
         // Changes nothing where another activation owns the consultation.
         writer.Write(

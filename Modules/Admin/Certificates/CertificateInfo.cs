@@ -7,7 +7,7 @@ namespace Modules.Admin;
 /// <summary>What an operator is shown of a certificate.</summary>
 /// <param name="Fingerprint">SHA-256, as browsers show it.</param>
 /// <param name="IsTrusted">This server knows the authority behind it, so phones probably do.</param>
-public sealed record CertificateFacts(
+public sealed record CertificateInfo(
     string[] Names,
     string Issuer,
     DateTimeOffset ValidFrom,
@@ -18,12 +18,12 @@ public sealed record CertificateFacts(
     CertificateWarning[] Warnings
 )
 {
-    public static CertificateFacts Of(SslStreamCertificateContext served)
+    public static CertificateInfo Of(SslStreamCertificateContext served)
     {
         var own = served.TargetCertificate;
         var (from, until) = (own.NotBefore.ToUniversalTime(), own.NotAfter.ToUniversalTime());
         var chain = CertificateChain.Of(own, served.IntermediateCertificates, from);
-        return new CertificateFacts(
+        return new CertificateInfo(
             NamesOf(own),
             own.GetNameInfo(X509NameType.SimpleName, forIssuer: true),
             from,

@@ -7,8 +7,8 @@ namespace Platform.Storage.Postgres;
 /// <summary>
 /// A group of batches as statements over arrays: frequent facts as columns, rare ones a statement each.
 /// </summary>
-internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection connection, BlockingCalls calls)
-    : FactWriter(database),
+internal sealed class PostgresRowWriter(PostgresDatabase database, NpgsqlConnection connection, BlockingCalls calls)
+    : RowWriter(database),
         IDisposable
 {
     /// <summary>
@@ -31,7 +31,7 @@ internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection 
     /// Sends everything at once, first what must change a row. Where a head or fence differs, rows of its batch have been
     /// sent too, so the whole is refused: stale owners are rare, round trips are not.
     /// </summary>
-    public void Write(ReadOnlySpan<FactBatch> batches, bool begin)
+    public void Write(ReadOnlySpan<WriteBatch> batches, bool begin)
     {
         Clear();
         foreach (var batch in batches)

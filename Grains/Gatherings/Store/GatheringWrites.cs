@@ -9,7 +9,7 @@ namespace Grains.Gatherings;
 /// Facts of one gathering. Written only where the stored row still has <see cref="Fence"/> and <see cref="Head"/>;
 /// the head then advances by the number of entries.
 /// </summary>
-public sealed record GatheringFacts(string Gathering, long Fence, long Head, DateTimeOffset At) : FactBatch
+public sealed record GatheringWrites(string Gathering, long Fence, long Head, DateTimeOffset At) : WriteBatch
 {
     private const int FewArrivals = 16;
 
@@ -103,11 +103,11 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
     public bool BelowItem { get; init; }
     public IReadOnlyList<Entry> Entries { get; init; } = [];
     public IReadOnlyList<AttendanceMark> Marks { get; init; } = [];
-    public IReadOnlyList<ReactionFact> Reactions { get; init; } = [];
+    public IReadOnlyList<ReactionWrite> Reactions { get; init; } = [];
 
     /// <summary>Awards that these facts earn; they stay due until the member's ledger holds them.</summary>
     public IReadOnlyList<Award> Awards { get; init; } = [];
-    public IReadOnlyList<AuditFact> Audit { get; init; } = [];
+    public IReadOnlyList<AuditWrite> Audit { get; init; } = [];
 
     /// <summary>At most one per (poll, member). A secret one that exists already is a fault of the owner.</summary>
     public IReadOnlyList<Ballot> Ballots { get; init; } = [];
@@ -116,10 +116,10 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
     public IReadOnlyList<BallotCount> BallotCounts { get; init; } = [];
 
     /// <summary>What happens now and then: terms, excuses, minutes, flags, posting rules ….</summary>
-    public IReadOnlyList<IRoomFact> Facts { get; init; } = [];
+    public IReadOnlyList<IRoomWrite> Facts { get; init; } = [];
 
     /// <summary>What a vote changes outside the room.</summary>
-    public IReadOnlyList<RelationFacts> Relations { get; init; } = [];
+    public IReadOnlyList<RelationWrites> Relations { get; init; } = [];
 
     internal (UnorderedTable Table, Sql Where)[] Rewrites { get; init; } = [];
 
@@ -136,7 +136,7 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
 
     public override void Check() => CheckDense(Entries, Head, static entry => entry.Seq);
 
-    public override void Write(FactWriter writer)
+    public override void Write(RowWriter writer)
     {
         writer
             .Rows(
@@ -173,7 +173,7 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
         }
 
         WriteReactions(writer);
-        LedgerFacts.WriteDue(writer, Gathering, Awards);
+        LedgerWrites.WriteDue(writer, Gathering, Awards);
         var ballots = writer.Rows(Vote);
         foreach (var ballot in Ballots)
         {
@@ -191,9 +191,9 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
             PollSeals.Of(writer.Database).Write(writer, Gathering, count);
         }
 
-        foreach (var fact in Facts)
+        foreach (var write in Facts)
         {
-            writer.Write(fact.Row(Gathering));
+            writer.Write(write.Row(Gathering));
         }
 
         foreach (var (table, where) in Rewrites)
@@ -230,7 +230,7 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
         }
     }
 
-    private void WriteReactions(FactWriter writer)
+    private void WriteReactions(RowWriter writer)
     {
         // Rows that are written together have no order. Where somebody withdraws one, each one's last word on it counts.
         var last = Reactions.All(static reaction => reaction.On)
