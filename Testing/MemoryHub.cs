@@ -247,7 +247,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
     }
 
     public Task<bool> Create(
-        GatheringCharter charter,
+        GatheringInfo info,
         GatheringTerms terms,
         string epoch,
         CancellationToken cancellation
@@ -257,8 +257,8 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         {
             return Task.FromResult(
                 _gatherings.TryAdd(
-                    charter.Id,
-                    new Stored { Row = new GatheringRow(charter, terms, epoch, 0, 0, charter.SummonedAt) }
+                    info.Id,
+                    new Stored { Row = new GatheringRow(info, terms, epoch, 0, 0, info.SummonedAt) }
                 )
             );
         }
@@ -278,8 +278,8 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         }
     }
 
-    public Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation) =>
-        Read<RosterLine>(() => _gatherings[charter.Id].Roster ??= [.. Members]);
+    public Task<IReadOnlyList<RosterLine>> Freeze(GatheringInfo info, CancellationToken cancellation) =>
+        Read<RosterLine>(() => _gatherings[info.Id].Roster ??= [.. Members]);
 
     public Task<IReadOnlyList<RosterLine>> Newcomers(
         string gathering,
@@ -308,12 +308,12 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         }
     }
 
-    public Task<RulesRows> PostingRules(GatheringCharter charter, CancellationToken cancellation)
+    public Task<RulesRows> PostingRules(GatheringInfo info, CancellationToken cancellation)
     {
         lock (_gate)
         {
             var own = _rules
-                .Where(r => r.Node == charter.Node)
+                .Where(r => r.Node == info.Node)
                 .OrderByDescending(static r => r.Version)
                 .FirstOrDefault();
             return Task.FromResult(new RulesRows(own, own?.Version ?? 0, [.. _consents]));

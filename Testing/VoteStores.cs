@@ -20,6 +20,6 @@ public static class VoteStores
 
         public Task<long> LastChange() => Task.FromResult(0L);
 
-        public Task<IReadOnlyList<string>> Lost(GatheringCharter charter) => Task.FromResult<IReadOnlyList<string>>([]);
+        public Task<IReadOnlyList<string>> Lost(GatheringInfo info) => Task.FromResult<IReadOnlyList<string>>([]);
     }
 }

@@ -107,7 +107,7 @@ internal static class JournalCommand
         var (rows, now) = (new GatheringRow[count], TestDate.Now);
         for (var i = 0; i < count; i++)
         {
-            var charter = new GatheringCharter(
+            var info = new GatheringInfo(
                 $"g-journal{i}",
                 Node,
                 $"/{Node}/",
@@ -122,12 +122,12 @@ internal static class JournalCommand
                 now
             );
             await store.Create(
-                charter,
+                info,
                 new GatheringTerms(GatheringState.Open, now, now.AddHours(1), null, 0),
                 "e-1",
                 cancellation
             );
-            rows[i] = await store.Take(charter.Id, cancellation)
+            rows[i] = await store.Take(info.Id, cancellation)
                 ?? throw new InvalidOperationException("A gathering is not there.");
         }
 
@@ -149,7 +149,7 @@ internal static class JournalCommand
         {
             var started = Stopwatch.GetTimestamp();
             var outcomes = await Task.WhenAll(
-                rows.Select(row => journal.AppendAsync(Facts(row.Charter.Id, row.Fence, round, audit), cancellation))
+                rows.Select(row => journal.AppendAsync(Facts(row.Info.Id, row.Fence, round, audit), cancellation))
             );
             took.Add(Stopwatch.GetElapsedTime(started).TotalSeconds);
             if (outcomes.Any(static outcome => outcome != Commit.Done))

@@ -129,7 +129,7 @@ internal sealed class DemoHistory(HubDatabase database, RosterPlan plan, TimePro
     {
         var people = await _organisation.Actors([.. _merged.Select(static it => it.Id)], default);
         var (secretary, store) = (people[_merged[0].Id], new GatheringStore(database));
-        var charter = new GatheringCharter(
+        var info = new GatheringInfo(
             "g-demo-merged-0000000000",
             Merged,
             MergedPath,
@@ -143,7 +143,7 @@ internal sealed class DemoHistory(HubDatabase database, RosterPlan plan, TimePro
             at,
             at
         ).ByKind();
-        var meeting = await ScriptedGathering.PlanAsync(store, journal, charter, TimeSpan.FromHours(1), null);
+        var meeting = await ScriptedGathering.PlanAsync(store, journal, info, TimeSpan.FromHours(1), null);
         await meeting.OpenAsync(store);
         await meeting.TellAsync(at, people.Values.Select(static who => new Enter(who, DemoMeetings.Device)));
         await meeting.TellAsync(

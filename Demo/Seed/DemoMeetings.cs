@@ -102,7 +102,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
                 await ScriptedGathering.PlanAsync(
                     _store,
                     journal,
-                    new GatheringCharter(
+                    new GatheringInfo(
                         id,
                         node.Id,
                         node.Path,

@@ -60,7 +60,7 @@ internal sealed class DemoPlans(
         {
             await Get<PlanService>()
                 .Reply(
-                    meeting.Charter,
+                    meeting.Info,
                     nth == 1 ? new ExcuseMember(member, member.Member, "当天值班") : new AcceptInvitation(member)
                 );
         }
@@ -110,7 +110,7 @@ internal sealed class DemoPlans(
         params string[] agenda
     )
     {
-        var charter = new GatheringCharter(
+        var info = new GatheringInfo(
             id,
             secretary.Node,
             secretary.Path,
@@ -127,7 +127,7 @@ internal sealed class DemoPlans(
         return ScriptedGathering.PlanAsync(
             _store,
             journal,
-            charter.ByKind() with
+            info.ByKind() with
             {
                 Place = "二楼党员活动室",
             },

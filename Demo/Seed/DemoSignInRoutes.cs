@@ -38,7 +38,7 @@ internal sealed class DemoSignInRoutes(IReadOnlyList<DemoSignIn> signIns, DemoMe
             || !await context.RequestServices.GetRequiredService<PrintedAccounts>().AreOpen()
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var outcome = await context

@@ -78,7 +78,7 @@ internal sealed class Scene(HubDatabase database)
             false
         );
 
-    public static GatheringCharter Charter(
+    public static GatheringInfo BuildInfo(
         RosterNode node,
         bool subtree = true,
         bool activists = false,
@@ -111,13 +111,13 @@ internal sealed class Scene(HubDatabase database)
     /// <summary>A gathering whose fence is taken: what an activation starts from.</summary>
     public async Task<GatheringRow> GatheringAsync(RosterNode? node = null, GatheringState state = GatheringState.Open)
     {
-        var charter = Charter(node ?? new RosterNode("b-1", null, NodeKind.Branch, "第一支部", "/b-1/"));
-        Assert.True(await Gatherings.Create(charter, Terms(state), "e-1", None));
-        return (await Gatherings.Take(charter.Id, None))!;
+        var info = BuildInfo(node ?? new RosterNode("b-1", null, NodeKind.Branch, "第一支部", "/b-1/"));
+        Assert.True(await Gatherings.Create(info, Terms(state), "e-1", None));
+        return (await Gatherings.Take(info.Id, None))!;
     }
 
     public static GatheringWrites Facts(GatheringRow row, long head, params Entry[] entries) =>
-        new(row.Charter.Id, row.Fence, head, Noon + TimeSpan.FromSeconds(head)) { Entries = entries };
+        new(row.Info.Id, row.Fence, head, Noon + TimeSpan.FromSeconds(head)) { Entries = entries };
 
     public static Entry Message(long seq, string? client = null, string author = "m-1", string text = "你好") =>
         new(seq, EntryKind.Message, Noon + TimeSpan.FromSeconds(seq), author, "王芳", client ?? $"c-{seq}", Text: text);

@@ -35,22 +35,22 @@ internal sealed class GatheringGrain(
 
     public async Task<SummonAnswer> Summon(
         Actor actor,
-        GatheringCharter charter,
+        GatheringInfo info,
         TimeSpan length,
         Proceedings? plan = null
     )
     {
-        var requested = charter.ByKind() with
+        var requested = info.ByKind() with
         {
-            Topic = PlainText.Clean(charter.Topic),
-            OpensAt = charter.OpensAt.WholeMilliseconds(),
+            Topic = PlainText.Clean(info.Topic),
+            OpensAt = info.OpensAt.WholeMilliseconds(),
             SummonedAt = clock.Now(),
         };
         var refusal = SummonsRules.Validate(Id, actor, requested, length, isRepeat: Turn.State is not null)
             ?? await Found(actor, requested, length, plan ?? Proceedings.None);
         return refusal is null && Turn.State is { } room
             ? new SummonAnswer(null, room.ToBrief())
-            : new SummonAnswer(refusal ?? Rulebook.Uncertain, null);
+            : new SummonAnswer(refusal ?? CommonRefusals.Uncertain, null);
     }
 
     public async Task<Refusal?> Start(Actor actor)
@@ -72,7 +72,7 @@ internal sealed class GatheringGrain(
 
         if (known.IsOpen)
         {
-            return PlanRules.MayLead(known.Charter, actor) ? null : RightRefusals.OfficerOnly;
+            return PlanRules.MayLead(known.Info, actor) ? null : RightRefusals.OfficerOnly;
         }
 
         if (AskReopen(known) is { } refused)
@@ -97,7 +97,7 @@ internal sealed class GatheringGrain(
             static refusal => refusal
         );
 
-        Refusal? AskReopen(Room room) => ReopenRules.Validate(actor, room.Charter, room.Terms, room.IsEnteredLate, Now);
+        Refusal? AskReopen(Room room) => ReopenRules.Validate(actor, room.Info, room.Terms, room.IsEnteredLate, Now);
     }
 
     public async Task Reread()
@@ -160,11 +160,11 @@ internal sealed class GatheringGrain(
     {
         if (Turn.State is { Terms.State: GatheringState.Planned } planned)
         {
-            if (planned.Terms.ClosesAt <= Now && !planned.Charter.Trial)
+            if (planned.Terms.ClosesAt <= Now && !planned.Info.Trial)
             {
                 await Turn.Change(static (room, draft) => room.Outage.Miss(draft));
             }
-            else if (planned.Charter.OpensAt <= Now)
+            else if (planned.Info.OpensAt <= Now)
             {
                 await Open();
             }
@@ -212,7 +212,7 @@ internal sealed class GatheringGrain(
         return Task.FromResult(snapshot);
     }
 
-    public Task Moved(string path) => Turn.State?.Charter.NodePath == path ? Task.CompletedTask : Turn.Reload();
+    public Task Moved(string path) => Turn.State?.Info.NodePath == path ? Task.CompletedTask : Turn.Reload();
 
     public Task Unsubscribe(string node)
     {
@@ -312,7 +312,7 @@ internal sealed class GatheringGrain(
 
         if (draft.ChangesDesk)
         {
-            GrainFactory.Known<IWorklistGrain>(IWorklistGrain.Key).Changed(state.Charter.Node).Ignore();
+            GrainFactory.Known<IWorklistGrain>(IWorklistGrain.Key).Changed(state.Info.Node).Ignore();
         }
 
         if (!state.IsOpen)
@@ -331,7 +331,7 @@ internal sealed class GatheringGrain(
     private async ValueTask<Room?> ReadableBy(Actor actor) =>
         KnownTo(actor) is { } room && !await Reader.HadLapsedByTheEnd(room, actor) ? room : null;
 
-    private async Task<Refusal?> Found(Actor actor, GatheringCharter request, TimeSpan length, Proceedings plan)
+    private async Task<Refusal?> Found(Actor actor, GatheringInfo request, TimeSpan length, Proceedings plan)
     {
         if (Turn.State is null)
         {
@@ -343,9 +343,9 @@ internal sealed class GatheringGrain(
         }
 
         return await Turn.Load() is not { } room ? Turn.Missing
-            : !SummonsRules.IsRepeatOf(room.Charter, actor, request) ? Rulebook.Conflict
+            : !SummonsRules.IsRepeatOf(room.Info, actor, request) ? CommonRefusals.Conflict
             : room.Terms.State != GatheringState.Planned ? null
-            : room.Charter.OpensAt <= Now ? await Open()
+            : room.Info.OpensAt <= Now ? await Open()
             : await Turn.Change(static (_, draft) => draft.News.Add(("planned", null)));
     }
 

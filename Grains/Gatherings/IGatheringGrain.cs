@@ -40,7 +40,7 @@ public interface IGatheringGrain : IRoomGrain
 {
     /// <summary>Plans or opens the gathering. Idempotent by id: the same charter again answers the same.</summary>
     [Alias("summon"), ResponseTimeout(LongCalls.Max)]
-    Task<SummonAnswer> Summon(Actor actor, GatheringCharter charter, TimeSpan length, Proceedings? plan = null);
+    Task<SummonAnswer> Summon(Actor actor, GatheringInfo info, TimeSpan length, Proceedings? plan = null);
 
     /// <summary>Opens a planned meeting now. One that is open already stays as it is.</summary>
     [Alias("start"), ResponseTimeout(LongCalls.Max)]
@@ -112,7 +112,7 @@ public sealed record SignAnswer([property: Id(0)] Refusal? Refusal, [property: I
 /// <summary>A gathering on a list: what a summons shows.</summary>
 [GenerateSerializer, Immutable, Alias("gathering-brief")]
 public sealed record GatheringBrief(
-    [property: Id(0)] GatheringCharter Charter,
+    [property: Id(0)] GatheringInfo Info,
     [property: Id(1)] GatheringTerms Terms,
     [property: Id(2)] Counts Counts
 );

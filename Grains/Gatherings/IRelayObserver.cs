@@ -48,7 +48,7 @@ public sealed record RoomFrame(
 /// <summary>The room as a late joiner needs it: state folded from the whole log, with the last messages.</summary>
 [GenerateSerializer, Immutable, Alias("room-snapshot")]
 public sealed record RoomSnapshot(
-    [property: Id(0)] GatheringCharter Charter,
+    [property: Id(0)] GatheringInfo Info,
     [property: Id(1)] string Epoch,
     [property: Id(2)] RoomState State,
     [property: Id(3)] Counts Counts,

@@ -10,9 +10,9 @@ public sealed class Room : IConversationHost, ISteeredRoom
 {
     public Room(GatheringRow row, RoomOptions options)
     {
-        (Charter, Terms, Options) = (row.Charter, row.Terms, options);
+        (Info, Terms, Options) = (row.Info, row.Terms, options);
         IsEnteredLate = row.IsEnteredLate;
-        Attendance = new AttendanceState(inLifeGroup: OutsideTree.KindOf(Charter.Node) == NodeKind.LifeGroup);
+        Attendance = new AttendanceState(inLifeGroup: OutsideTree.KindOf(Info.Node) == NodeKind.LifeGroup);
         Array.ForEach(Proceedings.Observers, Attendance.SitIn);
         var beforeAll = RoomState.Before(Terms with { State = GatheringState.Planned, SlowSeconds = 0 });
         Log = new EntryLog(Id, row.Epoch, row.Fence, beforeAll);
@@ -45,7 +45,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         Log.Written += Steering.Follow;
     }
 
-    public GatheringCharter Charter { get; set; }
+    public GatheringInfo Info { get; set; }
 
     public bool IsEnteredLate { get; }
     public GatheringTerms Terms { get; private set; }
@@ -79,12 +79,12 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public Splitting Splitting { get; }
     public Earnings Earnings { get; }
 
-    public string Id => Charter.Id;
+    public string Id => Info.Id;
     public Proceedings Proceedings => Terms.Proceedings;
     public bool IsOpen => Terms.State == GatheringState.Open;
     public bool IsOver => Terms.State is GatheringState.Closed or GatheringState.Signed || Terms.State.IsCalledOff();
-    public bool TakesVotes => Charter.Type.Votes() && (IsOpen || (Votes.Late && Terms.State == GatheringState.Closed));
-    public DateTimeOffset HeldAt => Terms.OpenedAt ?? Charter.OpensAt;
+    public bool TakesVotes => Info.Type.Votes() && (IsOpen || (Votes.Late && Terms.State == GatheringState.Closed));
+    public DateTimeOffset HeldAt => Terms.OpenedAt ?? Info.OpensAt;
 
     /// <summary>When it closes, in the room's own time.</summary>
     public DateTimeOffset EndsAt => Terms.ClosesAt - Terms.ClockSet;
@@ -92,18 +92,18 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public Counts Counts =>
         IsOpen && TakesVotes ? Attendance.Counts with { Voting = Votes.Count() } : Attendance.Counts;
 
-    public GatheringBrief ToBrief() => new(Charter, Terms, Terms.Voided ? Counts.None : Counts);
+    public GatheringBrief ToBrief() => new(Info, Terms, Terms.Voided ? Counts.None : Counts);
 
     /// <summary>The end and the proceedings come from the terms, because a planned meeting changes without a log.</summary>
     public RoomSnapshot ToSnapshot()
     {
         var state = Log.Fold.ToState() with { ClosesAt = Terms.ClosesAt, Proceedings = Proceedings };
-        return new RoomSnapshot(Charter, Log.Epoch, state, Counts, Log.Fence);
+        return new RoomSnapshot(Info, Log.Epoch, state, Counts, Log.Fence);
     }
 
     public Draft Begin(DateTimeOffset now, string node = "")
     {
-        var draft = Log.Begin(now, node, Charter.Trial);
+        var draft = Log.Begin(now, node, Info.Trial);
         Rounds.AddOutage(draft);
         return draft;
     }
@@ -115,12 +115,12 @@ public sealed class Room : IConversationHost, ISteeredRoom
             : IsOver ? Phase.Over
             : Phase.Planned;
         var answer =
-            (Charter.Trial && IsOver) || !command.During.HasFlag(phase)
-                ? Refuse(Knows(command.Actor) ? GatheringRefusals.NotOpen : Rulebook.NotFound)
-            : CheckOwner(command) is { } reset ? Refuse(Knows(command.Actor) ? reset : Rulebook.NotFound)
+            (Info.Trial && IsOver) || !command.During.HasFlag(phase)
+                ? Refuse(Knows(command.Actor) ? GatheringRefusals.NotOpen : CommonRefusals.NotFound)
+            : CheckOwner(command) is { } reset ? Refuse(Knows(command.Actor) ? reset : CommonRefusals.NotFound)
             : command is IOrder && !IsOfficer(command.Actor) && !Planning.IsByClerk(command) ? RefuseOrder(command.Actor)
             : Agenda.WaitsForPeople(command)
-                ? Refuse(Knows(command.Actor) ? GatheringRefusals.TwoThirds : Rulebook.NotFound)
+                ? Refuse(Knows(command.Actor) ? GatheringRefusals.TwoThirds : CommonRefusals.NotFound)
             : command.DecideIn(this, draft);
         if (answer.Refusal is null)
         {
@@ -138,29 +138,29 @@ public sealed class Room : IConversationHost, ISteeredRoom
         || (Attendance.Find(actor.Member)?.Line is not null && !(IsOpen && HasLapsed(actor)))
         || (
             !Terms.HasRoster()
-            && (RosterScope.Covers(Charter, actor) is not null || RosterScope.Prepares(Charter, actor))
+            && (RosterScope.Covers(Info, actor) is not null || RosterScope.Prepares(Info, actor))
         );
 
     /// <summary>Whether somebody may come whom the roster does not name.</summary>
     public bool NeedsNoLine(Actor actor) =>
-        IsOfficer(actor) || Rights.Instructs(actor, Charter.NodePath) || actor.Member == Proceedings.Recorder?.Member;
+        IsOfficer(actor) || Rights.Instructs(actor, Info.NodePath) || actor.Member == Proceedings.Recorder?.Member;
 
     /// <summary>Whether only a line lets the actor in, and the office or membership behind it has ended.</summary>
     public bool HasLapsed(Actor actor) =>
         Attendance.Find(actor.Member)?.Line is { Invited: false } line
-        && RosterScope.HasLapsed(Charter, actor, line.Expected)
+        && RosterScope.HasLapsed(Info, actor, line.Expected)
         && !NeedsNoLine(actor);
 
-    public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Charter, actor);
+    public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Info, actor);
 
     public bool Leads(string member) =>
-        member == (Proceedings.Chair?.Member ?? Charter.Summoner) || member == Proceedings.Lecturer?.Member;
+        member == (Proceedings.Chair?.Member ?? Info.Summoner) || member == Proceedings.Lecturer?.Member;
 
     public bool IsInside(string member) => Attendance.Find(member) is { Inside: true };
 
     public bool HasFloor(string member) => Log.Fold.Floor.Speaker?.Member == member;
 
-    public RoomAnswer RefuseOrder(Actor actor) => Refuse(Knows(actor) ? RightRefusals.OfficerOnly : Rulebook.NotFound);
+    public RoomAnswer RefuseOrder(Actor actor) => Refuse(Knows(actor) ? RightRefusals.OfficerOnly : CommonRefusals.NotFound);
 
     /// <exception cref="InvalidOperationException">It would change what readers of an open room know from its log.</exception>
     public void Change(Draft draft, GatheringTerms terms)
@@ -196,7 +196,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         var called = Conversation.Named(message, names, message.Meant ?? [], RollCall.TakesPart);
         return message with
         {
-            Byline = Byline.Of(Charter, author, Leads(author.Member) || message.ToAll == ToAll.Notified),
+            Byline = Byline.Of(Info, author, Leads(author.Member) || message.ToAll == ToAll.Notified),
             Called = called.Length > 0 ? called : null,
         };
     }
@@ -204,7 +204,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
     void IConversationHost.Posted(Draft draft, Entry message, string[] meant)
     {
         Conversation.Call(draft, message, message.Called ?? []);
-        if (message.ToAll == ToAll.Notified && !Charter.Trial)
+        if (message.ToAll == ToAll.Notified && !Info.Trial)
         {
             draft.Add(RollCall.CallAll(message));
         }
@@ -220,7 +220,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         {
             IBallot => command.Actor.CheckOwner(),
             Exit or ExcuseMember => null,
-            _ when IsOpen || command is IOrder => RosterScope.CheckOwner(Charter, command.Actor),
+            _ when IsOpen || command is IOrder => RosterScope.CheckOwner(Info, command.Actor),
             _ => null,
         };
 

@@ -58,7 +58,7 @@ public sealed record RoomAnswer(
 
     /// <summary>Whether another activation took over before any of the batch was done. The sender then sends it again.</summary>
     public static bool AreOvertaken(RoomAnswer[] answers) =>
-        answers.Length > 0 && Array.TrueForAll(answers, static it => it.Refusal?.Rule == Rulebook.Overtaken.Rule);
+        answers.Length > 0 && Array.TrueForAll(answers, static it => it.Refusal?.Rule == CommonRefusals.Overtaken.Rule);
 
     /// <summary>For an HTTP route, whose answer is then marked as any other repeat.</summary>
     public RoomAnswer Noted()

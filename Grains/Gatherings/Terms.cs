@@ -10,7 +10,7 @@ namespace Grains.Gatherings;
 /// <param name="Subtree">True: members of the node and of everything below; false: of the node alone.</param>
 /// <param name="Activists">True: activists and applicants are invited too; they never count in 应到.</param>
 [GenerateSerializer, Immutable, Alias("gathering-charter")]
-public sealed record GatheringCharter(
+public sealed record GatheringInfo(
     [property: Id(0)] string Id,
     [property: Id(1)] string Node,
     [property: Id(2)] string NodePath,
@@ -56,7 +56,7 @@ public sealed record GatheringCharter(
     public bool InvitesByList() => Type.SpansUnits() || Activity is not null;
 
     /// <summary>Without the choices that its kind doesn't leave to the caller.</summary>
-    public GatheringCharter ByKind() =>
+    public GatheringInfo ByKind() =>
         this with
         {
             Subtree = Type.HasScope() ? Subtree : !Type.IsCommittee(),
@@ -141,7 +141,7 @@ public enum GatheringState
 /// The last moment at which an activation is known to have lived; open intervals of a dead one end here.
 /// </param>
 public sealed record GatheringRow(
-    GatheringCharter Charter,
+    GatheringInfo Info,
     GatheringTerms Terms,
     string Epoch,
     long Head,

@@ -18,8 +18,8 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
     public Task<Refusal?> Draft(string place, string text)
     {
         var refusal =
-            !IsShortEnough(place) || RoomId.KindOf(place) is RoomKind.None ? Rulebook.Invalid
-            : PlainText.CodePoints(text) > OwnLimits.DraftCodePoints ? Rulebook.PostTooLong
+            !IsShortEnough(place) || RoomId.KindOf(place) is RoomKind.None ? CommonRefusals.Invalid
+            : PlainText.CodePoints(text) > OwnLimits.DraftCodePoints ? CommonRefusals.PostTooLong
             : null;
         if (
             refusal is not null
@@ -44,7 +44,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             || !(RoomId.IsMeeting(place) || RoomId.IsChat(place) || place is ['v' or 'l', '-', ..])
         )
         {
-            return Task.FromResult<Refusal?>(Rulebook.Invalid);
+            return Task.FromResult<Refusal?>(CommonRefusals.Invalid);
         }
 
         var others = held.State.Muted.Where(id => id != place);
@@ -66,7 +66,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
     {
         if (!RoomId.IsChat(chat))
         {
-            return Task.FromResult<Refusal?>(Rulebook.Invalid);
+            return Task.FromResult<Refusal?>(CommonRefusals.Invalid);
         }
 
         if (!held.State.Read.Any(mark => mark.Place == chat && mark.Seq >= seq))
@@ -103,7 +103,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         {
             // What the database holds now is read by the next call.
             DeactivateOnIdle();
-            return Platform.Storage.DiskSpace.IsExhausted(fault) ? Rulebook.DiskFull : Rulebook.Unavailable;
+            return Platform.Storage.DiskSpace.IsExhausted(fault) ? CommonRefusals.DiskFull : CommonRefusals.Unavailable;
         }
 
         GrainFactory.Notify(this.GetPrimaryKeyString(), new Notice(NoticeKinds.Own, key));

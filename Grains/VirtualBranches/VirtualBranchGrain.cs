@@ -82,12 +82,12 @@ internal sealed class VirtualBranchGrain(
     {
         if (vote.RequestId is not { } request || !RequestId.IsValid(request))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (await _state.Current() is not { IsRunning: true } row)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var rules = Rules(row, await queries.Place(Id, actor.Member), [], clock.Now());
@@ -109,12 +109,12 @@ internal sealed class VirtualBranchGrain(
         var row = await _state.Current();
         if (command is FoundVirtual found)
         {
-            return row is null ? await service.Found(Id, actor, found, now) : Rulebook.Conflict;
+            return row is null ? await service.Found(Id, actor, found, now) : CommonRefusals.Conflict;
         }
 
         if (row is not { IsRunning: true })
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         // Some commands turn on how another member stands here.

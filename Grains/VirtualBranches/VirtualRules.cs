@@ -31,7 +31,7 @@ internal sealed partial class VirtualRules(
             StandForPost stand => Stand(actor, stand.Pledge),
             MoveCounty move => Move(actor, move),
             SuperviseVirtual supervise => Supervise(actor, supervise),
-            _ => Rulebook.Invalid,
+            _ => CommonRefusals.Invalid,
         };
 
     private Changes Join(Actor actor, JoinVirtual join)
@@ -183,7 +183,7 @@ internal sealed partial class VirtualRules(
             (VirtualState.Suspended, _) => Done(actor, "suspended", VirtualActions.Suspended).Save(row, after),
             (VirtualState.Dissolved, _) => Done(actor, "dissolved", VirtualActions.Dissolved)
                 .End(row, after with { Members = 0 }, now),
-            _ => Rulebook.Invalid,
+            _ => CommonRefusals.Invalid,
         };
     }
 

@@ -77,7 +77,7 @@ public sealed class VirtualService(
                 .Audit(VirtualActions.Publish, current.Document, $"version {request.Version}"),
             actor.Member
         );
-        return refusal == Rulebook.Overtaken ? VirtualRefusals.Text : refusal;
+        return refusal == CommonRefusals.Overtaken ? VirtualRefusals.Text : refusal;
     }
 
     /// <summary>

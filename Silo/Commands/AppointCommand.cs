@@ -80,7 +80,7 @@ internal static class AppointCommand
             if (await secretaries.Appoint(member, node, now) is { } refusal)
             {
                 throw new CommandException(
-                    refusal == Rulebook.Overtaken ? ExitCode.DatabaseAway : ExitCode.BadOption,
+                    refusal == CommonRefusals.Overtaken ? ExitCode.DatabaseAway : ExitCode.BadOption,
                     $"{member.Name}: {refusal.En}"
                 );
             }

@@ -32,7 +32,7 @@ public sealed class FingerprintTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Null(first.Header("X-Hub-Repeat"));
         Assert.Equal((first.Text, "same"), (respelled.Text, respelled.Header("X-Hub-Repeat")));
         Assert.Equal("changed", changed.Header("X-Hub-Repeat"));
-        var refusal = Rulebook.ContentChanged;
+        var refusal = CommonRefusals.ContentChanged;
         Assert.Equal(
             $$"""{"rule":"request.changed","zh":"{{refusal.Zh}}","en":"{{refusal.En}}","first":{{first.Text}}}""",
             changed.Text

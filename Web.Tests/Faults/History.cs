@@ -15,7 +15,7 @@ internal sealed class History
     private int _moment;
 
     /// <summary>Answers that leave open whether the message is there.</summary>
-    private static readonly string[] Open = [Rulebook.Uncertain.Rule];
+    private static readonly string[] Open = [CommonRefusals.Uncertain.Rule];
 
     internal sealed record Try(string Member, string ClientId, string Text, int Asked)
     {

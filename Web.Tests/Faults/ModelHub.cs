@@ -58,7 +58,7 @@ internal sealed class ModelHub : IAsyncDisposable
     public async Task<string> OpenAsync(string id)
     {
         var now = Clock.GetUtcNow();
-        var charter = new GatheringCharter(
+        var info = new GatheringInfo(
             id,
             "b-1",
             "/b-1/",
@@ -73,7 +73,7 @@ internal sealed class ModelHub : IAsyncDisposable
             now
         );
         Assert.Null(
-            (await Grains.GetGrain<IGatheringGrain>(id).Summon(Secretary, charter, TimeSpan.FromMinutes(60))).Refusal
+            (await Grains.GetGrain<IGatheringGrain>(id).Summon(Secretary, info, TimeSpan.FromMinutes(60))).Refusal
         );
         return id;
     }

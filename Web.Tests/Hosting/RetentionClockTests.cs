@@ -108,7 +108,7 @@ public sealed class RetentionClockTests
         );
         await database.Execute(
             GatheringStore.Insert(
-                new GatheringCharter(
+                new GatheringInfo(
                     "g-1",
                     Provision.Node,
                     "/",

@@ -81,7 +81,7 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
     public Func<RoomCommand[], Task<RoomAnswer[]>>? OnSubmit { get; set; }
     public IRelayObserver? Relay { get; private set; }
 
-    public static GatheringCharter Charter(DateTimeOffset at) =>
+    public static GatheringInfo BuildInfo(DateTimeOffset at) =>
         new(Id, "b-1", "/b-1/", "第一支部", true, GatheringType.Flash, "主题", false, "m-1", "王一", at, at);
 
     public static GatheringTerms Terms(DateTimeOffset at) => new(GatheringState.Open, at, at.AddMinutes(30), null, 0);
@@ -106,7 +106,7 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public RoomState State(long head) => RoomState.Before(Terms(_openedAt)).Apply([.. Log.Take((int)head)]);
 
-    public RoomSnapshot Snapshot() => new(Charter(_openedAt), Epoch, State(Log.Count), Counts, Incarnation);
+    public RoomSnapshot Snapshot() => new(BuildInfo(_openedAt), Epoch, State(Log.Count), Counts, Incarnation);
 
     /// <summary>A frame with the entries of a range, as published when the last of them was the head.</summary>
     public RoomFrame Frame(long after, long last) =>
@@ -156,7 +156,7 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task Moved(string path) => Task.CompletedTask;
 
-    public Task<SummonAnswer> Summon(Actor actor, GatheringCharter charter, TimeSpan length, Proceedings? plan = null) =>
+    public Task<SummonAnswer> Summon(Actor actor, GatheringInfo info, TimeSpan length, Proceedings? plan = null) =>
         throw new NotSupportedException();
 
     public Task<RosterPage> Roster(int after, int count, Presence? only) => throw new NotSupportedException();
@@ -185,7 +185,7 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
     public Task Tick() => throw new NotSupportedException();
 
     public Task<bool> Create(
-        GatheringCharter charter,
+        GatheringInfo info,
         GatheringTerms terms,
         string epoch,
         CancellationToken cancellation
@@ -194,7 +194,7 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
     public Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
-    public Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<RosterLine>> Freeze(GatheringInfo info, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
     public Task<IReadOnlyList<RosterLine>> Newcomers(
@@ -217,7 +217,7 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task<PollRows> Polls(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
 
-    public Task<RulesRows> PostingRules(GatheringCharter charter, CancellationToken cancellation) =>
+    public Task<RulesRows> PostingRules(GatheringInfo info, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
     public Task<FlagRows> Flags(string gathering, CancellationToken cancellation) => throw new NotSupportedException();

@@ -22,7 +22,7 @@ public sealed class GoldenTests
 {
     private static readonly DateTimeOffset At = DateTimeOffset.FromUnixTimeMilliseconds(1_767_225_600_000);
     private static readonly Counts Counts = new(10, 3, 1, 3, 9, 2);
-    private static readonly GatheringCharter Charter = FakeGathering.Charter(At);
+    private static readonly GatheringInfo Info = FakeGathering.BuildInfo(At);
     private static readonly GatheringTerms Terms = FakeGathering.Terms(At);
     private static readonly Entry Message = new(
         2,
@@ -291,7 +291,7 @@ public sealed class GoldenTests
                     Epoch = "e1",
                     Head = 4,
                     Snapshot = SharedSnapshot.Of(
-                        Charter,
+                        Info,
                         Terms,
                         RoomState.Before(Terms) with
                         {
@@ -313,13 +313,13 @@ public sealed class GoldenTests
                     ),
                 }
             ),
-        ["resync"] = static () => FakeOutlet.Text(Events.Resync(Charter.Id, "e1", Snapshot(), "m-2", officer: false)),
+        ["resync"] = static () => FakeOutlet.Text(Events.Resync(Info.Id, "e1", Snapshot(), "m-2", officer: false)),
         ["resync-officer"] = static () =>
-            FakeOutlet.Text(Events.Resync(Charter.Id, "e1", Snapshot(), "m-1", officer: true)),
+            FakeOutlet.Text(Events.Resync(Info.Id, "e1", Snapshot(), "m-1", officer: true)),
         ["roster"] = static () =>
             FakeOutlet.Text(
                 Events.Roster(
-                    Charter.Id,
+                    Info.Id,
                     [
                         new(
                             new(
@@ -345,12 +345,12 @@ public sealed class GoldenTests
         ["branch"] = static () => FakeOutlet.Text(Events.Branch(new BranchLive("b-1", 7, At))),
         ["news"] = static () =>
             FakeOutlet.Text(
-                Events.News(new GatheringNews("opened", new(Charter, Terms, Counts), null), new Mine(true, null, false))
+                Events.News(new GatheringNews("opened", new(Info, Terms, Counts), null), new Mine(true, null, false))
             ),
         ["news-trial"] = static () =>
             FakeOutlet.Text(
                 Events.News(
-                    new GatheringNews("opened", new(Charter with { Trial = true }, Terms, Counts), null),
+                    new GatheringNews("opened", new(Info with { Trial = true }, Terms, Counts), null),
                     new Mine(true, null, false)
                 )
             ),
@@ -487,7 +487,7 @@ public sealed class GoldenTests
                     Someone.Actor(),
                     At,
                     [Push],
-                    [new LiveBrief(new(Charter, Terms, Counts), new Mine(true, Presence.Present, true))]
+                    [new LiveBrief(new(Info, Terms, Counts), new Mine(true, Presence.Present, true))]
                 )
             ),
         ["answer-replay"] = static () =>
@@ -500,7 +500,7 @@ public sealed class GoldenTests
                 }
             ),
         ["answer-watch-branch"] = static () => Answer(new BranchWatched(new BranchLive("b-1", 7, At))),
-        ["answer-fault"] = static () => Answer(new Done(Rulebook.Busy with { FaultId = "5f3a09c1" })),
+        ["answer-fault"] = static () => Answer(new Done(CommonRefusals.Busy with { FaultId = "5f3a09c1" })),
         ["answer-done"] = static () => Answer(new Done()),
         ["hall"] = static () =>
             JsonSerializer.Serialize(
@@ -536,7 +536,7 @@ public sealed class GoldenTests
 
     private static PointsPush Push =>
         new(
-            new LedgerEntry("m-2", 5, "gathering.attend", 1, Charter.Id + "/2", 3, new DateOnly(2026, 1, 1), At, false),
+            new LedgerEntry("m-2", 5, "gathering.attend", 1, Info.Id + "/2", 3, new DateOnly(2026, 1, 1), At, false),
             "参加闪聚",
             "Attended a gathering",
             6,
@@ -730,13 +730,13 @@ public sealed class GoldenTests
         }
 
         return FakeOutlet.Text(
-            new FrameWriter(Charter.Id).Encode(ring, "e1", 1, ring.Head, counts ? Counts : null, At, reader).Message
+            new FrameWriter(Info.Id).Encode(ring, "e1", 1, ring.Head, counts ? Counts : null, At, reader).Message
         );
     }
 
     private static SharedSnapshot Snapshot() =>
         SharedSnapshot.Of(
-            Charter,
+            Info,
             Terms,
             new RoomState(
                 2,
@@ -783,7 +783,7 @@ public sealed class GoldenTests
         );
 
     private static RelaySeat Seat() =>
-        new(Someone.Connection(new FakeOutlet("2"), new FakeClock()), Charter.Id, officer: false);
+        new(Someone.Connection(new FakeOutlet("2"), new FakeClock()), Info.Id, officer: false);
 
     private static string Answer(IHubAnswer answer)
     {

@@ -74,7 +74,7 @@ public sealed class ModelTests
             fresh.Replace(
                 ModelClient.Parse(
                     SharedSnapshot.Of(
-                        FakeGathering.Charter(_clock.GetUtcNow()),
+                        FakeGathering.BuildInfo(_clock.GetUtcNow()),
                         Terms(gathering),
                         gathering.State(gathering.Log.Count),
                         gathering.Counts

@@ -314,7 +314,7 @@ public sealed record Scene(
         var spare = await hub.ActorAsync(Tenant.Spare);
         var id = TestGatherings.NewId();
         var now = hub.Clock.GetUtcNow();
-        var charter = new GatheringCharter(
+        var info = new GatheringInfo(
             id,
             Tenant.Branch,
             "/b-root/b-one/",
@@ -330,7 +330,7 @@ public sealed record Scene(
         );
         Assert.Null(
             (
-                await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Summon(officer, charter, TimeSpan.FromMinutes(30))
+                await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Summon(officer, info, TimeSpan.FromMinutes(30))
             ).Refusal
         );
         var above = await hub.ActorAsync(Tenant.OfficerAbove);
@@ -338,7 +338,7 @@ public sealed record Scene(
         // Rules that somebody published before hold here too.
         if (
             (
-                await hub.Services.GetRequiredService<IGatheringStore>().PostingRules(charter, CancellationToken.None)
+                await hub.Services.GetRequiredService<IGatheringStore>().PostingRules(info, CancellationToken.None)
             ).Current is
             { } rules
         )

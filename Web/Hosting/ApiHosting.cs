@@ -62,7 +62,7 @@ public static class ApiHosting
         call.HttpContext.Request is { RouteValues: var values } request
         && values.GetValueOrDefault("id") is string id
         && !Shape.Id(id)
-            ? new(Answers.Refused(HttpMethods.IsPost(request.Method) ? Rulebook.Invalid : Rulebook.NotFound))
+            ? new(Answers.Refused(HttpMethods.IsPost(request.Method) ? CommonRefusals.Invalid : CommonRefusals.NotFound))
             : next(call);
 
     /// <summary>
@@ -70,6 +70,6 @@ public static class ApiHosting
     /// </summary>
     private static Task Unknown(HttpContext context) =>
         context.Request is { ContentType: not null } request && !request.HasJsonContentType()
-            ? Answers.Write(context, Rulebook.Invalid, StatusCodes.Status415UnsupportedMediaType)
-            : Answers.Write(context, Rulebook.NotFound);
+            ? Answers.Write(context, CommonRefusals.Invalid, StatusCodes.Status415UnsupportedMediaType)
+            : Answers.Write(context, CommonRefusals.NotFound);
 }

@@ -62,12 +62,12 @@ public sealed partial class ActivityHub(
         var me = Me();
         if (!Shape.Id(gathering) || epoch?.Length > Shape.MaxId)
         {
-            return new Joined { Refusal = Rulebook.Invalid };
+            return new Joined { Refusal = CommonRefusals.Invalid };
         }
 
         if (me.Seats.Count >= LiveConnection.MaxRooms && me.Seats.Find(gathering) is null)
         {
-            return new Joined { Refusal = Rulebook.TooMany };
+            return new Joined { Refusal = CommonRefusals.TooMany };
         }
 
         var actor = await actors.Of(me);
@@ -76,7 +76,7 @@ public sealed partial class ActivityHub(
             .Submit(new Enter(actor, me.Id, watching) { IsProgram = me.IsProgram, Session = me.Session });
         if (entered.Refusal is not null || entered.Entrance is not { } you)
         {
-            return new Joined { Refusal = entered.Refusal ?? Rulebook.Busy };
+            return new Joined { Refusal = entered.Refusal ?? CommonRefusals.Busy };
         }
 
         for (var attempt = 0; attempt < 2 && !me.Gone; attempt++)
@@ -86,7 +86,7 @@ public sealed partial class ActivityHub(
                 return new Joined { Refusal = GatheringRefusals.NotOpen };
             }
 
-            var withheld = await unnamed.For(relay.Room.Charter!, relay.Room.Proceedings, actor);
+            var withheld = await unnamed.For(relay.Room.Info!, relay.Room.Proceedings, actor);
             if (await relay.Join(me, you, epoch, lastSeq, watching, withheld) is { } joined)
             {
                 // Rights may have changed while there was no seat to review.
@@ -102,7 +102,7 @@ public sealed partial class ActivityHub(
             }
         }
 
-        return new Joined { Refusal = Rulebook.Busy };
+        return new Joined { Refusal = CommonRefusals.Busy };
     }
 
     private async Task<IHubAnswer> Exit(string? gathering)
@@ -135,7 +135,7 @@ public sealed partial class ActivityHub(
         )
         {
             return new Ack(
-                Shape.ClientId(message?.ClientId) ? Rulebook.Invalid : PostRefusals.ClientId,
+                Shape.ClientId(message?.ClientId) ? CommonRefusals.Invalid : PostRefusals.ClientId,
                 ClientId: message?.ClientId
             );
         }
@@ -237,7 +237,7 @@ public sealed partial class ActivityHub(
         new Done(
             Shape.Id(gathering) && Moments.Is(until)
                 ? await inbox.Read(Me().Member, gathering, DateTimeOffset.FromUnixTimeMilliseconds(until))
-                : Rulebook.Invalid
+                : CommonRefusals.Invalid
         );
 
     /// <summary>
@@ -248,7 +248,7 @@ public sealed partial class ActivityHub(
     {
         if (!Shape.Id(item))
         {
-            return new Done(Rulebook.Invalid);
+            return new Done(CommonRefusals.Invalid);
         }
 
         await reading.Beat(Me(), item, heard);
@@ -261,7 +261,7 @@ public sealed partial class ActivityHub(
         var me = Me();
         if (!Shape.Id(item))
         {
-            return new Done(Rulebook.Invalid);
+            return new Done(CommonRefusals.Invalid);
         }
 
         if (on)
@@ -390,7 +390,7 @@ public sealed partial class ActivityHub(
         var me = Me();
         if (!Shape.Id(node))
         {
-            return new BranchWatched(null) { Refusal = Rulebook.Invalid };
+            return new BranchWatched(null) { Refusal = CommonRefusals.Invalid };
         }
 
         if (!on)
@@ -406,7 +406,7 @@ public sealed partial class ActivityHub(
             live = await branches.Watch(me, me.Actor = fresh, node);
         }
 
-        return live is not null ? new BranchWatched(live) : new BranchWatched(null) { Refusal = Rulebook.NotFound };
+        return live is not null ? new BranchWatched(live) : new BranchWatched(null) { Refusal = CommonRefusals.NotFound };
     }
 
     public async Task<IHubAnswer> Replay(string? gathering, long after, int count)
@@ -421,7 +421,7 @@ public sealed partial class ActivityHub(
         }
 
         return await relay.Replay(seat, after, Math.Clamp(count, 1, MaxReplay))
-            ?? new Replayed { Refusal = Rulebook.NotFound };
+            ?? new Replayed { Refusal = CommonRefusals.NotFound };
     }
 
     /// <summary>A command that its sender named, so that sent again it is done once.</summary>
@@ -445,7 +445,7 @@ public sealed partial class ActivityHub(
         var me = Me();
         if (!Shape.Id(gathering))
         {
-            return new Ack(Rulebook.Invalid, ClientId: clientId);
+            return new Ack(CommonRefusals.Invalid, ClientId: clientId);
         }
 
         // Below a study item and in a topic, whoever may read it is in.

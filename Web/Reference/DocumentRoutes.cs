@@ -37,7 +37,7 @@ public sealed class DocumentRoutes : IRoutes
                         || (await context.AuthenticateAsync(Caller.OperatorScheme)).Succeeded
                     )
                         ? await next(call)
-                        : Answers.Refused(Rulebook.NotSignedIn)
+                        : Answers.Refused(CommonRefusals.NotSignedIn)
             );
         // Working it out takes many seconds, so the hub carries the client's copy, which a test holds to the routes.
         docs.MapLazyGet("/openapi.json", static () =>

@@ -22,7 +22,7 @@ internal static class DemoSummons
     )
     {
         var node = await services.GetRequiredService<IOrganisationStore>().Node(committee ?? actor.Node, default);
-        var charter = services.GetRequiredService<Summoning>().Charter(actor, node!, type) with
+        var info = services.GetRequiredService<Summoning>().BuildInfo(actor, node!, type) with
         {
             Id = NewId("g"),
             Topic = topic,
@@ -31,13 +31,13 @@ internal static class DemoSummons
         };
         if (guests.Count > 0)
         {
-            await WelcomeAsync(services.GetRequiredService<IJournal>(), charter.Id, actor.Node, guests);
+            await WelcomeAsync(services.GetRequiredService<IJournal>(), info.Id, actor.Node, guests);
         }
 
-        var hall = services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(charter.Id);
-        return (await hall.Summon(actor, charter, length, plan)).Refusal is { } refusal
+        var hall = services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(info.Id);
+        return (await hall.Summon(actor, info, length, plan)).Refusal is { } refusal
             ? throw new InvalidOperationException($"The demo's summons was refused: {refusal.Rule}.")
-            : charter.Id;
+            : info.Id;
     }
 
     /// <summary>

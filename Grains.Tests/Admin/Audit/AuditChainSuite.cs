@@ -36,7 +36,7 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         var gathering = await scene.GatheringAsync(await scene.NodeAsync());
         await using var journal = Journal(fixture.Database);
         var audit = new[] { Fact(1), Fact(2) };
-        var write = new AuditWrite(Scene.Noon, "m-1", "room.close", gathering.Charter.Id, "引号\"，换行\n，表情🙂");
+        var write = new AuditWrite(Scene.Noon, "m-1", "room.close", gathering.Info.Id, "引号\"，换行\n，表情🙂");
         Assert.Equal(Commit.Done, await journal.AppendAsync(new AuditWrites(audit)));
         Assert.Equal(Commit.Done, await journal.AppendAsync(new RelationWrites { Audit = audit }));
         Assert.Equal(
@@ -49,8 +49,8 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal(await scene.ScalarAsync<long>("select count(*) from audit"), verdict.Count);
         Assert.Equal(verdict.Head, await scene.ScalarAsync<string>("select hash from audit order by id desc limit 1"));
         Assert.Equal(
-            gathering.Charter.Node,
-            await scene.ScalarAsync<string>("select place from audit where subject = @Id", new { gathering.Charter.Id })
+            gathering.Info.Node,
+            await scene.ScalarAsync<string>("select place from audit where subject = @Id", new { gathering.Info.Id })
         );
         Assert.Equal(verdict.Count, (await VerifyAsync(AuditHash.Zero)).Count);
     }
@@ -88,7 +88,7 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
             await scene.GatheringAsync(await scene.NodeAsync()),
             await scene.GatheringAsync(await scene.NodeAsync())
         );
-        string[] subjects = [one.Charter.Id, "nowhere", other.Charter.Node, other.Charter.Id, one.Charter.Id];
+        string[] subjects = [one.Info.Id, "nowhere", other.Info.Node, other.Info.Id, one.Info.Id];
         await using var journal = Journal(fixture.Database);
         await journal.AppendAsync(new AuditWrites([.. subjects.Select(subject => Fact(1) with { Subject = subject })]));
 
@@ -99,7 +99,7 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
         );
         Assert.Equal(subjects, rows.Select(static row => row.Subject));
         Assert.Equal(
-            [one.Charter.Node, "", other.Charter.Node, other.Charter.Node, one.Charter.Node],
+            [one.Info.Node, "", other.Info.Node, other.Info.Node, one.Info.Node],
             rows.Select(static row => row.Place)
         );
         Assert.Equal(subjects.Length, rows.DistinctBy(static row => row.Salt).Count());

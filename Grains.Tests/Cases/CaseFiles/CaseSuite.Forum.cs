@@ -17,10 +17,10 @@ public abstract partial class CaseSuite
         MoveTo(9, 30, 10);
         var narrow = IdOf(await Topics.Open(_member, new OpenTopic(NewId, _branch.Id, "值班表", "谁来排")));
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             (await Topics.Open(outsider, new OpenTopic(NewId, _branch.Id, "值班表", "谁来排"))).Refusal
         );
-        Assert.Equal(Rulebook.NotFound, await JudgeAsync(narrow, new Post(outsider, NewId, "我来", null, null)));
+        Assert.Equal(CommonRefusals.NotFound, await JudgeAsync(narrow, new Post(outsider, NewId, "我来", null, null)));
         Assert.Equal([wide], (await Topics.List(outsider, null)).Items.Select(static it => it.Id));
         Assert.Equal([narrow, wide], (await Topics.List(_member, null)).Items.Select(static it => it.Id));
 

@@ -80,7 +80,7 @@ public abstract partial class CaseSuite
 
         var former = await AnewAsync(_secretary);
         Assert.Empty(await _desk.Of(former, threads: false));
-        Assert.Equal(Rulebook.NotFound, await JointAsync(former, id, JointStep.Propose));
+        Assert.Equal(CommonRefusals.NotFound, await JointAsync(former, id, JointStep.Propose));
         await TakeAsync(_above, id, CaseStep.Withdraw);
     }
 

@@ -63,7 +63,7 @@ public abstract partial class CaseSuite
         Assert.Equal(CaseRefusals.FilerOnly, await Broker.Name(CaseCaller.Of(_above), id, new NameFiler(NewId, true)));
         Assert.Null(await Broker.Name(CaseCaller.Of(_member), id, new NameFiler(NewId, true)));
         Assert.Equal("王小明", (await Get<AgencyParts>().Of(bodies[0])).Parts[0].Filer);
-        Assert.Equal(Rulebook.NotFound, await SayAsync(await ListAsync("税务"), id, PartAnswer.Yes));
+        Assert.Equal(CommonRefusals.NotFound, await SayAsync(await ListAsync("税务"), id, PartAnswer.Yes));
     }
 
     [Fact]
@@ -269,7 +269,7 @@ public abstract partial class CaseSuite
     {
         var service = await OfferAsync(await ListAsync("讲师团", AgencyKind.Unit), "党课");
         Assert.Empty((await Get<AgencyDirectory>().For(_member)).Agencies);
-        Assert.Equal(Rulebook.NotFound, (await Get<ServiceRequests>().File(_top, Asking(service))).Refusal);
+        Assert.Equal(CommonRefusals.NotFound, (await Get<ServiceRequests>().File(_top, Asking(service))).Refusal);
         Assert.Equal(
             ServiceRefusals.Unit,
             (await Get<ServiceRequests>().File(_secretary, Asking(service) with { Unit = _root.Id })).Refusal
@@ -311,7 +311,7 @@ public abstract partial class CaseSuite
         Assert.Equal([new Pool(service, "居住证", "公安", _committee.Id, 5)], await pools.Of(_above));
         Assert.Equal("公安", Assert.Single(await ((IWorklistSource)pools).GetWorkItems(_above, Now, default)).Title);
         Assert.Equal(5, await AskedByAsync());
-        Assert.Equal(Rulebook.NotFound, await pools.Settle(_secretary, service, NewId));
+        Assert.Equal(CommonRefusals.NotFound, await pools.Settle(_secretary, service, NewId));
         Assert.Null(await pools.Settle(_above, service, NewId));
         Assert.Empty(await pools.Of(_above));
         MoveTo(10, 31, 0, 0);

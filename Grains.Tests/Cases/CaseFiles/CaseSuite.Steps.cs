@@ -101,7 +101,7 @@ public abstract partial class CaseSuite
 
         await EndOfficeAsync(_deputy, _deputy);
 
-        Assert.Equal(Rulebook.NotFound, await TryAsync(_deputy, id, CaseStep.Answer));
+        Assert.Equal(CommonRefusals.NotFound, await TryAsync(_deputy, id, CaseStep.Answer));
         Assert.Equal((false, null), (await SeesAsync(_deputy, id), (await ViewAsync(id)).Summary.Officer));
         await AnswerAsync(_secretary, id);
     }

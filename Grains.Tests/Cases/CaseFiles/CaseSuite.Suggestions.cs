@@ -167,7 +167,7 @@ public abstract partial class CaseSuite
         await SuggestAsync(second, "雨披该换新的了");
         Assert.Equal([earlier, later], await SimilarAsync(follower));
         Assert.Empty(await SimilarAsync(outsider));
-        Assert.Equal(Rulebook.NotFound, await Suggestions.Follow(outsider, later, new FollowSuggestion(NewId, true)));
+        Assert.Equal(CommonRefusals.NotFound, await Suggestions.Follow(outsider, later, new FollowSuggestion(NewId, true)));
         Assert.Null(await Suggestions.Follow(follower, later, new FollowSuggestion(NewId, true)));
         Assert.Null(await Suggestions.Follow(_deputy, later, new FollowSuggestion(NewId, true)));
 

@@ -235,7 +235,7 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         Assert.Equal(Said, (await OpenAsync(_organsReader, id)).Texts[0].Text);
         using var reading = await UnlockAsync(_organsReader);
         Assert.Contains((await Desk.Look(reading, id, "贾正经")).Item2!, static it => it.Branch == "人事");
-        Assert.Equal(Rulebook.NotFound, (await Desk.Look(reading, id, "纪一")).Item1);
+        Assert.Equal(CommonRefusals.NotFound, (await Desk.Look(reading, id, "纪一")).Item1);
 
         var above = await ListAsync(_groupReader);
         Assert.Empty(above.Own);
@@ -244,7 +244,7 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
             above.Below[0].Register!.Select(static it => (it.Act, it.Reader, it.About))
         );
         using var overseeing = await UnlockAsync(_groupReader);
-        Assert.Equal(Rulebook.NotFound, (await Desk.Open(overseeing, id)).Item1);
+        Assert.Equal(CommonRefusals.NotFound, (await Desk.Open(overseeing, id)).Item1);
         Assert.Empty(await WaitsAsync(_groupReader));
     }
 
@@ -294,7 +294,7 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         var id = await FileAsync();
         await PostAsync(_accused, _organs, Role.Deputy);
         using var reading = await UnlockAsync(_organsReader);
-        Assert.Equal(Rulebook.NotFound, (await Desk.Open(reading, id)).Item1);
+        Assert.Equal(CommonRefusals.NotFound, (await Desk.Open(reading, id)).Item1);
         await SeesNothingAsync(_organsReader);
         Assert.Equal(DeskAct.MoveUp, (await OpenAsync(_groupReader, id)).Register[0].Act);
     }

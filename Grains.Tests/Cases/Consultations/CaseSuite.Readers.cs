@@ -17,7 +17,7 @@ public abstract partial class CaseSuite
         var newcomer = (await PeopleAsync(("郑委员", _branch, Role.CommitteeMember)))[0];
         var device = await Core.Node.UpAsync(hub.Grains, newcomer.Member);
         Assert.False(await ReadsQuestionAsync(newcomer, id));
-        Assert.Equal(Rulebook.NotFound, await SubmitAsync(id, new TakeInHand(newcomer)));
+        Assert.Equal(CommonRefusals.NotFound, await SubmitAsync(id, new TakeInHand(newcomer)));
         Assert.Equal(ConsultationRefusals.Officer, await SubmitAsync(id, new HandOver(_secretary, newcomer.Member)));
         Assert.Null(await SubmitAsync(id, new Say(_member, NewId, "还有一事", null)));
         await device.HeardNothingAsync();
@@ -192,7 +192,7 @@ public abstract partial class CaseSuite
         var check = (await Get<DuesOverviews>().Read(actor, _branch.Id, null))!.Worklist.Requests.Single(it =>
             it.Member == account.Member
         );
-        Assert.Equal(Rulebook.NotFound, await Get<DuesRequests>().Decide(_above, check.Id, new(NewId, true)));
+        Assert.Equal(CommonRefusals.NotFound, await Get<DuesRequests>().Decide(_above, check.Id, new(NewId, true)));
         Assert.Null(await Get<DuesRequests>().Decide(actor, check.Id, new(NewId, true)));
     }
 }

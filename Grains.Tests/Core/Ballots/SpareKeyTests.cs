@@ -64,8 +64,8 @@ public sealed class SpareKeyTests(PostgresFixture fixture) : IClassFixture<Postg
     }
 
     private static async Task<int?> StoredAsync(HubDatabase process, GatheringRow row) =>
-        (await new Scene(process).Gatherings.Polls(row.Charter.Id, Scene.None)).Counts.Single().Counts?.Single();
+        (await new Scene(process).Gatherings.Polls(row.Info.Id, Scene.None)).Counts.Single().Counts?.Single();
 
     private Task<long> KeysAsync(GatheringRow row) =>
-        fixture.Database.First<long>($"select count(*) from poll_key where gathering = {row.Charter.Id}");
+        fixture.Database.First<long>($"select count(*) from poll_key where gathering = {row.Info.Id}");
 }

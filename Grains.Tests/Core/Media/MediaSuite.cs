@@ -94,8 +94,8 @@ public abstract class MediaSuite(DatabaseFixture fixture)
     {
         var scene = new Scene(fixture.Database);
         var (row, clock) = (await scene.GatheringAsync(), new FakeClock(TimeProvider.System.GetUtcNow()));
-        var sent = await SaveAsync([1], gathering: row.Charter.Id);
-        var left = await SaveAsync(RandomNumberGenerator.GetBytes(9), gathering: row.Charter.Id);
+        var sent = await SaveAsync([1], gathering: row.Info.Id);
+        var left = await SaveAsync(RandomNumberGenerator.GetBytes(9), gathering: row.Info.Id);
         await using var journal = new JournalWriter(fixture.Database, NullLogger<JournalWriter>.Instance);
         var message = Scene.Message(1) with { Picture = new PictureRef(sent.Id, 4, 4) };
         Assert.Equal(Commit.Done, await journal.AppendAsync(Scene.Facts(row, 0, message)));

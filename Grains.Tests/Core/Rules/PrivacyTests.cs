@@ -48,7 +48,7 @@ public sealed class PrivacyTests
             : viewer == "who summoned" ? "officer above"
             : viewer
         );
-        var charter = new GatheringCharter(
+        var info = new GatheringInfo(
             "g-1",
             "b-2",
             "/b-1/b-2/",
@@ -62,9 +62,9 @@ public sealed class PrivacyTests
             DateTimeOffset.UnixEpoch,
             DateTimeOffset.UnixEpoch
         );
-        Assert.Equal(keeps, RosterScope.KeepsAttendance(charter, actor));
+        Assert.Equal(keeps, RosterScope.KeepsAttendance(info, actor));
         var settings = new PrivacySettings(Audience.Nobody, [actor.Name]);
-        Assert.Equal(sees, RosterScope.KeepsAttendance(charter, actor) || Privacy.Shows(actor, Person, settings));
+        Assert.Equal(sees, RosterScope.KeepsAttendance(info, actor) || Privacy.Shows(actor, Person, settings));
     }
 
     private static Actor Viewer(string who) =>

@@ -685,7 +685,7 @@ public sealed class RightsMatrixTests
         ("Appoint secretary", static a => Rights.AuthorizeAppoint(a, Role.Secretary, NodeKind.Branch, Node)),
         ("Appoint finance", static a => Rights.AuthorizeAppoint(a, Role.Finance, NodeKind.Committee, Node)),
         ("Operate", static a => Rights.AuthorizeOperator(a)),
-        ("Instruct", static a => Rights.Instructs(a, Node) ? null : Rulebook.NotFound),
+        ("Instruct", static a => Rights.Instructs(a, Node) ? null : CommonRefusals.NotFound),
     ];
 
     private static Actor Holder(Role? role, string path) =>

@@ -105,7 +105,7 @@ public abstract class JournalRateSuite(DatabaseFixture fixture, ITestOutputHelpe
                 {
                     Audit =
                     [
-                        .. Enumerable.Repeat(new AuditWrite(Scene.Noon, "m-1", "test.did", row.Charter.Id, ""), audit),
+                        .. Enumerable.Repeat(new AuditWrite(Scene.Noon, "m-1", "test.did", row.Info.Id, ""), audit),
                     ],
                 }
             );

@@ -31,7 +31,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task What_is_committed_reads_back_as_it_was_written()
     {
         var row = await _scene.GatheringAsync();
-        var id = row.Charter.Id;
+        var id = row.Info.Id;
         Entry[] entries =
         [
             Scene.Message(1) with
@@ -94,7 +94,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task A_batch_of_an_older_fence_writes_nothing()
     {
         var stale = await _scene.GatheringAsync();
-        var owner = (await _scene.Gatherings.Take(stale.Charter.Id, Scene.None))!;
+        var owner = (await _scene.Gatherings.Take(stale.Info.Id, Scene.None))!;
 
         var late = await _journal.AppendAsync(
             Scene.Facts(stale, 0, Scene.Message(1)) with
@@ -107,9 +107,9 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal((Commit.Fenced, Commit.Done), (late, good));
         Assert.Equal(
             "mine",
-            Assert.Single(await _scene.Gatherings.Entries(stale.Charter.Id, 0, 10, Scene.None)).ClientId
+            Assert.Single(await _scene.Gatherings.Entries(stale.Info.Id, 0, 10, Scene.None)).ClientId
         );
-        Assert.Empty(await _scene.Gatherings.Marks(stale.Charter.Id, Scene.None));
+        Assert.Empty(await _scene.Gatherings.Marks(stale.Info.Id, Scene.None));
     }
 
     [Theory]
@@ -124,7 +124,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
             Commit.Fenced,
             await _journal.AppendAsync(Scene.Facts(row, head, Scene.Message(head + 1, "other")))
         );
-        Assert.Equal(1, (await _scene.Gatherings.Take(row.Charter.Id, Scene.None))!.Head);
+        Assert.Equal(1, (await _scene.Gatherings.Take(row.Info.Id, Scene.None))!.Head);
     }
 
     [Fact]
@@ -134,10 +134,10 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
 
         Assert.Equal(
             Commit.Done,
-            await _journal.AppendAsync(new GatheringWrites(row.Charter.Id, row.Fence, 0, Scene.Noon.AddMinutes(9)))
+            await _journal.AppendAsync(new GatheringWrites(row.Info.Id, row.Fence, 0, Scene.Noon.AddMinutes(9)))
         );
 
-        var again = (await _scene.Gatherings.Take(row.Charter.Id, Scene.None))!;
+        var again = (await _scene.Gatherings.Take(row.Info.Id, Scene.None))!;
         Assert.Equal((0L, Scene.Noon.AddMinutes(9)), (again.Head, again.AliveAt));
     }
 
@@ -151,7 +151,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         var elsewhere = await _journal.AppendAsync(Scene.Facts(row, 1, Scene.Message(2, "same", author: "m-2")));
 
         Assert.Equal((Commit.Fenced, Commit.Done), (twice, elsewhere));
-        Assert.Equal(2, (await _scene.Gatherings.Entries(row.Charter.Id, 0, 10, Scene.None)).Count);
+        Assert.Equal(2, (await _scene.Gatherings.Entries(row.Info.Id, 0, 10, Scene.None)).Count);
     }
 
     [Fact]
@@ -185,7 +185,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal(rows.Select((_, i) => i % 5 == 0 || i % 7 == 3 ? Commit.Fenced : Commit.Done), second);
         for (var i = 0; i < rows.Count; i++)
         {
-            var entries = await _scene.Gatherings.Entries(rows[i].Charter.Id, 0, 10, Scene.None);
+            var entries = await _scene.Gatherings.Entries(rows[i].Info.Id, 0, 10, Scene.None);
             Assert.Equal(second[i] == Commit.Done ? 2 : 1, entries.Count);
         }
     }
@@ -207,7 +207,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
             head++;
         }
 
-        var entries = await _scene.Gatherings.Entries(row.Charter.Id, 0, 100, Scene.None);
+        var entries = await _scene.Gatherings.Entries(row.Info.Id, 0, 100, Scene.None);
         Assert.Equal(Enumerable.Range(1, 30).Select(seq => (long)seq), entries.Select(entry => entry.Seq));
     }
 
@@ -215,7 +215,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task A_ledger_entry_takes_its_award_off_the_due_list_once()
     {
         var row = await _scene.GatheringAsync();
-        var (id, member) = (row.Charter.Id, Scene.Id("m-"));
+        var (id, member) = (row.Info.Id, Scene.Id("m-"));
         var award = new Award(member, "spoke", id + "/1", Scene.Noon);
         await _journal.AppendAsync(Scene.Facts(row, 0, Scene.Message(1)) with { Awards = [award] });
         Assert.Equal([award], await _scene.Gatherings.Due(id, 10, Scene.None));
@@ -277,11 +277,11 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal(Commit.Done, await Append(signed));
         Assert.Equal(Commit.Fenced, await Append(signed with { Body = body with { Remarks = "changed" } }));
         Assert.Equal(Commit.Done, await Append(signed with { Version = 2, Reason = "更正" }));
-        var latest = await _scene.Gatherings.LatestMinutes(row.Charter.Id, Scene.None);
+        var latest = await _scene.Gatherings.LatestMinutes(row.Info.Id, Scene.None);
         Assert.Equivalent(signed with { Version = 2, Reason = "更正" }, latest, strict: true);
         var all = (
             await fixture.Database.Query<MinutesRow>(
-                $"{MinutesRow.Select} where gathering = {row.Charter.Id} order by version"
+                $"{MinutesRow.Select} where gathering = {row.Info.Id} order by version"
             )
         )
             .Select(static it => it.Minutes)
@@ -317,8 +317,8 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
             )
         );
 
-        var read = Assert.Single(await _scene.Gatherings.Entries(row.Charter.Id, 0, 10, Scene.None));
+        var read = Assert.Single(await _scene.Gatherings.Entries(row.Info.Id, 0, 10, Scene.None));
         Assert.Equal((text, text), (read.Text, read.AuthorName));
-        Assert.Equal(text, Assert.Single(await _scene.Gatherings.Excuses(row.Charter.Id, Scene.None)).Reason);
+        Assert.Equal(text, Assert.Single(await _scene.Gatherings.Excuses(row.Info.Id, Scene.None)).Reason);
     }
 }

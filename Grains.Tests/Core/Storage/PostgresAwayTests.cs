@@ -38,7 +38,7 @@ public sealed class PostgresAwayTests
                             return;
                         }
 
-                        acknowledged.Add((row.Charter.Id, head + 1));
+                        acknowledged.Add((row.Info.Id, head + 1));
                         if (head == 20)
                         {
                             writing.Release();
@@ -69,14 +69,14 @@ public sealed class PostgresAwayTests
         );
         foreach (var row in rooms)
         {
-            var taken = await Retry(() => scene.Gatherings.Take(row.Charter.Id, Scene.None));
-            var entries = await scene.Gatherings.Entries(row.Charter.Id, 0, 1_000_000, Scene.None);
+            var taken = await Retry(() => scene.Gatherings.Take(row.Info.Id, Scene.None));
+            var entries = await scene.Gatherings.Entries(row.Info.Id, 0, 1_000_000, Scene.None);
             Assert.Equal(taken!.Head, entries.Count);
             Assert.Equal(
                 Enumerable.Range(1, entries.Count).Select(seq => (long)seq),
                 entries.Select(entry => entry.Seq)
             );
-            var told = acknowledged.Where(ack => ack.Gathering == row.Charter.Id).Select(ack => ack.Seq);
+            var told = acknowledged.Where(ack => ack.Gathering == row.Info.Id).Select(ack => ack.Seq);
             Assert.Empty(told.Except(entries.Select(entry => entry.Seq)));
         }
     }
@@ -112,14 +112,14 @@ public sealed class PostgresAwayTests
             Commit.Done,
             await JournalFaultSuite.Eventually(journal, new AuditWrites([new(Scene.Noon, "m-1", "back", "hub", "")]))
         );
-        var again = (await Retry(() => scene.Gatherings.Take(row.Charter.Id, Scene.None)))!;
+        var again = (await Retry(() => scene.Gatherings.Take(row.Info.Id, Scene.None)))!;
         // The write that was under way when time stood still may have been made after all: then it is there once.
         Assert.InRange(again.Head, 1, 2);
         Assert.Equal(
             Commit.Done,
             await journal.AppendAsync(Scene.Facts(again, again.Head, Scene.Message(again.Head + 1, "after")))
         );
-        var entries = await scene.Gatherings.Entries(row.Charter.Id, 0, 10, Scene.None);
+        var entries = await scene.Gatherings.Entries(row.Info.Id, 0, 10, Scene.None);
         Assert.Equal(Enumerable.Range(1, entries.Count).Select(seq => (long)seq), entries.Select(entry => entry.Seq));
     }
 

@@ -199,8 +199,8 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task Before_the_roster_is_frozen_the_place_in_the_tree_decides()
     {
         var query = new GatheringQueries(fixture.Database);
-        var own = Scene.Charter(_committee, subtree: false, opens: Noon.AddDays(1));
-        var all = Scene.Charter(_committee, activists: true, opens: Noon.AddDays(2));
+        var own = Scene.BuildInfo(_committee, subtree: false, opens: Noon.AddDays(1));
+        var all = Scene.BuildInfo(_committee, activists: true, opens: Noon.AddDays(2));
         await _scene.Gatherings.Create(own, Scene.Terms(opens: own.OpensAt), "e", Scene.None);
         await _scene.Gatherings.Create(all, Scene.Terms(opens: all.OpensAt), "e", Scene.None);
 
@@ -396,15 +396,15 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     }
 
     private static IEnumerable<string> Ids(IReadOnlyList<GatheringSummary> gatherings) =>
-        gatherings.Select(one => one.Charter.Id);
+        gatherings.Select(one => one.Info.Id);
 
     private async Task HoldAsync()
     {
-        var charter = Scene.Charter(_committee, activists: true);
-        await _scene.Gatherings.Create(charter, Scene.Terms(GatheringState.Open), "e", Scene.None);
-        await _scene.Gatherings.Freeze(charter, Scene.None);
-        var row = (await _scene.Gatherings.Take(charter.Id, Scene.None))!;
-        _gathering = charter.Id;
+        var info = Scene.BuildInfo(_committee, activists: true);
+        await _scene.Gatherings.Create(info, Scene.Terms(GatheringState.Open), "e", Scene.None);
+        await _scene.Gatherings.Freeze(info, Scene.None);
+        var row = (await _scene.Gatherings.Take(info.Id, Scene.None))!;
+        _gathering = info.Id;
         string Member(string name) => _people[name].Id;
         AttendanceMark Mark(string name, bool inside, double minute) =>
             new(Member(name), inside, Noon.AddMinutes(minute));
@@ -415,7 +415,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal(
             Commit.Done,
             await journal.AppendAsync(
-                new GatheringWrites(charter.Id, row.Fence, 0, Noon.AddMinutes(30))
+                new GatheringWrites(info.Id, row.Fence, 0, Noon.AddMinutes(30))
                 {
                     Entries =
                     [
@@ -455,9 +455,9 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
                     Entries =
                     [
                         Scene.Earned(Member("乙"), 1, "g-old/1", 2, day: new DateOnly(2026, 2, 28)),
-                        Scene.Earned(Member("乙"), 2, charter.Id, 5, "flash.attended"),
-                        Scene.Earned(Member("乙"), 3, charter.Id + "/2", 1),
-                        Scene.Earned(Member("乙"), 4, charter.Id + "/2", -1, reversal: true),
+                        Scene.Earned(Member("乙"), 2, info.Id, 5, "flash.attended"),
+                        Scene.Earned(Member("乙"), 3, info.Id + "/2", 1),
+                        Scene.Earned(Member("乙"), 4, info.Id + "/2", -1, reversal: true),
                         Scene.Earned(Member("乙"), 5, "2026-03-12", 2, "visit", day: new DateOnly(2026, 3, 12)),
                     ],
                 }

@@ -54,7 +54,7 @@ public sealed class SilentServerTests
 
             Assert.Equal(0, await other.First<long>($"select count(*) from poll_key"));
             new SpareKeys(other).FetchFromPeers(new SpareKeys(database).PutBack);
-            var polls = await new Scene(other).Gatherings.Polls(row.Charter.Id, Scene.None);
+            var polls = await new Scene(other).Gatherings.Polls(row.Info.Id, Scene.None);
             Assert.Equal([3, 2], polls.Counts.Single().Counts!);
         }
         finally

@@ -117,7 +117,7 @@ public abstract partial class DuesSuite
         );
         var relief = await AskAsync(deputy, new(NewId(), DuesRequestKind.Relief, June, 1, quarters, "生病"));
         Assert.Equal(
-            (Rulebook.NotFound, Rulebook.NotFound),
+            (CommonRefusals.NotFound, CommonRefusals.NotFound),
             (await DecideAsync(deputy, relief), await DecideAsync(Committee.Secretary, relief))
         );
         Done(await DecideAsync(Branch.Secretary, relief));
@@ -155,7 +155,7 @@ public abstract partial class DuesSuite
         Assert.Equal([DecisionKind.Dues], await Annulments.AnnulAllAsync(hub, member));
 
         Assert.Equal(
-            (DuesState.ReliefPending, Rulebook.NotFound),
+            (DuesState.ReliefPending, CommonRefusals.NotFound),
             ((await _scene.MonthAsync(member)).State, await DecideAsync(Branch.Secretary, relief))
         );
     }

@@ -436,7 +436,7 @@ public abstract partial class DuesSuite
         var presented = (await _scene.Funds.Entries(Branch.Secretary, Branch.Id, 0))!
             .Items.Single(static it => it.Entry.Kind == FundKind.Present)
             .Entry.Id;
-        Assert.Equal(Rulebook.NotFound, (await MakeAsync(Branch, Reversal(presented))).Refusal);
+        Assert.Equal(CommonRefusals.NotFound, (await MakeAsync(Branch, Reversal(presented))).Refusal);
         Done((await _scene.Get<FundService>().Make(Branch.Secretary, Branch.Id, Reversal(presented))).Refusal);
         Assert.True(
             await _scene.Funds.Report(Branch.Secretary, Branch.Id, 2026) is { PresentedAt: null, MayPresent: true }

@@ -351,7 +351,7 @@ public abstract partial class DuesSuite
             JsonSerializer.Serialize(await _scene.Funds.Read(Committee.Finance, Committee.Id)),
             StringComparison.Ordinal
         );
-        Assert.Equal((Rulebook.NotFound, null), await _scene.Dues.LookAtGifts(Committee.Secretary, Committee.Id));
+        Assert.Equal((CommonRefusals.NotFound, null), await _scene.Dues.LookAtGifts(Committee.Secretary, Committee.Id));
         Assert.Equal(
             "Giver",
             Assert.Single((await _scene.Dues.LookAtGifts(Committee.Finance, Committee.Id)).Item2!.Gifts).Name
@@ -367,7 +367,7 @@ public abstract partial class DuesSuite
         var receipt = (await _scene.MonthAsync(member)).Receipt!;
         var check = await NewCodeAsync();
         Assert.Equal(
-            (Rulebook.NotFound, Rulebook.NotFound),
+            (CommonRefusals.NotFound, CommonRefusals.NotFound),
             (await DecideAsync(Branch.Secretary, check), await DecideAsync(member, check))
         );
         Done(await DecideAsync(Branch.Finance, check, grant: false));
@@ -466,7 +466,7 @@ public abstract partial class DuesSuite
         await TakeOverAsync(member, deputy);
         var check = (await _scene.WorklistAsync(Branch.Finance)).Requests.Single(it => it.Member == member.Member).Id;
         Assert.Equal(
-            (Rulebook.NotFound, DuesRefusals.Locked),
+            (CommonRefusals.NotFound, DuesRefusals.Locked),
             (await DecideAsync(Branch.Secretary, check), await DecideAsync(deputy, check))
         );
     }
@@ -489,7 +489,7 @@ public abstract partial class DuesSuite
         );
         var request = await AskAsync(officer, new(NewId(), DuesRequestKind.OwnCash, June, Fen: 50_00));
         Assert.Equal(
-            (Rulebook.NotFound, 0),
+            (CommonRefusals.NotFound, 0),
             (await DecideAsync(officer, request), (await _scene.MonthAsync(officer)).Paid)
         );
         Done(await DecideAsync(Branch.Secretary, request));
@@ -584,7 +584,7 @@ public abstract partial class DuesSuite
             new(NewId(), DuesRequestKind.Base, June, Note: "应为 3000", Income: IncomeKind.Monthly, Fen: 3_000_00)
         );
         var second = hasColleague ? Committee.Finance : Branch.Secretary;
-        Assert.Equal(Rulebook.NotFound, await DecideAsync(officer, request));
+        Assert.Equal(CommonRefusals.NotFound, await DecideAsync(officer, request));
         Assert.Empty(Assert.Single((await _scene.WorklistAsync(second)).Requests).Note);
         Done(await DecideAsync(second, request));
         Assert.Equal(15_00, (await _scene.MonthAsync(officer)).Fen);

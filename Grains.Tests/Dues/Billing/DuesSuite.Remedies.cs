@@ -28,7 +28,7 @@ public abstract partial class DuesSuite
         await _scene.EnterAsync(Committee, Spending(100_00));
         Assert.Equal(FundsRefusals.Short, (await MakeAsync(Committee, Opening(99_00))).Refusal);
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             (await _scene.Get<FundService>().Make(Committee.Secretary, Committee.Id, Opening(1))).Refusal
         );
 
@@ -161,7 +161,7 @@ public abstract partial class DuesSuite
             (await _scene.Get<DuesOverviews>().Read(Committee.Secretary, Committee.Id, null))!.Granted is [{ Note: "" }]
         );
 
-        Assert.Equal(Rulebook.NotFound, await grants.End(Branch.Secretary, relief, new(NewId(), "已康复")));
+        Assert.Equal(CommonRefusals.NotFound, await grants.End(Branch.Secretary, relief, new(NewId(), "已康复")));
         Assert.Equal(DuesRefusals.Note, await grants.End(Committee.Secretary, relief, new(NewId(), " ")));
         Done(await grants.End(Committee.Secretary, relief, new(NewId(), "已康复", June.AddMonths(1))));
         Assert.Equal((0, 50_00), ((await _scene.MonthAsync(member)).Fen, (await _scene.MonthAsync(member, 7)).Fen));

@@ -238,7 +238,7 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
             member,
             new(NewId(), DuesRequestKind.Base, June, Income: IncomeKind.Monthly, Fen: 5_000_00)
         );
-        Assert.Equal(Rulebook.NotFound, await DecideAsync(Branch.Secretary, proposal));
+        Assert.Equal(CommonRefusals.NotFound, await DecideAsync(Branch.Secretary, proposal));
         Done(await DecideAsync(Branch.Finance, proposal));
         Assert.True(
             await _scene.MonthAsync(member) is { State: DuesState.Due, Fen: 50_00, Due: { Month: 10, Day: 31 } }
@@ -300,7 +300,7 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (west, host) = await WestAsync();
         var (member, card, cards) = (await _scene.MemberAsync(), Town.NewId("c-"), _scene.Get<CardService>());
-        Assert.Equal(Rulebook.NotFound, (await _scene.Dues.Look(host.Finance, member.Member)).Item1);
+        Assert.Equal(CommonRefusals.NotFound, (await _scene.Dues.Look(host.Finance, member.Member)).Item1);
         Done(await cards.Request(member, new(NewId(), card, host.Id, June.AddMonths(3))));
         Done(await cards.Give(Branch.Secretary, card, new(NewId())));
         Assert.Empty((await _scene.Dues.Look(host.Finance, member.Member)).Item2!.Bases);
@@ -403,7 +403,7 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
             }
         )
         {
-            Assert.Equal((Rulebook.NotFound, null), await _scene.Dues.Look(other, member.Member));
+            Assert.Equal((CommonRefusals.NotFound, null), await _scene.Dues.Look(other, member.Member));
         }
 
         Assert.Equal(

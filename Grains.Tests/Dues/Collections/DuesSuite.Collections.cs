@@ -40,7 +40,7 @@ public abstract partial class DuesSuite
         Assert.Equal(CollectionRefusals.People, await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, [lines[0], lines[0]])));
         Assert.Equal(CollectionRefusals.Day, await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, lines, June.AddDays(10))));
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, [new(stranger.Member, June, 50_00)]))
         );
         Assert.Empty((await SheetAsync()).Collections);
@@ -54,7 +54,7 @@ public abstract partial class DuesSuite
         await _scene.MemberAsync(name: "安宁");
         await _scene.MemberAsync(name: "张三");
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             (await _scene.Get<DuesSheets>().Open(Branch.Secretary, Branch.Id, new())).Item1
         );
 
@@ -88,7 +88,7 @@ public abstract partial class DuesSuite
         Assert.Equal(DuesState.Due, (await _scene.MonthAsync(officer)).State);
         Assert.True((await SheetAsync(officer)).People.Single(static it => it.Own).Waits);
         var request = Assert.Single((await _scene.WorklistAsync(Branch.Secretary)).Requests);
-        Assert.Equal(Rulebook.NotFound, await DecideAsync(officer, request.Id));
+        Assert.Equal(CommonRefusals.NotFound, await DecideAsync(officer, request.Id));
         Done(await DecideAsync(Branch.Secretary, request.Id));
         Assert.Equal(DuesPaymentMethod.Transfer, Assert.Single((await _scene.Dues.Own(officer)).Receipts).Way);
         Assert.Equal(100_00, (await _scene.BalancesAsync()).On(FundAccount.Bank));
@@ -181,12 +181,12 @@ public abstract partial class DuesSuite
         string[] mine = [.. (await _scene.WorklistAsync(Branch.Finance)).Requests.Select(static it => it.Id)];
         var barred = Assert.Single((await _scene.WorklistAsync(Branch.Secretary)).Requests).Id;
 
-        Assert.Equal(Rulebook.NotFound, await requests.Confirm(Branch.Finance, new(NewId(), [.. mine, barred])));
+        Assert.Equal(CommonRefusals.NotFound, await requests.Confirm(Branch.Finance, new(NewId(), [.. mine, barred])));
         Assert.Equal([true, true, true], await LockedAsync());
         Done(await requests.Confirm(Branch.Finance, new(NewId(), mine)));
         Assert.Equal([false, false, true], await LockedAsync());
         var relief = await AskAsync(members[0], new(NewId(), DuesRequestKind.Quarterly));
-        Assert.Equal(Rulebook.NotFound, await requests.Confirm(Branch.Secretary, new(NewId(), [relief])));
+        Assert.Equal(CommonRefusals.NotFound, await requests.Confirm(Branch.Secretary, new(NewId(), [relief])));
 
         async Task<IEnumerable<bool>> LockedAsync() =>
             (await Task.WhenAll(members.Select(_scene.Dues.Own))).Select(static it => it.Locked);

@@ -55,9 +55,9 @@ public abstract partial class ElectionSuite(GrainsOverStorage hub)
 
     private async Task<IGatheringGrain> MeetAsync(GatheringType type, IEnumerable<Actor> onSite)
     {
-        var charter = Scene.Charter(_people.Branch, opens: Now) with { Type = type, Summoner = Secretary.Member };
-        var meeting = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
-        Assert.Null((await meeting.Summon(Secretary, charter, TimeSpan.FromMinutes(60))).Refusal);
+        var info = Scene.BuildInfo(_people.Branch, opens: Now) with { Type = type, Summoner = Secretary.Member };
+        var meeting = hub.Grains.GetGrain<IGatheringGrain>(info.Id);
+        Assert.Null((await meeting.Summon(Secretary, info, TimeSpan.FromMinutes(60))).Refusal);
         await MarkAsync(meeting, onSite, true);
         return meeting;
     }

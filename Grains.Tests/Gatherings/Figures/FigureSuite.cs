@@ -22,7 +22,7 @@ public abstract class FigureSuite(GrainsOverStorage hub)
     public async Task Stored_figures_follow_every_change_of_the_roster_the_marks_and_the_excuses(int seed)
     {
         var (random, figures) = (new Random(seed), hub.Services.GetRequiredService<FigureQueries>());
-        var id = (await new Scene(hub.Database).GatheringAsync(state: GatheringState.Closed)).Charter.Id;
+        var id = (await new Scene(hub.Database).GatheringAsync(state: GatheringState.Closed)).Info.Id;
         for (var step = 0; step < 80; step++)
         {
             await ChangeAsync(id, $"m-{random.Next(4)}", random);
@@ -38,7 +38,7 @@ public abstract class FigureSuite(GrainsOverStorage hub)
     [Fact]
     public async Task An_open_gathering_has_no_stored_figures()
     {
-        var id = (await new Scene(hub.Database).GatheringAsync()).Charter.Id;
+        var id = (await new Scene(hub.Database).GatheringAsync()).Info.Id;
 
         await CountAsync();
 

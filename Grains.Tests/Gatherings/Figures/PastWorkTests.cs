@@ -53,7 +53,7 @@ public sealed class PastWorkTests(SqliteGrains hub) : IClassFixture<SqliteGrains
 
     private async Task ShowAsync(Task<IReadOnlyList<GatheringSummary>> list)
     {
-        string[] ids = [.. (await list).Select(static it => it.Charter.Id)];
+        string[] ids = [.. (await list).Select(static it => it.Info.Id)];
         Assert.Equal(Page, (await hub.Services.GetRequiredService<FigureQueries>().Of(ids)).Count);
     }
 

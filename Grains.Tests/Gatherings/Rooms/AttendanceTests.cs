@@ -227,7 +227,7 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
             gathering.Do(new Remind(actorId == "m-secretary" ? HubFixture.Secretary : HubFixture.Actor(actorId), member));
 
         Assert.Equal(RightRefusals.OfficerOnly, (await Remind("m-2", actorId: "m-1")).Refusal);
-        Assert.Equal(Rulebook.NotFound, (await Remind("m-77")).Refusal);
+        Assert.Equal(CommonRefusals.NotFound, (await Remind("m-77")).Refusal);
         Assert.Null((await Remind("m-1")).Refusal);
         Assert.Null((await Remind("m-2")).Refusal);
         Assert.Equal(GatheringRefusals.AgainTooSoon, (await Remind("m-2")).Refusal);

@@ -63,6 +63,6 @@ public abstract class ConductSuite(DatabaseFixture fixture)
             await journal.AppendAsync(Scene.Facts(row, 0) with { Facts = [new RulesWrite(own, "m-8", Scene.Noon)] })
         );
 
-        Task<RulesRows> Rows() => _scene.Gatherings.PostingRules(row.Charter, Scene.None);
+        Task<RulesRows> Rows() => _scene.Gatherings.PostingRules(row.Info, Scene.None);
     }
 }

@@ -18,7 +18,7 @@ public abstract class FlagSuite(DatabaseFixture fixture)
     {
         await using var journal = new JournalWriter(fixture.Database, NullLogger<JournalWriter>.Instance);
         var row = await _scene.GatheringAsync();
-        var id = row.Charter.Id;
+        var id = row.Info.Id;
         var log = new LogQueries(fixture.Database);
         var appeal = new AppealWrite(1, "m-1", "断章取义", Scene.Noon);
         await Write(

@@ -23,15 +23,15 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
     public async Task A_gathering_is_created_once()
     {
         var node = await _scene.NodeAsync();
-        var charter = Scene.Charter(node);
+        var info = Scene.BuildInfo(node);
 
-        Assert.True(await _scene.Gatherings.Create(charter, Scene.Terms(), "e-1", Scene.None));
+        Assert.True(await _scene.Gatherings.Create(info, Scene.Terms(), "e-1", Scene.None));
         Assert.False(
-            await _scene.Gatherings.Create(charter with { Topic = "other" }, Scene.Terms(), "e-2", Scene.None)
+            await _scene.Gatherings.Create(info with { Topic = "other" }, Scene.Terms(), "e-2", Scene.None)
         );
 
-        var row = (await _scene.Gatherings.Take(charter.Id, Scene.None))!;
-        Assert.Equal(new GatheringRow(charter, Scene.Terms(), "e-1", 0, 1, charter.SummonedAt), row);
+        var row = (await _scene.Gatherings.Take(info.Id, Scene.None))!;
+        Assert.Equal(new GatheringRow(info, Scene.Terms(), "e-1", 0, 1, info.SummonedAt), row);
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         var row = await _scene.GatheringAsync();
 
         var fences = await Task.WhenAll(
-            Enumerable.Range(0, 20).Select(async _ => (await _scene.Gatherings.Take(row.Charter.Id, Scene.None))!.Fence)
+            Enumerable.Range(0, 20).Select(async _ => (await _scene.Gatherings.Take(row.Info.Id, Scene.None))!.Fence)
         );
 
         Assert.Equal(Enumerable.Range(2, 20).Select(fence => (long)fence), fences.Order());
@@ -67,9 +67,9 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         await _scene.MemberAsync(branch, "壬", Category.Instructor);
         await _scene.MemberAsync(other, "癸");
 
-        var own = await FreezeAsync(Scene.Charter(committee, subtree: false));
-        var below = await FreezeAsync(Scene.Charter(committee));
-        var invited = await FreezeAsync(Scene.Charter(committee, activists: true));
+        var own = await FreezeAsync(Scene.BuildInfo(committee, subtree: false));
+        var below = await FreezeAsync(Scene.BuildInfo(committee));
+        var invited = await FreezeAsync(Scene.BuildInfo(committee, activists: true));
 
         Assert.Equal(["甲"], own.Select(line => line.Name));
         Assert.Equal(["丁", "丙", "乙", "甲"], below.Select(line => line.Name).Order(StringComparer.Ordinal));
@@ -92,12 +92,12 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
     {
         var branch = await _scene.NodeAsync();
         await _scene.MemberAsync(branch, "甲");
-        var charter = Scene.Charter(branch);
-        var first = await FreezeAsync(charter);
+        var info = Scene.BuildInfo(branch);
+        var first = await FreezeAsync(info);
 
         await _scene.MemberAsync(branch, "乙");
         var again = await Task.WhenAll(
-            Enumerable.Range(0, 4).Select(_ => _scene.Gatherings.Freeze(charter, Scene.None))
+            Enumerable.Range(0, 4).Select(_ => _scene.Gatherings.Freeze(info, Scene.None))
         );
 
         Assert.Single(first);
@@ -109,8 +109,8 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
     {
         var node = await _scene.NodeAsync();
         var now = Scene.Noon;
-        var later = Scene.Charter(node, opens: now.AddMinutes(1));
-        var due = Scene.Charter(node, opens: now);
+        var later = Scene.BuildInfo(node, opens: now.AddMinutes(1));
+        var due = Scene.BuildInfo(node, opens: now);
         await _scene.Gatherings.Create(later, Scene.Terms(), "e", Scene.None);
         await _scene.Gatherings.Create(due, Scene.Terms(), "e", Scene.None);
         var open = await _scene.GatheringAsync(node);
@@ -121,7 +121,7 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
             await journal.AppendAsync(
                 Scene.Facts(owing, 0) with
                 {
-                    Awards = [new Award("m-1", "flash.attended", owing.Charter.Id, now)],
+                    Awards = [new Award("m-1", "flash.attended", owing.Info.Id, now)],
                 }
             );
         }
@@ -129,12 +129,12 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         var pending = await _scene.Gatherings.Pending(now, Scene.None);
         var afterGrace = await _scene.Gatherings.Pending(now.AddSeconds(11), Scene.None);
 
-        string[] ids = [due.Id, open.Charter.Id];
+        string[] ids = [due.Id, open.Info.Id];
         Assert.Equal(ids.Order(StringComparer.Ordinal), Mine(pending));
-        Assert.Equal(ids.Append(owing.Charter.Id).Order(StringComparer.Ordinal), Mine(afterGrace));
+        Assert.Equal(ids.Append(owing.Info.Id).Order(StringComparer.Ordinal), Mine(afterGrace));
 
         IEnumerable<string> Mine(IReadOnlyList<string> all) =>
-            all.Intersect([later.Id, due.Id, open.Charter.Id, closed.Charter.Id, owing.Charter.Id])
+            all.Intersect([later.Id, due.Id, open.Info.Id, closed.Info.Id, owing.Info.Id])
                 .Order(StringComparer.Ordinal);
     }
 
@@ -149,21 +149,21 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
             );
         }
 
-        var page = await _scene.Gatherings.Entries(row.Charter.Id, 100, 50, Scene.None);
+        var page = await _scene.Gatherings.Entries(row.Info.Id, 100, 50, Scene.None);
         var log = new LogQueries(fixture.Database);
 
         Assert.Equal(Enumerable.Range(101, 20).Select(seq => (long)seq), page.Select(entry => entry.Seq));
         Assert.Equal(
             [11L, 12L],
-            (await _scene.Gatherings.Entries(row.Charter.Id, 10, 2, Scene.None)).Select(entry => entry.Seq)
+            (await _scene.Gatherings.Entries(row.Info.Id, 10, 2, Scene.None)).Select(entry => entry.Seq)
         );
-        Assert.Equal("c-7", (await log.One(row.Charter.Id, 7))?.ClientId);
-        Assert.Null(await log.One(row.Charter.Id, 121));
+        Assert.Equal("c-7", (await log.One(row.Info.Id, 7))?.ClientId);
+        Assert.Null(await log.One(row.Info.Id, 121));
     }
 
-    private async Task<IReadOnlyList<RosterLine>> FreezeAsync(GatheringCharter charter)
+    private async Task<IReadOnlyList<RosterLine>> FreezeAsync(GatheringInfo info)
     {
-        await _scene.Gatherings.Create(charter, Scene.Terms(), "e-1", Scene.None);
-        return await _scene.Gatherings.Freeze(charter, Scene.None);
+        await _scene.Gatherings.Create(info, Scene.Terms(), "e-1", Scene.None);
+        return await _scene.Gatherings.Freeze(info, Scene.None);
     }
 }

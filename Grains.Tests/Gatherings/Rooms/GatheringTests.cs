@@ -18,7 +18,7 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
         var first = await gathering.Summon();
         var second = await gathering.Summon();
         Assert.Equal(GatheringState.Open, first.Gathering!.Terms.State);
-        Assert.Equal(first.Gathering.Charter.SummonedAt, second.Gathering!.Charter.SummonedAt);
+        Assert.Equal(first.Gathering.Info.SummonedAt, second.Gathering!.Info.SummonedAt);
         Assert.Equal(3, second.Gathering.Counts.Expected);
         Assert.Equal([EntryKind.Opened], gathering.Stored.Log.Select(e => e.Kind));
     }

@@ -273,7 +273,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
                 (RosterScope.AuthorizeRoster(meeting, holder), RosterScope.KeepsAttendance(meeting, holder))
             );
             Assert.Null(await Do(meeting, new Close(secretary)));
-            Assert.Equal(Rulebook.NotFound, await Sign(meeting, holder));
+            Assert.Equal(CommonRefusals.NotFound, await Sign(meeting, holder));
         }
     }
 
@@ -288,13 +288,13 @@ public abstract class KindSuite(GrainsOverStorage hub)
         foreach (var type in new[] { OrganisationalLife, DemocraticLife })
         {
             Assert.Equal(RightRefusals.OfficerOnly, await Summoning.Validate(holder, Row(branch), type));
-            var charter = Summoning.Charter(holder, Row(branch), type) with { Id = Scene.Id("g-"), Topic = "例会" };
+            var info = Summoning.BuildInfo(holder, Row(branch), type) with { Id = Scene.Id("g-"), Topic = "例会" };
             Assert.Equal(
                 RightRefusals.OfficerOnly,
                 (
                     await hub
-                        .Grains.GetGrain<IGatheringGrain>(charter.Id)
-                        .Summon(holder, charter, RoomLimits.DefaultLength)
+                        .Grains.GetGrain<IGatheringGrain>(info.Id)
+                        .Summon(holder, info, RoomLimits.DefaultLength)
                 ).Refusal
             );
         }
@@ -453,32 +453,32 @@ public abstract class KindSuite(GrainsOverStorage hub)
         return [.. nodes.Zip(people.Select(static it => it.Id))];
     }
 
-    private async Task<GatheringCharter> Call(Actor actor, RosterNode node, GatheringType type, bool planned = false)
+    private async Task<GatheringInfo> Call(Actor actor, RosterNode node, GatheringType type, bool planned = false)
     {
         Assert.Null(await Summoning.Validate(actor, Row(node), type));
-        var blank = Summoning.Charter(actor, Row(node), type);
-        var charter = blank with
+        var blank = Summoning.BuildInfo(actor, Row(node), type);
+        var info = blank with
         {
             Id = Scene.Id("g-"),
             Topic = "例会",
             OpensAt = blank.OpensAt.AddDays(planned ? 1 : 0),
         };
         var answer = await hub
-            .Grains.GetGrain<IGatheringGrain>(charter.Id)
-            .Summon(actor, charter, RoomLimits.DefaultLength);
+            .Grains.GetGrain<IGatheringGrain>(info.Id)
+            .Summon(actor, info, RoomLimits.DefaultLength);
         Assert.Null(answer.Refusal);
-        return answer.Gathering!.Charter;
+        return answer.Gathering!.Info;
     }
 
-    private async Task<bool> IsListed(GatheringCharter planned, Actor who) =>
-        (await Queries.OfMember(who.Member, GatheringScope.Planned)).Any(it => it.Charter.Id == planned.Id);
+    private async Task<bool> IsListed(GatheringInfo planned, Actor who) =>
+        (await Queries.OfMember(who.Member, GatheringScope.Planned)).Any(it => it.Info.Id == planned.Id);
 
-    private Task<RosterPage> Roster(GatheringCharter meeting) =>
+    private Task<RosterPage> Roster(GatheringInfo meeting) =>
         hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Roster(0, RoomLimits.RosterPage, null);
 
-    private async Task<Refusal?> Sign(GatheringCharter meeting, Actor actor) =>
+    private async Task<Refusal?> Sign(GatheringInfo meeting, Actor actor) =>
         (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Sign(actor, 1, "", null)).Refusal;
 
-    private async Task<string?> Do(GatheringCharter meeting, RoomCommand command) =>
+    private async Task<string?> Do(GatheringInfo meeting, RoomCommand command) =>
         (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Submit("n", [command]))[0].Refusal?.Rule;
 }

@@ -99,9 +99,9 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
             }
         );
 
-        var rows = await Scene.Gatherings.Polls(row.Charter.Id, Scene.None);
+        var rows = await Scene.Gatherings.Polls(row.Info.Id, Scene.None);
         Assert.Equivalent(new[] { Form with { Title = "新" } }, rows.Prepared, strict: true);
-        Assert.Equivalent(rows.Prepared, await new LogQueries(fixture.Database).Prepared(row.Charter.Id), strict: true);
+        Assert.Equivalent(rows.Prepared, await new LogQueries(fixture.Database).Prepared(row.Info.Id), strict: true);
     }
 
     [Fact]
@@ -116,8 +116,8 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
         ];
         await Write(Scene.Facts(row, 0, entries));
 
-        Assert.Equivalent(entries, await Scene.Gatherings.Entries(row.Charter.Id, 0, 10, Scene.None), strict: true);
-        var poll = Assert.Single(await new LogQueries(fixture.Database).Polls(row.Charter.Id));
+        Assert.Equivalent(entries, await Scene.Gatherings.Entries(row.Info.Id, 0, 10, Scene.None), strict: true);
+        var poll = Assert.Single(await new LogQueries(fixture.Database).Polls(row.Info.Id));
         Assert.Equivalent(new PollState(entries[0], 3, [1, 2], true), poll, strict: true);
     }
 
@@ -135,7 +135,7 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
 
         Assert.Equivalent(
             new Ballot[] { new("p-1", "m-1", "b-2", [1]), new("p-1", "m-2", "b-1", [0]) },
-            (await Scene.Gatherings.Polls(row.Charter.Id, Scene.None)).Ballots,
+            (await Scene.Gatherings.Polls(row.Info.Id, Scene.None)).Ballots,
             strict: true
         );
     }
@@ -152,9 +152,9 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
         };
         Assert.Equal(Commit.Fenced, await _journal.AppendAsync(second));
 
-        var kept = Assert.Single((await Scene.Gatherings.Polls(row.Charter.Id, Scene.None)).Ballots);
+        var kept = Assert.Single((await Scene.Gatherings.Polls(row.Info.Id, Scene.None)).Ballots);
         Assert.Equivalent(new Ballot("p-1", "m-1", "b-1", null), kept, strict: true);
-        Assert.Empty(await Scene.Gatherings.Entries(row.Charter.Id, 0, 10, Scene.None));
+        Assert.Empty(await Scene.Gatherings.Entries(row.Info.Id, 0, 10, Scene.None));
     }
 
     [Fact]
@@ -184,7 +184,7 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task S16_of_the_states_that_a_log_kept_only_the_last_opens_and_none_once_the_poll_has_closed()
     {
         var row = await Scene.GatheringAsync();
-        var id = row.Charter.Id;
+        var id = row.Info.Id;
         var kept = new List<string>();
         for (var n = 1; n <= 4; n++)
         {
@@ -241,7 +241,7 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
         GatheringWrites Counted(int ballots) => Scene.Facts(row, 0) with { BallotCounts = [new("p-1", [ballots])] };
 
         async Task<int> Stored() =>
-            (await Scene.Gatherings.Polls(row.Charter.Id, Scene.None)).Counts.Single().Counts!.Single();
+            (await Scene.Gatherings.Polls(row.Info.Id, Scene.None)).Counts.Single().Counts!.Single();
     }
 
     [Fact]
@@ -299,7 +299,7 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
                 BallotCounts = [new("p-1", [1, 3])],
             }
         );
-        return row.Charter.Id;
+        return row.Info.Id;
     }
 
     private async Task Write(GatheringWrites writes) => Assert.Equal(Commit.Done, await _journal.AppendAsync(writes));

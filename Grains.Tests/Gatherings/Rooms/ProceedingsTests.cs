@@ -125,7 +125,7 @@ public sealed class ProceedingsTests
             Try(new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), .. Enumerable.Repeat(new AgendaItem("再议"), 19)]))
         );
         Assert.Equal("agenda.item", Try(new GoToItem(Secretary, 3)));
-        Assert.False(RosterScope.Records(_room.Charter, _room.Proceedings, Member));
+        Assert.False(RosterScope.Records(_room.Info, _room.Proceedings, Member));
         Do(
             new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), new("分工")], was),
             new GoToItem(Secretary, 3),
@@ -133,7 +133,7 @@ public sealed class ProceedingsTests
         );
         Assert.Equal(3, _room.Decisions[0].Value);
         Do(new NameRecorder(Secretary, NamedPerson.Of(Member)), new Close(Secretary));
-        Assert.True(RosterScope.Records(_room.Charter, _room.Proceedings, Member));
+        Assert.True(RosterScope.Records(_room.Info, _room.Proceedings, Member));
     }
 
     [Fact]
@@ -291,7 +291,7 @@ public sealed class ProceedingsTests
     /// <summary>Opens a room of seven members, the first of whom come in.</summary>
     private void Open(GatheringType type, int inside)
     {
-        var charter = Scene.Charter(Branch, opens: _now) with
+        var info = Scene.BuildInfo(Branch, opens: _now) with
         {
             Type = type,
             Summoner = Secretary.Member,
@@ -316,7 +316,7 @@ public sealed class ProceedingsTests
             Deputy,
             .. Enumerable.Range(4, 4).Select(n => HubFixture.Actor($"m-{n}", offices)),
         ];
-        _room = new Room(new GatheringRow(charter, terms, "e", 0, 1, _now), new RoomOptions());
+        _room = new Room(new GatheringRow(info, terms, "e", 0, 1, _now), new RoomOptions());
         _room.Attendance.Load([
             .. people.Select(static it => new RosterLine(
                 it.Member,

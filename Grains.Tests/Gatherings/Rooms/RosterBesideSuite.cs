@@ -35,9 +35,9 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
             here.Id,
             MembershipKind.Seat
         );
-        foreach (var charter in (GatheringCharter[])[Scene.Charter(here, subtree: false), Scene.Charter(root)])
+        foreach (var info in (GatheringInfo[])[Scene.BuildInfo(here, subtree: false), Scene.BuildInfo(root)])
         {
-            var lines = await FreezeAsync(charter);
+            var lines = await FreezeAsync(info);
             Assert.Equal(3, lines.Count);
             Assert.True(lines[own.Id] is { Expected: true, Eligible: true });
             Assert.True(
@@ -46,7 +46,7 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
             Assert.True(lines[seat] is { Expected: false, Eligible: false });
         }
 
-        Assert.Empty(await FreezeAsync(Scene.Charter(root, subtree: false)));
+        Assert.Empty(await FreezeAsync(Scene.BuildInfo(root, subtree: false)));
     }
 
     [Fact]
@@ -56,8 +56,8 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
         var (one, two) = (await _scene.NodeAsync(root), await _scene.NodeAsync(root));
         var both = await BesideAsync(await _scene.MemberAsync(one), two.Id, MembershipKind.Seat);
         var gone = await BesideAsync(await _scene.MemberAsync(one), two.Id, MembershipKind.Card, ended: true);
-        Assert.True((await FreezeAsync(Scene.Charter(root)))[both] is { Expected: true, Eligible: true });
-        Assert.DoesNotContain(gone, (await FreezeAsync(Scene.Charter(two))).Keys);
+        Assert.True((await FreezeAsync(Scene.BuildInfo(root)))[both] is { Expected: true, Eligible: true });
+        Assert.DoesNotContain(gone, (await FreezeAsync(Scene.BuildInfo(two))).Keys);
     }
 
     [Theory]
@@ -78,8 +78,8 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
         );
         var applicant = await BesideAsync(await _scene.MemberAsync(home, category: Category.Applicant), node.Id, kind);
         var stranger = (await _scene.MemberAsync(home)).Id;
-        var charter = Scene.Charter(node, activists: true);
-        Assert.True(await _scene.Gatherings.Create(charter, Scene.Terms(), "e-1", Scene.None));
+        var info = Scene.BuildInfo(node, activists: true);
+        Assert.True(await _scene.Gatherings.Create(info, Scene.Terms(), "e-1", Scene.None));
         var query = new GatheringQueries(fixture.Database);
         var organisation = new OrganisationStore(fixture.Database, TestDate.Clock);
         foreach (
@@ -87,14 +87,14 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
                 [(full, true), (probationary, true), (applicant, false), (stranger, null)]
         )
         {
-            Assert.Equal(expected, RosterScope.Covers(charter, (await organisation.Actor(member, Scene.None))!));
+            Assert.Equal(expected, RosterScope.Covers(info, (await organisation.Actor(member, Scene.None))!));
             Assert.Equal(
                 expected is not null,
-                (await query.OfMember(member, GatheringScope.Planned)).Any(one => one.Charter.Id == charter.Id)
+                (await query.OfMember(member, GatheringScope.Planned)).Any(one => one.Info.Id == info.Id)
             );
         }
 
-        var lines = (await _scene.Gatherings.Freeze(charter, Scene.None)).ToDictionary(static line => line.Member);
+        var lines = (await _scene.Gatherings.Freeze(info, Scene.None)).ToDictionary(static line => line.Member);
         Assert.Equal(3, lines.Count);
         Assert.True(lines[full] is { Expected: true, Eligible: false });
         Assert.True(lines[applicant] is { Expected: false, Eligible: false });
@@ -111,10 +111,10 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
         Assert.DoesNotContain(stored.Nodes, node => node.Id == outside.Id);
     }
 
-    private async Task<Dictionary<string, RosterLine>> FreezeAsync(GatheringCharter charter)
+    private async Task<Dictionary<string, RosterLine>> FreezeAsync(GatheringInfo info)
     {
-        Assert.True(await _scene.Gatherings.Create(charter, Scene.Terms(), "e-1", Scene.None));
-        return (await _scene.Gatherings.Freeze(charter, Scene.None)).ToDictionary(static line => line.Member);
+        Assert.True(await _scene.Gatherings.Create(info, Scene.Terms(), "e-1", Scene.None));
+        return (await _scene.Gatherings.Freeze(info, Scene.None)).ToDictionary(static line => line.Member);
     }
 
     private async Task<RosterNode> OutsideAsync(string prefix)

@@ -23,7 +23,7 @@ internal sealed class TestGathering(HubFixture hub)
     ) =>
         Grain.Summon(
             actor ?? HubFixture.Secretary,
-            Charter(topic, opensIn ?? TimeSpan.Zero),
+            BuildInfo(topic, opensIn ?? TimeSpan.Zero),
             length ?? RoomLimits.DefaultLength
         );
 
@@ -53,7 +53,7 @@ internal sealed class TestGathering(HubFixture hub)
         );
     }
 
-    public GatheringCharter Charter(string topic, TimeSpan opensIn) =>
+    public GatheringInfo BuildInfo(string topic, TimeSpan opensIn) =>
         new(
             Id,
             "b-1",

@@ -334,7 +334,7 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<string> GatherAsync(RosterNode node, string topic, Actor actor, bool subtree = true)
     {
         var now = hub.Clock.GetUtcNow();
-        var charter = new GatheringCharter(
+        var info = new GatheringInfo(
             VirtualWorld.NewId("g-"),
             node.Id,
             node.Path,
@@ -350,10 +350,10 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
         );
         Assert.Null(
             (
-                await hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(actor, charter, TimeSpan.FromMinutes(30))
+                await hub.Grains.GetGrain<IGatheringGrain>(info.Id).Summon(actor, info, TimeSpan.FromMinutes(30))
             ).Refusal
         );
-        return charter.Id;
+        return info.Id;
     }
 
     private async Task<string[]> FindAsync(Actor actor, string words) =>

@@ -69,9 +69,9 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var guest = await _people.PersonAsync(relation: Relation.Pocket);
         Assert.Null(await SetAsync(_people.Above));
-        var charter = Charter();
-        var room = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
-        Assert.Null((await room.Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))).Refusal);
+        var info = BuildInfo();
+        var room = hub.Grains.GetGrain<IGatheringGrain>(info.Id);
+        Assert.Null((await room.Summon(_people.Officer, info, TimeSpan.FromMinutes(30))).Refusal);
         Assert.Equal(
             guest.Member,
             Assert.Single((await room.Roster(0, 10, null)).Lines, static it => it.Line.Granted).Line.Member
@@ -80,7 +80,7 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
             1,
             await _people.Scene.ScalarAsync<long>(
                 "select count(*) from audit where subject = @Id and action = 'vote-policy.applied'",
-                new { charter.Id }
+                new { info.Id }
             )
         );
     }
@@ -93,8 +93,8 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await SetAsync(_people.Above, node: group.Id));
     }
 
-    private GatheringCharter Charter() =>
-        Scene.Charter(_people.Branch, subtree: false, activists: true, opens: hub.Clock.Now()) with
+    private GatheringInfo BuildInfo() =>
+        Scene.BuildInfo(_people.Branch, subtree: false, activists: true, opens: hub.Clock.Now()) with
         {
             Id = NewId(),
             SummonedAt = hub.Clock.Now(),
@@ -107,9 +107,9 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<IReadOnlyList<RosterLine>> FreezeAsync()
     {
         var store = new GatheringStore(hub.Database);
-        var charter = Charter();
-        await store.Create(charter, Scene.Terms(opens: charter.OpensAt), "e-1", Scene.None);
-        return await store.Freeze(charter, Scene.None);
+        var info = BuildInfo();
+        await store.Create(info, Scene.Terms(opens: info.OpensAt), "e-1", Scene.None);
+        return await store.Freeze(info, Scene.None);
     }
 
     private async Task<Refusal?> SetAsync(

@@ -29,7 +29,7 @@ public abstract partial class VoteSuite
         foreach (var type in new[] { GatheringType.Secretaries, GatheringType.Flash })
         {
             var lines = Rosters.Lines(
-                Scene.Charter(_committee.Node, opens: hub.Clock.GetUtcNow()) with
+                Scene.BuildInfo(_committee.Node, opens: hub.Clock.GetUtcNow()) with
                 {
                     Type = type,
                 }

@@ -205,12 +205,12 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
     )
     {
         var meeting = await VotingMeeting.Found(hub, 9, _committee);
-        var charter = Scene.Charter(meeting.Node, opens: hub.Clock.GetUtcNow()) with
+        var info = Scene.BuildInfo(meeting.Node, opens: hub.Clock.GetUtcNow()) with
         {
             Summoner = meeting.Chair.Member,
         };
-        meeting.Id = charter.Id;
-        Assert.Null((await meeting.Grain.Summon(meeting.Chair, charter, TimeSpan.FromMinutes(30))).Refusal);
+        meeting.Id = info.Id;
+        Assert.Null((await meeting.Grain.Summon(meeting.Chair, info, TimeSpan.FromMinutes(30))).Refusal);
         await meeting.Enter(..8);
         var form = new PollForm("p-1", "哪天", ["周三", "周五"], 2, Anonymous: true, Electorate.Everyone);
         Assert.Null(
@@ -240,12 +240,12 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task An_anonymous_poll_leaves_no_name_in_its_ballots_or_in_the_points()
     {
         var meeting = await VotingMeeting.Found(hub, 7, _committee);
-        var charter = Scene.Charter(meeting.Node, opens: hub.Clock.GetUtcNow()) with
+        var info = Scene.BuildInfo(meeting.Node, opens: hub.Clock.GetUtcNow()) with
         {
             Summoner = meeting.Chair.Member,
         };
-        meeting.Id = charter.Id;
-        Assert.Null((await meeting.Grain.Summon(meeting.Chair, charter, TimeSpan.FromMinutes(30))).Refusal);
+        meeting.Id = info.Id;
+        Assert.Null((await meeting.Grain.Summon(meeting.Chair, info, TimeSpan.FromMinutes(30))).Refusal);
         await meeting.Enter(..);
         var form = new PollForm("p-1", "满意吗", ["满意", "不满意"], 1, Anonymous: true, Electorate.Everyone);
         Assert.Null(

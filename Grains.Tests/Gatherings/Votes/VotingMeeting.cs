@@ -55,13 +55,13 @@ internal sealed class VotingMeeting(GrainsOverStorage hub, RosterNode node, Acto
             NodeKind.Committee => GatheringType.PartyCommittee,
             _ => GatheringType.BranchCommittee,
         };
-        var charter = Scene.Charter(node, opens: hub.Clock.GetUtcNow() + ahead) with
+        var info = Scene.BuildInfo(node, opens: hub.Clock.GetUtcNow() + ahead) with
         {
             Type = type,
             Summoner = Chair.Member,
         };
-        Id = charter.Id;
-        Assert.Null((await Grain.Summon(Chair, charter, TimeSpan.FromMinutes(30))).Refusal);
+        Id = info.Id;
+        Assert.Null((await Grain.Summon(Chair, info, TimeSpan.FromMinutes(30))).Refusal);
     }
 
     public Task Enter(Range who) => All(voters[who].Select(static one => new Enter(one, "phone")));

@@ -62,14 +62,14 @@ public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task A_summons_whose_commit_broke_calls_nobody()
     {
-        var charter = Charter();
+        var info = BuildInfo();
 
         var answer = await hub.Commits.BreakDuringAsync(() =>
-            hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))
+            hub.Grains.GetGrain<IGatheringGrain>(info.Id).Summon(_people.Officer, info, TimeSpan.FromMinutes(30))
         );
 
         Assert.NotNull(answer.Refusal);
-        Assert.Empty(await UnreadAsync(charter.Id));
+        Assert.Empty(await UnreadAsync(info.Id));
         await hub.UpAsync();
     }
 
@@ -152,19 +152,19 @@ public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private async Task<string> SummonAsync()
     {
-        var charter = Charter();
+        var info = BuildInfo();
         Assert.Null(
             (
                 await hub
-                    .Grains.GetGrain<IGatheringGrain>(charter.Id)
-                    .Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))
+                    .Grains.GetGrain<IGatheringGrain>(info.Id)
+                    .Summon(_people.Officer, info, TimeSpan.FromMinutes(30))
             ).Refusal
         );
-        return charter.Id;
+        return info.Id;
     }
 
-    private GatheringCharter Charter() =>
-        Scene.Charter(_people.Branch, opens: hub.Clock.Now()) with
+    private GatheringInfo BuildInfo() =>
+        Scene.BuildInfo(_people.Branch, opens: hub.Clock.Now()) with
         {
             Summoner = _people.Officer.Member,
         };

@@ -147,10 +147,10 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task In_a_gathering_everybody_on_the_roster_can_be_mentioned_and_is_still_summoned_again()
     {
         var absent = await NamedAsync("东方红");
-        var charter = Charter(hub.Clock.Now());
-        var room = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
-        Assert.Null((await room.Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))).Refusal);
-        await hub.Database.Execute($"update inbox set at = at - 60001 where place = {charter.Id}");
+        var info = BuildInfo(hub.Clock.Now());
+        var room = hub.Grains.GetGrain<IGatheringGrain>(info.Id);
+        Assert.Null((await room.Summon(_people.Officer, info, TimeSpan.FromMinutes(30))).Refusal);
+        await hub.Database.Execute($"update inbox set at = at - 60001 where place = {info.Id}");
 
         var answers = await room.Submit(
             "n",
@@ -165,7 +165,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(
             ["Now", "Now", "Soon"],
             await hub.Database.Query<string>(
-                $"select urgency from inbox where place = {charter.Id} and member = {absent.Member} order by urgency"
+                $"select urgency from inbox where place = {info.Id} and member = {absent.Member} order by urgency"
             )
         );
     }
@@ -176,13 +176,13 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         await _people.PersonAsync(Category.Guest);
         await _people.PersonAsync(Category.Activist);
         var excused = await _people.PersonAsync();
-        var charter = Charter(hub.Clock.Now().AddHours(2));
-        var room = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
-        Assert.Null((await room.Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))).Refusal);
+        var info = BuildInfo(hub.Clock.Now().AddHours(2));
+        var room = hub.Grains.GetGrain<IGatheringGrain>(info.Id);
+        Assert.Null((await room.Summon(_people.Officer, info, TimeSpan.FromMinutes(30))).Refusal);
         Assert.Null((await room.Submit("n", [new ExcuseMember(_people.Officer, excused.Member, "出差")]))[0].Refusal);
         hub.Clock.Advance(TimeSpan.FromMinutes(59));
         await WakeAsync(new MeetingReminders(hub.Database));
-        Assert.Empty(await LinesAsync(charter.Id));
+        Assert.Empty(await LinesAsync(info.Id));
 
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         await WakeAsync(new MeetingReminders(hub.Database));
@@ -190,13 +190,13 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromMinutes(2));
         await WakeAsync(new MeetingReminders(hub.Database));
 
-        var reminded = (await LinesAsync(charter.Id)).Select(static it => it.Member).ToList();
-        Assert.Equal([(charter.Id, charter.Topic, null)], await WaitsAsync(_people.Member));
+        var reminded = (await LinesAsync(info.Id)).Select(static it => it.Member).ToList();
+        Assert.Equal([(info.Id, info.Topic, null)], await WaitsAsync(_people.Member));
         hub.Clock.Advance(TimeSpan.FromMinutes(60));
         await room.Tick();
         Assert.Empty(await WaitsAsync(_people.Member));
         var expected = await hub.Database.Query<string>(
-            $"select member from roster_line where gathering = {charter.Id} and expected = 1 and member <> {excused.Member} order by member"
+            $"select member from roster_line where gathering = {info.Id} and expected = 1 and member <> {excused.Member} order by member"
         );
         Assert.Equal(2, expected.Count);
         Assert.Equal(expected, reminded);
@@ -205,9 +205,9 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task The_reminder_of_a_planned_gathering_follows_its_new_time_and_an_open_one_keeps_its_own()
     {
-        var charter = Charter(hub.Clock.Now().AddHours(1));
-        var room = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
-        Assert.Null((await room.Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))).Refusal);
+        var info = BuildInfo(hub.Clock.Now().AddHours(1));
+        var room = hub.Grains.GetGrain<IGatheringGrain>(info.Id);
+        Assert.Null((await room.Summon(_people.Officer, info, TimeSpan.FromMinutes(30))).Refusal);
         hub.Clock.Advance(TimeSpan.FromMinutes(30));
         var reminders = new MeetingReminders(hub.Database);
         await WakeAsync(reminders);
@@ -217,7 +217,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await MoveAsync(_people.Officer));
 
         Assert.True(Assert.Single(await WaitsOfAsync()).IsMoved);
-        Assert.DoesNotContain(_people.Officer.Member, (await LinesAsync(charter.Id)).Select(static it => it.Member));
+        Assert.DoesNotContain(_people.Officer.Member, (await LinesAsync(info.Id)).Select(static it => it.Member));
         hub.Clock.Advance(TimeSpan.FromMinutes(59));
         await room.Tick();
         await WakeAsync(reminders);
@@ -241,7 +241,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
                         new Reschedule(
                             actor,
                             opensAt,
-                            Was: Edits.Was(new { OpensAt = charter.OpensAt.ToUnixTimeMilliseconds() })
+                            Was: Edits.Was(new { OpensAt = info.OpensAt.ToUnixTimeMilliseconds() })
                         ),
                     ]
                 )
@@ -252,7 +252,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
                 await hub
                     .Services.GetRequiredService<WaitingNoticeSource>()
                     .Waits(_people.Member.Member, hub.Clock.Now(), default)
-            ).Where(it => it.Place == charter.Id);
+            ).Where(it => it.Place == info.Id);
     }
 
     [Theory]
@@ -263,21 +263,21 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         int called
     )
     {
-        var charter = Charter(hub.Clock.Now().AddHours(1));
-        var room = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
-        Assert.Null((await room.Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))).Refusal);
+        var info = BuildInfo(hub.Clock.Now().AddHours(1));
+        var room = hub.Grains.GetGrain<IGatheringGrain>(info.Id);
+        Assert.Null((await room.Summon(_people.Officer, info, TimeSpan.FromMinutes(30))).Refusal);
         // The hub is down meanwhile.
         hub.Clock.Advance(TimeSpan.FromMinutes(60 + minutesLate));
 
         await room.Tick();
 
-        Assert.Equal(called, (await LinesAsync(charter.Id)).Count);
+        Assert.Equal(called, (await LinesAsync(info.Id)).Count);
         // An officer may still call everybody, unless it was not held.
         Assert.Equal(
             called == 0 ? GatheringRefusals.NotOpen : null,
             (await room.Submit("n", [new SummonAgain(_people.Officer)]))[0].Refusal
         );
-        Assert.Equal(called, (await LinesAsync(charter.Id)).Select(static it => it.Member).Distinct().Count());
+        Assert.Equal(called, (await LinesAsync(info.Id)).Select(static it => it.Member).Distinct().Count());
     }
 
     [Fact]
@@ -333,8 +333,8 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private Task WakeAsync(IJob source) => source.Run(hub.Grains, hub.Clock.Now(), default);
 
-    private GatheringCharter Charter(DateTimeOffset opens) =>
-        Scene.Charter(_people.Branch, opens: opens) with
+    private GatheringInfo BuildInfo(DateTimeOffset opens) =>
+        Scene.BuildInfo(_people.Branch, opens: opens) with
         {
             Summoner = _people.Officer.Member,
         };

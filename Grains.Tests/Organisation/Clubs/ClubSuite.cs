@@ -44,7 +44,7 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         var link = new LinkClub(TreeScene.Request(), _club);
         hub.Commits.BreakAfter();
-        Assert.Equal(Rulebook.Uncertain, await Clubs.Link(_tree.Officer, _branch, link));
+        Assert.Equal(CommonRefusals.Uncertain, await Clubs.Link(_tree.Officer, _branch, link));
         await hub.UpAsync();
         Assert.Null(await Clubs.Link(_tree.Officer, _branch, link));
         Assert.Equal(TreeRefusals.Same, await LinkAsync(_tree.Officer, _club, _branch));
@@ -79,8 +79,8 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(TreeRefusals.Officer, await LinkAsync(leader, _club, _branch));
         Assert.Equal(ClubRefusals.Member, await LinkAsync(_tree.Officer, _club, other));
         Assert.Equal(ClubRefusals.Branch, await LinkAsync(_tree.Officer, _club, alliance));
-        Assert.Equal(Rulebook.NotFound, await LinkAsync(_tree.Officer, "l-none", _branch));
-        Assert.Equal(Rulebook.NotFound, await LinkAsync(_tree.Officer, _branch, _branch));
+        Assert.Equal(CommonRefusals.NotFound, await LinkAsync(_tree.Officer, "l-none", _branch));
+        Assert.Equal(CommonRefusals.NotFound, await LinkAsync(_tree.Officer, _branch, _branch));
         Assert.Equal(TreeRefusals.Same, await UnlinkAsync(_tree.Officer));
         Assert.Null(await LinkAsync(_tree.Officer, _club, _branch));
         Assert.Equal(ClubRefusals.Officer, await UnlinkAsync(member));
@@ -118,12 +118,12 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task HoldAsync()
     {
         var at = hub.Clock.GetUtcNow();
-        var charter = Scene.Charter(
+        var info = Scene.BuildInfo(
             new RosterNode(_club, null, NodeKind.LifeGroup, "羽毛球社", $"/{_club}/"),
             opens: at
         );
         Assert.True(
-            await _tree.Scene.Gatherings.Create(charter, Scene.Terms(GatheringState.Open, at), "e-1", Scene.None)
+            await _tree.Scene.Gatherings.Create(info, Scene.Terms(GatheringState.Open, at), "e-1", Scene.None)
         );
     }
 

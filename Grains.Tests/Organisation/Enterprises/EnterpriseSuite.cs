@@ -47,7 +47,7 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         var command = new Asked("", new FoundNode(Request(), NodeKind.Branch, "星火科技党支部", _street, "", "", id));
         hub.Commits.BreakAfter();
-        Assert.Equal(Rulebook.Uncertain, (await _tree.SendAsync(command)).Refusal);
+        Assert.Equal(CommonRefusals.Uncertain, (await _tree.SendAsync(command)).Refusal);
         var founded = await Do(command);
 
         Assert.Equal(4, founded.Members);
@@ -147,7 +147,7 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
             EnterpriseRefusals.Id,
             new Asked("", new RegisterEnterprise(Request(), "e-short", "甲", "", "", 0, _street))
         );
-        await Refuse(Rulebook.Conflict, new Asked("", new RegisterEnterprise(Request(), id, "甲", "", "", 0, _street)));
+        await Refuse(CommonRefusals.Conflict, new Asked("", new RegisterEnterprise(Request(), id, "甲", "", "", 0, _street)));
         await Refuse(
             EnterpriseRefusals.Name,
             new Asked("", new RegisterEnterprise(Request(), NewId(), " ", "", "", 0, _street))

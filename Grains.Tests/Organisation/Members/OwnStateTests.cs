@@ -26,8 +26,8 @@ public sealed class OwnStateTests(SqliteGrains hub) : IClassFixture<SqliteGrains
     [Fact]
     public async Task Drafts_are_bounded_in_length_number_and_age()
     {
-        Assert.Equal(Rulebook.PostTooLong, await _own.Draft("g-1", new string('长', OwnLimits.DraftCodePoints + 1)));
-        Assert.Equal(Rulebook.Invalid, await _own.Draft("b-1", "不是可以发言的地方"));
+        Assert.Equal(CommonRefusals.PostTooLong, await _own.Draft("g-1", new string('长', OwnLimits.DraftCodePoints + 1)));
+        Assert.Equal(CommonRefusals.Invalid, await _own.Draft("b-1", "不是可以发言的地方"));
         for (var i = 0; i <= OwnLimits.MaxDrafts; i++)
         {
             Assert.Null(await _own.Draft($"g-{i}", "草稿"));
@@ -56,6 +56,6 @@ public sealed class OwnStateTests(SqliteGrains hub) : IClassFixture<SqliteGrains
         Assert.Equal(["v-1", "g-1"], (await _own.Read()).Muted);
         Assert.Null(await _own.Mute("v-1", false));
         Assert.Equal(["g-1"], (await _own.Read()).Muted);
-        Assert.Equal(Rulebook.Invalid, await _own.Mute("b-1", true));
+        Assert.Equal(CommonRefusals.Invalid, await _own.Mute("b-1", true));
     }
 }

@@ -70,7 +70,7 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, command));
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, command));
         Assert.Equal(
-            Rulebook.Conflict.Rule,
+            CommonRefusals.Conflict.Rule,
             (await Desk.Appoint(_people.Above, _people.Branch.Id, command with { Role = Role.Publicity }))?.Rule
         );
         Assert.Single((await _people.ActorAsync(_people.Member.Member)).Offices);
@@ -86,7 +86,7 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, lost));
         var unsure = new Appoint(People.Request(), (await _people.PersonAsync()).Member, Role.Publicity, 3, "届中调整");
         hub.Commits.BreakAfter();
-        Assert.Equal(Rulebook.Uncertain.Rule, (await Desk.Appoint(_people.Above, _people.Branch.Id, unsure))?.Rule);
+        Assert.Equal(CommonRefusals.Uncertain.Rule, (await Desk.Appoint(_people.Above, _people.Branch.Id, unsure))?.Rule);
         await hub.UpAsync();
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, unsure));
         Assert.Equal(

@@ -88,7 +88,7 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
         var (name, take) = Steps[_random.Next(Steps.Length)];
         var refusal = await take();
         await _room.BillAsync();
-        Assert.False(refusal == Rulebook.Overtaken || refusal?.Status >= 500, $"{name}: {refusal?.Rule}");
+        Assert.False(refusal == CommonRefusals.Overtaken || refusal?.Status >= 500, $"{name}: {refusal?.Rule}");
         Accepted.UnionWith(refusal is null ? [name] : []);
         return $"{name} {refusal?.Rule}";
     }
@@ -172,11 +172,11 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
         return (await Dues.Get<NodeRestoring>().Restore(Above, ended, new(NewId(), "合错了"))).Refusal;
     }
 
-    private async Task<GatheringCharter> Charter(GatheringType type)
+    private async Task<GatheringInfo> BuildInfo(GatheringType type)
     {
         var host = await AnyOf($"{Nodes} and kind = 'Branch' and dissolved_at is null order by name");
         return Dues.Get<Summoning>()
-            .Charter(Above, (await Dues.Get<IOrganisationStore>().Node(host, default))!, type) with
+            .BuildInfo(Above, (await Dues.Get<IOrganisationStore>().Node(host, default))!, type) with
         {
             Id = Scene.Id("g-"),
             Topic = "例会",
@@ -195,20 +195,20 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
 
     private async Task<Refusal?> Open()
     {
-        var charter = await Charter(GatheringType.Flash);
-        var room = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
-        if ((await room.Summon(Above, charter, RoomLimits.DefaultLength)).Refusal is { } refusal)
+        var info = await BuildInfo(GatheringType.Flash);
+        var room = hub.Grains.GetGrain<IGatheringGrain>(info.Id);
+        if ((await room.Summon(Above, info, RoomLimits.DefaultLength)).Refusal is { } refusal)
         {
             return refusal;
         }
 
-        _meetings.Add(charter.Id);
-        foreach (var member in await SomeOf(Rosters.Expected(charter)))
+        _meetings.Add(info.Id);
+        foreach (var member in await SomeOf(Rosters.Expected(info)))
         {
             await room.Submit("test", [new MarkOnSite(Above, member, true)]);
             await hub
                 .Grains.GetGrain<IMemberGrain>(member)
-                .Award([new(member, PointRules.FlashAttended, charter.Id, hub.Clock.GetUtcNow())]);
+                .Award([new(member, PointRules.FlashAttended, info.Id, hub.Clock.GetUtcNow())]);
         }
 
         return null;
@@ -224,25 +224,25 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
             await hub.Grains.GetGrain<IGatheringGrain>(id).Submit("test", [new Close(Above)]);
         }
 
-        return open.Count > 0 ? null : Rulebook.NotFound;
+        return open.Count > 0 ? null : CommonRefusals.NotFound;
     }
 
     private async Task<Refusal?> EnterPast()
     {
-        var charter = await Charter(GatheringType.ThemeDay) with
+        var info = await BuildInfo(GatheringType.ThemeDay) with
         {
             OpensAt = hub.Clock.GetUtcNow().AddDays(-_random.Next(1, 30)),
         };
-        var present = await SomeOf(await Dues.Get<Summoning>().PastRoster(charter));
+        var present = await SomeOf(await Dues.Get<Summoning>().PastRoster(info));
         var (refusal, entered) = await Dues.Get<BackfillEntries>()
             .Enter(
                 Above,
-                charter.Node,
+                info.Node,
                 new EnterLate(
                     NewId(),
-                    charter.Type,
-                    charter.Topic,
-                    charter.OpensAt.ToUnixTimeMilliseconds(),
+                    info.Type,
+                    info.Topic,
+                    info.OpensAt.ToUnixTimeMilliseconds(),
                     60,
                     present
                 )
@@ -255,12 +255,12 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
     {
         if (await Dues.Get<GatheringQueries>().One(Any(_meetings) ?? "") is not { } meeting)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         // A room whose branch was restored asks for the command again, as after any change of its path.
         var refusal = await Send();
-        return refusal == Rulebook.Overtaken ? await Send() : refusal;
+        return refusal == CommonRefusals.Overtaken ? await Send() : refusal;
 
         async Task<Refusal?> Send() =>
             (
@@ -299,7 +299,7 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
         );
         if (receipt == "")
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var changes = await Dues.Get<Receipts>().Void(receipt, hub.Clock.GetUtcNow());

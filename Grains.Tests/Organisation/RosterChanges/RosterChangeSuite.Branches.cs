@@ -73,7 +73,7 @@ public abstract partial class RosterChangeSuite
         hub.Clock.Advance(TimeSpan.FromDays(31));
 
         Assert.Equal(RosterChangeRefusals.BranchPost, (await CorrectBranchAsync(Above, officer, right)).Refusal);
-        Assert.Equal(Rulebook.NotFound, (await CorrectBranchAsync(Above, leaver, right)).Refusal);
+        Assert.Equal(CommonRefusals.NotFound, (await CorrectBranchAsync(Above, leaver, right)).Refusal);
         Assert.Equal(RosterChangeRefusals.BranchTransfer, (await CorrectBranchAsync(Above, payer, right)).Refusal);
         Assert.Equal(RosterChangeRefusals.Branch, (await CorrectBranchAsync(Above, payer, Dues.Committee.Id)).Refusal);
     }

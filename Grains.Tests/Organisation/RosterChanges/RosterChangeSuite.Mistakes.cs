@@ -172,7 +172,7 @@ public abstract partial class RosterChangeSuite
         await _room.SignInAsync(await Dues.ActorAsync(added[1].Id));
         await _room.SignInAsync(await Dues.ActorAsync(added[2].Id));
         var imports = Dues.Get<ImportUndo>();
-        Assert.Equal(Rulebook.NotFound, (await imports.Preview(Secretary, import)).Refusal);
+        Assert.Equal(CommonRefusals.NotFound, (await imports.Preview(Secretary, import)).Refusal);
 
         var preview = (await imports.Preview(Above, import)).Preview!;
         Outcome(await imports.Undo(Above, import, new(NewId(), [added[1].Id])));
@@ -230,7 +230,7 @@ public abstract partial class RosterChangeSuite
                 .Award([new(member.Member, PointRules.Quiz, $"quiz/{random.Next(3)}", hub.Clock.GetUtcNow())]);
         }
 
-        GatheringCharter[] meetings = [await MeetAsync(), await MeetAsync()];
+        GatheringInfo[] meetings = [await MeetAsync(), await MeetAsync()];
         await Dues.OnAsync("2026-08-10");
         for (var round = 0; round < 4; round++)
         {
@@ -275,7 +275,7 @@ public abstract partial class RosterChangeSuite
             Assert.Equal(before, await FiguresAsync());
         }
 
-        Task<GatheringCharter> MeetAsync() => _room.MeetAsync([.. people.Where(_ => random.Next(2) == 0)]);
+        Task<GatheringInfo> MeetAsync() => _room.MeetAsync([.. people.Where(_ => random.Next(2) == 0)]);
 
         async Task<List<string>> FiguresAsync()
         {

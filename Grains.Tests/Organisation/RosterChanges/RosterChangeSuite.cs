@@ -293,7 +293,7 @@ public abstract partial class RosterChangeSuite(GrainsOverStorage hub) : IAsyncL
         var (id, transfers) = (Scene.Id("t-"), Dues.Get<TransferQueries>());
         var requested = new BeginTransfer(NewId(), id, target.Id, null, TransferReason.Other, null, null, null);
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Dues.Get<TransferService>().BeginFor(target.Secretary, member.Member, requested)
         );
 

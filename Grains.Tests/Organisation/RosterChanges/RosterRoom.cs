@@ -98,28 +98,28 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
     public async Task<string> GroupAsync(string name) =>
         (await Dues.Get<TreeService>().Found(Secretary, new(NewId(), NodeKind.Group, name, Branch.Id))).Id;
 
-    public async Task<GatheringCharter> OpenAsync(params Actor[] present)
+    public async Task<GatheringInfo> OpenAsync(params Actor[] present)
     {
-        var charter = await CharterAsync(GatheringType.Flash) with { Id = Scene.Id("g-"), Topic = "例会" };
-        var meeting = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
-        Assert.Null((await meeting.Summon(Secretary, charter, RoomLimits.DefaultLength)).Refusal);
-        await SubmitAsync(charter, [.. present.Select(it => new MarkOnSite(Secretary, it.Member, true))]);
-        return charter;
+        var info = await InfoAsync(GatheringType.Flash) with { Id = Scene.Id("g-"), Topic = "例会" };
+        var meeting = hub.Grains.GetGrain<IGatheringGrain>(info.Id);
+        Assert.Null((await meeting.Summon(Secretary, info, RoomLimits.DefaultLength)).Refusal);
+        await SubmitAsync(info, [.. present.Select(it => new MarkOnSite(Secretary, it.Member, true))]);
+        return info;
     }
 
-    public async Task<GatheringCharter> MeetAsync(params Actor[] present)
+    public async Task<GatheringInfo> MeetAsync(params Actor[] present)
     {
-        var charter = await OpenAsync(present);
-        await SubmitAsync(charter, new Close(Secretary));
-        return charter;
+        var info = await OpenAsync(present);
+        await SubmitAsync(info, new Close(Secretary));
+        return info;
     }
 
-    public async Task<(int Expected, int Present)> TurnoutAsync(GatheringCharter meeting) =>
+    public async Task<(int Expected, int Present)> TurnoutAsync(GatheringInfo meeting) =>
         await Dues.Get<FigureQueries>().Of(meeting.Id) is { } it ? (it.Expected, it.Present) : default;
 
     /// <summary>Of a 党员大会 that would open now.</summary>
     public async Task<MeetingPreview> PreviewAsync() =>
-        await Dues.Get<Summoning>().Preview(await CharterAsync(GatheringType.BranchMeeting));
+        await Dues.Get<Summoning>().Preview(await InfoAsync(GatheringType.BranchMeeting));
 
     public async Task<int> PointsAsync(Actor member) =>
         (await Dues.Get<PointQueries>().Totals(member.Member, Today)).Total;
@@ -174,14 +174,14 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
         )!;
     }
 
-    private async Task SubmitAsync(GatheringCharter meeting, params RoomCommand[] commands) =>
+    private async Task SubmitAsync(GatheringInfo meeting, params RoomCommand[] commands) =>
         Assert.All(await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Submit("test", commands), static it =>
             Assert.Null(it.Refusal)
         );
 
-    private async Task<GatheringCharter> CharterAsync(GatheringType type) =>
+    private async Task<GatheringInfo> InfoAsync(GatheringType type) =>
         Dues.Get<Summoning>()
-            .Charter(Secretary, (await Dues.Get<IOrganisationStore>().Node(Branch.Id, default))!, type) with
+            .BuildInfo(Secretary, (await Dues.Get<IOrganisationStore>().Node(Branch.Id, default))!, type) with
         {
             Subtree = true,
         };

@@ -33,7 +33,7 @@ public abstract class RestoringSuite(GrainsOverStorage hub) : IAsyncLifetime
         await _tree.Scene.OfficeAsync(secretary, branch, Role.Secretary);
         await _tree.Scene.OfficeAsync(leaver, branch, Role.Publicity);
         string[] stayers = [secretary.Id, await _tree.MemberAsync(group), await _tree.MemberAsync(into)];
-        var meeting = (await _tree.Scene.GatheringAsync(branch)).Charter.Id;
+        var meeting = (await _tree.Scene.GatheringAsync(branch)).Info.Id;
         await hub.Database.Execute($"update gathering set state = 'Closed' where id = {meeting}");
         hub.Clock.Advance(TimeSpan.FromHours(1));
         var before = await Task.WhenAll(stayers.Select(ActorAsync));

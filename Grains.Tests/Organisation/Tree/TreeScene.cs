@@ -58,9 +58,9 @@ internal sealed class TreeScene(GrainsOverStorage hub)
         {
             var answer = await SendAsync(request);
             if (
-                answer.Refusal != Rulebook.Uncertain
-                && answer.Refusal != Rulebook.Unavailable
-                && answer.Refusal != Rulebook.Overtaken
+                answer.Refusal != CommonRefusals.Uncertain
+                && answer.Refusal != CommonRefusals.Unavailable
+                && answer.Refusal != CommonRefusals.Overtaken
             )
             {
                 return answer;

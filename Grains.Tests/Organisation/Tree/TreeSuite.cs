@@ -36,7 +36,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal((2, 1), (answer.Nodes, answer.Members));
         var path = $"/{_tree.Root.Id}/{right}/{general}/{branch}/";
         Assert.Equal(path, (await _tree.Store.Actor(member, default))!.Path);
-        Assert.Equal(path, (await _tree.Scene.Gatherings.Take(gathering.Charter.Id, default))!.Charter.NodePath);
+        Assert.Equal(path, (await _tree.Scene.Gatherings.Take(gathering.Info.Id, default))!.Info.NodePath);
         Assert.Equal(3, (await _tree.Tree.Line(path)).Count - 1);
         // Who ran the gathering until now is fenced out, so that it decides by the new path.
         Assert.Equal(
@@ -69,7 +69,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         }
 
         var row = (await _tree.Store.Node(from, default))!;
-        var planned = Scene.Charter(new RosterNode(row.Id, row.Parent, row.Kind, row.Name, row.Path));
+        var planned = Scene.BuildInfo(new RosterNode(row.Id, row.Parent, row.Kind, row.Name, row.Path));
         Assert.True(await _tree.Scene.Gatherings.Create(planned, Scene.Terms(), "e-1", default));
 
         var answer = await _tree.DoAsync(new Asked(from, new MergeNode(TreeScene.Request(), to)));
@@ -80,7 +80,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
             Assert.Equal(members.IndexOf(member) < 10 ? to : branch, _tree.Store.Standing(member, default).Result!.Node)
         );
         Assert.Equal($"/{_tree.Root.Id}/{to}/{branch}/", (await _tree.Store.Node(branch, default))!.Path);
-        Assert.Equal(to, (await _tree.Scene.Gatherings.Take(planned.Id, default))!.Charter.Node);
+        Assert.Equal(to, (await _tree.Scene.Gatherings.Take(planned.Id, default))!.Info.Node);
         Assert.Equal(
             10,
             await _tree.ScalarAsync<long>(
@@ -112,7 +112,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         };
         var command = new Asked(from, new MergeNode(TreeScene.Request(), to));
         Break(before);
-        Assert.Equal(Rulebook.Uncertain, (await _tree.SendAsync(command)).Refusal);
+        Assert.Equal(CommonRefusals.Uncertain, (await _tree.SendAsync(command)).Refusal);
         var answer = await _tree.DoAsync(command);
         Assert.Equal(2, answer.Members);
         Assert.Equivalent(answer, await _tree.DoAsync(command));
@@ -204,8 +204,8 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var command = new Asked("", found);
         var answers = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => _tree.DoAsync(command)));
         Assert.Single(answers.Select(static a => a.Id).Distinct());
-        await _tree.RefuseAsync(Rulebook.Conflict, command with { Command = found with { Name = "两次" } });
-        await _tree.RefuseAsync(Rulebook.Invalid, command with { Command = found with { RequestId = "" } });
+        await _tree.RefuseAsync(CommonRefusals.Conflict, command with { Command = found with { Name = "两次" } });
+        await _tree.RefuseAsync(CommonRefusals.Invalid, command with { Command = found with { RequestId = "" } });
     }
 
     [Fact]
@@ -224,7 +224,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var actor = (await _tree.Store.Actor(member, default))!;
         static string Id() => TreeScene.Request();
         await _tree.RefuseAsync(TreeRefusals.Officer, new Asked(branch, new RenameNode(Id(), "改"), actor));
-        await _tree.RefuseAsync(Rulebook.NotFound, new Asked("b-none", new RenameNode(Id(), "改")));
+        await _tree.RefuseAsync(CommonRefusals.NotFound, new Asked("b-none", new RenameNode(Id(), "改")));
         await _tree.RefuseAsync(TreeRefusals.Name, new Asked(branch, new RenameNode(Id(), "甲/乙")));
         await _tree.RefuseAsync(TreeRefusals.Same, new Asked(branch, new RenameNode(Id(), "规则党支部")));
         await _tree.RefuseAsync(TreeRefusals.NameTaken, new Asked(branch, new RenameNode(Id(), "另一党支部")));
@@ -234,7 +234,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         );
         await _tree.RefuseAsync(TreeRefusals.Kind, new Asked(other, new MoveNode(Id(), branch)));
         await _tree.RefuseAsync(
-            Rulebook.Invalid,
+            CommonRefusals.Invalid,
             new Asked("", new FoundNode(Id(), NodeKind.Virtual, "不行", committee))
         );
         await _tree.RefuseAsync(TreeRefusals.Root, new Asked(_tree.Root.Id, new MergeNode(Id(), committee)));

@@ -50,7 +50,7 @@ public abstract class JoinCostSuite(MeteredGrains hub, ITestOutputHelper output)
         }
 
         Assert.Equal((await world.RowAsync(large)).Members, seen);
-        var charter = new GatheringCharter(
+        var info = new GatheringInfo(
             VirtualWorld.NewId("g-"),
             large,
             $"/{large}/",
@@ -64,8 +64,8 @@ public abstract class JoinCostSuite(MeteredGrains hub, ITestOutputHelper output)
             Scene.Noon,
             Scene.Noon
         );
-        Assert.True(await world.Scene.Gatherings.Create(charter, Scene.Terms(), "e-1", Scene.None));
-        Assert.Equal(seen, (await world.Scene.Gatherings.Freeze(charter, Scene.None)).Count);
+        Assert.True(await world.Scene.Gatherings.Create(info, Scene.Terms(), "e-1", Scene.None));
+        Assert.Equal(seen, (await world.Scene.Gatherings.Freeze(info, Scene.None)).Count);
     }
 
     private static async Task<string[]> PeopleAsync(VirtualWorld world, int count)

@@ -34,7 +34,7 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(RightRefusals.OperatorOnly, Rights.AuthorizeOperator(actor));
         Assert.Equal(RightRefusals.OfficerOnly, Rights.AuthorizeOfficer(actor, _world.Root.Path));
         Assert.Equal(RightRefusals.OfficerOnly, Rights.AuthorizeOfficer(actor, actor.Path));
-        Assert.Equal(Rulebook.NotFound, Rights.AuthorizeDesk(actor, id));
+        Assert.Equal(CommonRefusals.NotFound, Rights.AuthorizeDesk(actor, id));
         Assert.Equal(1, (await _world.RowAsync(id)).Members);
         Assert.Equal(
             2,
@@ -168,7 +168,7 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (actor, founding) = (await _world.ActorAsync(founder), VirtualWorld.Founding(open: true));
         Assert.Equal("founded", (await _world.Grain(id).Submit(actor, founding)).Result);
         Assert.Equal("founded", (await _world.Grain(id).Submit(actor, founding)).Result);
-        Assert.Equal(Rulebook.Conflict, (await _world.Grain(VirtualWorld.NewId()).Submit(actor, founding)).Refusal);
+        Assert.Equal(CommonRefusals.Conflict, (await _world.Grain(VirtualWorld.NewId()).Submit(actor, founding)).Refusal);
         Assert.Equal("joined", (await _world.JoinAsync(id, joiner, "r-1")).Result);
         Assert.Equal("left", (await _world.LeaveAsync(id, joiner)).Result);
         Assert.Equal("joined", (await _world.JoinAsync(id, joiner, "r-1")).Result);
@@ -207,7 +207,7 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal("closed", (await _world.LeaveAsync(id, founder)).Result);
         Assert.Equal(VirtualState.Closed, (await _world.RowAsync(id)).State);
         Assert.Empty((await _world.ActorAsync(founder)).Offices);
-        Assert.Equal(Rulebook.NotFound, (await _world.JoinAsync(id, await _world.MemberAsync())).Refusal);
+        Assert.Equal(CommonRefusals.NotFound, (await _world.JoinAsync(id, await _world.MemberAsync())).Refusal);
     }
 
     [Fact]

@@ -60,17 +60,17 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal("joined", (await _world.JoinAsync(id, activist)).Result);
         await _world.JoinAsync(id, member);
 
-        var charter = Scene.Charter(_world.Root, activists: false) with
+        var info = Scene.BuildInfo(_world.Root, activists: false) with
         {
             Node = id,
             NodePath = (await _world.ActorAsync(head)).Memberships[0].Path,
         };
-        Assert.True(await _world.Scene.Gatherings.Create(charter, Scene.Terms(), "e-1", default));
+        Assert.True(await _world.Scene.Gatherings.Create(info, Scene.Terms(), "e-1", default));
         var room = new Room(
-            new GatheringRow(charter, Scene.Terms(), "e-1", 0, 0, hub.Clock.GetUtcNow()),
+            new GatheringRow(info, Scene.Terms(), "e-1", 0, 0, hub.Clock.GetUtcNow()),
             new RoomOptions()
         );
-        room.Attendance.Load(await _world.Scene.Gatherings.Freeze(charter, default));
+        room.Attendance.Load(await _world.Scene.Gatherings.Freeze(info, default));
         Assert.Equal(
             [false, false, true],
             new[] { head, activist, member }.Select(it => room.Attendance.Find(it)!.Earns)
@@ -341,7 +341,7 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
             (await SubmitAsync(gathering, new SetSlowMode(await _world.ActorAsync(other), 10))).Refusal
         );
         Assert.Null((await SubmitAsync(gathering, new SetSlowMode(await _world.ActorAsync(member), 10))).Refusal);
-        Assert.Equal(Rulebook.NotFound, (await EnterAsync(gathering, await _world.MemberAsync())).Refusal);
+        Assert.Equal(CommonRefusals.NotFound, (await EnterAsync(gathering, await _world.MemberAsync())).Refusal);
         var change = new ChangeVirtual(
             VirtualWorld.Request(),
             "新名",
@@ -391,7 +391,7 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<string> SummonAsync(string node, string actorId)
     {
         var (id, actor, now) = (VirtualWorld.NewId("g-"), await _world.ActorAsync(actorId), hub.Clock.GetUtcNow());
-        var charter = new GatheringCharter(
+        var info = new GatheringInfo(
             id,
             node,
             $"/{node}/",
@@ -406,7 +406,7 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
             now
         );
         Assert.Null(
-            (await hub.Grains.GetGrain<IGatheringGrain>(id).Summon(actor, charter, TimeSpan.FromMinutes(30))).Refusal
+            (await hub.Grains.GetGrain<IGatheringGrain>(id).Summon(actor, info, TimeSpan.FromMinutes(30))).Refusal
         );
         return id;
     }

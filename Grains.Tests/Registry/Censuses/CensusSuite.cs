@@ -32,7 +32,7 @@ public abstract class CensusSuite(GrainsOverStorage hub)
         await ReconcilesAsync(officer, census, 6);
         Assert.Null(await OpenAsync(census, officer, root));
         await ReconcilesAsync(officer, census, 6);
-        Assert.Equal(Rulebook.Conflict, await OpenAsync(census, officer, root, "别的"));
+        Assert.Equal(CommonRefusals.Conflict, await OpenAsync(census, officer, root, "别的"));
 
         var (member, pocket) = (await ActorAsync(members[0]), new AnswerCensus(Relation.Pocket, CensusEvidence.Letter));
         foreach (var answer in new[] { pocket, pocket, pocket with { Answer = Relation.Registered } })
@@ -50,9 +50,9 @@ public abstract class CensusSuite(GrainsOverStorage hub)
             )
         );
         await ReconcilesAsync(officer, census, 6, answered: 2);
-        Assert.Equal(Rulebook.NotFound, await Censuses.Answer(member, census, members[2].Id, pocket));
+        Assert.Equal(CommonRefusals.NotFound, await Censuses.Answer(member, census, members[2].Id, pocket));
         Assert.Equal(
-            Rulebook.Invalid,
+            CommonRefusals.Invalid,
             await Censuses.Answer(member, census, member.Member, pocket with { Evidence = CensusEvidence.Verified })
         );
         Assert.Equal(
@@ -90,18 +90,18 @@ public abstract class CensusSuite(GrainsOverStorage hub)
             new AnswerCensus(Relation.TemporaryLetter, CensusEvidence.Statement)
         );
         hub.Commits.BreakAfter();
-        Assert.Equal(Rulebook.Uncertain, await Censuses.Answer(actor, census, member.Id, answer));
+        Assert.Equal(CommonRefusals.Uncertain, await Censuses.Answer(actor, census, member.Id, answer));
         await hub.UpAsync();
         Assert.Null(await Censuses.Answer(actor, census, member.Id, answer));
         await ReconcilesAsync(officer, census, 2, answered: 1);
         hub.Commits.BreakBefore();
-        Assert.Equal(Rulebook.Uncertain, await Censuses.Close(officer, census));
+        Assert.Equal(CommonRefusals.Uncertain, await Censuses.Close(officer, census));
         await hub.UpAsync();
         Assert.Null(await Censuses.Close(officer, census));
         Assert.NotNull((await Censuses.Find(census))!.ClosedAt);
         var apply = new ApplyCensus(Scene.Id("r-"), [member.Id]);
         hub.Commits.BreakAfter();
-        Assert.Equal(Rulebook.Uncertain, (await Censuses.Apply(officer, census, apply)).Refusal);
+        Assert.Equal(CommonRefusals.Uncertain, (await Censuses.Apply(officer, census, apply)).Refusal);
         await hub.UpAsync();
         Assert.Equal(1, await ApplyAsync(officer, census, apply));
         Assert.Equal(1, (await StandingAsync(member)).Version);

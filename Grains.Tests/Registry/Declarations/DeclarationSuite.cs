@@ -95,7 +95,7 @@ public abstract class DeclarationSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(DeclarationState.Waiting, (await Declarations.Status(_id))!.State);
         await hub.UpAsync();
         hub.Commits.BreakAfter();
-        Assert.Equal(Rulebook.Uncertain.Rule, (await Declarations.Accept(_people.Above, _id, command))?.Rule);
+        Assert.Equal(CommonRefusals.Uncertain.Rule, (await Declarations.Accept(_people.Above, _id, command))?.Rule);
         await hub.UpAsync();
         Assert.Null(await Declarations.Accept(_people.Above, _id, command));
         Assert.Equal(

@@ -180,7 +180,7 @@ internal sealed partial class WholeOrganisation
                 return true;
             }
 
-            if (refusal != Rulebook.Uncertain && refusal != Rulebook.Unavailable && refusal != Rulebook.Overtaken)
+            if (refusal != CommonRefusals.Uncertain && refusal != CommonRefusals.Unavailable && refusal != CommonRefusals.Overtaken)
             {
                 Count("refused");
                 return false;

@@ -167,12 +167,12 @@ public abstract class CardSuite(GrainsOverStorage hub)
         var member = await town.MemberAsync();
         var id = await AskAsync(town, member, Today.AddMonths(1));
         Done(await Cards.Give(await town.ActorAsync(town.FromOfficer), id, new(town.Request())));
-        var together = Assert.Single(await FreezeAsync(Scene.Charter(town.Root)), line => line.Member == member);
+        var together = Assert.Single(await FreezeAsync(Scene.BuildInfo(town.Root)), line => line.Member == member);
         Assert.Equal(
             (Relation.Registered, true, true, "一支部"),
             (together.Relation, together.Expected, together.Eligible, together.Unit)
         );
-        var guest = Assert.Single(await FreezeAsync(Scene.Charter(town.To, subtree: false)), line =>
+        var guest = Assert.Single(await FreezeAsync(Scene.BuildInfo(town.To, subtree: false)), line =>
             line.Member == member
         );
         Assert.Equal(
@@ -180,10 +180,10 @@ public abstract class CardSuite(GrainsOverStorage hub)
             (guest.Relation, guest.Expected, guest.Eligible, guest.Unit)
         );
 
-        async Task<IReadOnlyList<RosterLine>> FreezeAsync(GatheringCharter charter)
+        async Task<IReadOnlyList<RosterLine>> FreezeAsync(GatheringInfo info)
         {
-            Assert.True(await town.Scene.Gatherings.Create(charter, Scene.Terms(), "e-1", default));
-            return await town.Scene.Gatherings.Freeze(charter, default);
+            Assert.True(await town.Scene.Gatherings.Create(info, Scene.Terms(), "e-1", default));
+            return await town.Scene.Gatherings.Freeze(info, default);
         }
     }
 
@@ -237,9 +237,9 @@ public abstract class CardSuite(GrainsOverStorage hub)
     private async Task HeldAsync(Town town, RosterNode node, params string[] entered)
     {
         var now = hub.Clock.GetUtcNow();
-        var charter = Scene.Charter(node, subtree: false, opens: now);
-        Assert.True(await town.Scene.Gatherings.Create(charter, Scene.Terms(GatheringState.Open, now), "e-1", default));
-        var row = (await town.Scene.Gatherings.Take(charter.Id, default))!;
+        var info = Scene.BuildInfo(node, subtree: false, opens: now);
+        Assert.True(await town.Scene.Gatherings.Create(info, Scene.Terms(GatheringState.Open, now), "e-1", default));
+        var row = (await town.Scene.Gatherings.Take(info.Id, default))!;
         var marks = entered.SelectMany(member =>
             new[] { new AttendanceMark(member, true, now), new AttendanceMark(member, false, now.AddMinutes(1)) }
         );
@@ -247,7 +247,7 @@ public abstract class CardSuite(GrainsOverStorage hub)
             Commit.Done,
             await hub
                 .Services.GetRequiredService<IJournal>()
-                .AppendAsync(new GatheringWrites(charter.Id, row.Fence, row.Head, now) { Marks = [.. marks] })
+                .AppendAsync(new GatheringWrites(info.Id, row.Fence, row.Head, now) { Marks = [.. marks] })
         );
     }
 

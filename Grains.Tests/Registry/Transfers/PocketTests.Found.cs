@@ -28,14 +28,14 @@ public abstract partial class PocketTests
             await Invitations.Invite(officer, await town.MemberAsync(), new(town.Request()))
         );
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Invitations.Invite(await town.ActorAsync(town.ToOfficer), willing.Member, new(town.Request()))
         );
         Town.Ok(await Invitations.Invite(officer, willing.Member, new(town.Request())));
         Town.Ok(await Invitations.Invite(officer, settled.Member, new(town.Request())));
         var (first, second) = ((await Open(willing))!.Transfer, (await Open(settled))!.Transfer);
 
-        Assert.Equal(Rulebook.NotFound, await Answer(settled, first, InvitationAnswer.Accept));
+        Assert.Equal(CommonRefusals.NotFound, await Answer(settled, first, InvitationAnswer.Accept));
         Town.Ok(await Answer(willing, first, InvitationAnswer.Later));
         Assert.Equal(InvitationAnswer.Later, (await Open(willing))!.Answer);
         Assert.All(
@@ -72,7 +72,7 @@ public abstract partial class PocketTests
         var (officer, now) = (await town.ActorAsync(town.FromOfficer), hub.Clock.GetUtcNow());
         var member = await town.ActorAsync(await town.MemberAsync(relation: Relation.Pocket));
         Town.Ok(await Invitations.Invite(officer, member.Member, new(town.Request())));
-        Assert.Equal(Rulebook.NotFound, await Withdraw(await town.ActorAsync(town.ToOfficer)));
+        Assert.Equal(CommonRefusals.NotFound, await Withdraw(await town.ActorAsync(town.ToOfficer)));
 
         Town.Ok(await Withdraw(officer));
         Assert.Null(await Invitations.Open(member.Member, now));
@@ -204,7 +204,7 @@ public abstract partial class PocketTests
             "一支部",
             (await namesakes.Below(town.To.Path, ListMark.Parse(null))).Single(it => it.Member == there).OtherNodeName
         );
-        Assert.Equal(Rulebook.NotFound, await namesakes.TellApart(officer, there, new(town.Request())));
+        Assert.Equal(CommonRefusals.NotFound, await namesakes.TellApart(officer, there, new(town.Request())));
         Town.Ok(await namesakes.TellApart(officer, here, new(town.Request())));
 
         Assert.Empty(await Marked());

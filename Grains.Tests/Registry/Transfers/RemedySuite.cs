@@ -251,7 +251,7 @@ public abstract class RemedySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(CensusRefusals.Running, await ReopenAsync(officer));
         Town.Ok(await censuses.Close(officer, id));
 
-        Assert.Equal(Rulebook.NotFound, await ReopenAsync(await _town.ActorAsync(_town.FromOfficer)));
+        Assert.Equal(CommonRefusals.NotFound, await ReopenAsync(await _town.ActorAsync(_town.FromOfficer)));
         Town.Ok(await ReopenAsync(officer));
 
         Assert.Equal(Relation.Pocket, Assert.Single(await censuses.Own(member.Member, default)).Answer);

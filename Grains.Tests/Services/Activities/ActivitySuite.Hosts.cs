@@ -79,7 +79,7 @@ public abstract partial class ActivitySuite
         Assert.Null(await NameAsync(id, jurors));
         Assert.Equal(["mark"], await WaitingAsync<ActivityQueries>(jurors[0]));
         Assert.Equal(
-            (ActivityRefusals.BidMarkRange, Rulebook.NotFound),
+            (ActivityRefusals.BidMarkRange, CommonRefusals.NotFound),
             (await MarkAsync(jurors[0], id, _a, 11, 0, 0), await MarkAsync(_c, id, _a, 1, 1, 1))
         );
         Assert.Null(await MarkAsync(jurors[0], id, _a, 8, 6, 9) ?? await MarkAsync(jurors[1], id, _a, 9, 7, 9));

@@ -99,13 +99,13 @@ public abstract partial class ActivitySuite
         var id = await ProposeAsync(Plan() with { MembersOnly = true }, _member);
         Assert.Equal(["seek"], await WaitingAsync<ActivityQueries>(_organiser));
         Assert.Null(await ViewAsync(id, _b));
-        Assert.Equal(Rulebook.NotFound, await Get<HostSearch>().Seek(_member, id, new SeekHost(NewId, HostingMode.Own)));
+        Assert.Equal(CommonRefusals.NotFound, await Get<HostSearch>().Seek(_member, id, new SeekHost(NewId, HostingMode.Own)));
 
         Assert.Null(await Get<HostSearch>().Seek(_organiser, id, new SeekHost(NewId, HostingMode.Own)));
         Assert.Equal(ActivityNews.Hosted, Assert.Single(await NoticesAsync(_member)).News);
         Assert.Single((await Get<ActivityQueries>().List(_b)).Coming);
         Assert.Equal(
-            (Rulebook.NotFound, Rulebook.NotFound),
+            (CommonRefusals.NotFound, CommonRefusals.NotFound),
             (await JoinAsync(activist, id), await JoinAsync(stranger, id))
         );
         Assert.Null(await JoinAsync(activist, await SeekAsync(HostingMode.Own)));

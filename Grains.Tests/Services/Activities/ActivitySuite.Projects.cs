@@ -57,7 +57,7 @@ public abstract partial class ActivitySuite
         );
 
         var correct = new CorrectProject(NewId, "骑手驿站", "给骑手歇脚", "", "", 5, "名称写错了");
-        Assert.Equal(Rulebook.NotFound, await amendments.Correct(_a, id, correct));
+        Assert.Equal(CommonRefusals.NotFound, await amendments.Correct(_a, id, correct));
         Assert.Equal(
             ProjectRefusals.PlacesTaken,
             await Confirming.EditAsync(was =>
@@ -163,7 +163,7 @@ public abstract partial class ActivitySuite
         Assert.Equal(["decide"], await WaitingAsync<ProjectQueries>(_organiser));
 
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Get<ProjectService>().Decide(_a, id, new DecideProject(NewId, false, "再等等"))
         );
         Assert.Null(await Get<ProjectService>().Decide(_organiser, id, new DecideProject(NewId, false, "再等等")));

@@ -37,7 +37,7 @@ public abstract partial class ActivitySuite
         );
         Assert.Empty((await Get<Quotas>().View(_a)).Units);
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Get<Quotas>().Set(_a, new SetQuota(NewId, group.Id, 0, Today.Year, 0, "自己"))
         );
         Assert.Equal(
@@ -51,7 +51,7 @@ public abstract partial class ActivitySuite
     public async Task A_quota_is_set_from_above_and_changes_from_the_next_year()
     {
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Get<Quotas>().Set(_a, new SetQuota(NewId, _a.Node, 0, Today.Year, 0, "自己"))
         );
         Assert.Null(await QuotaAsync(_a, 0, Today.Year, 2));
@@ -84,7 +84,7 @@ public abstract partial class ActivitySuite
         string[] ids = [.. (await Get<StintQueries>().Hosted(_c)).Stints.Select(static it => it.Id)];
         Assert.Equal((0, 4), ((await YearAsync(_member)).Done, (await WaitingAsync<StintQueries>(_c)).Length));
         Assert.Null(await Get<StintQueries>().Certificate(_member, ids[0]));
-        Assert.Equal(Rulebook.NotFound, await Get<Stints>().Decide(_a, ids[0], new DecideStint(NewId, true)));
+        Assert.Equal(CommonRefusals.NotFound, await Get<Stints>().Decide(_a, ids[0], new DecideStint(NewId, true)));
         Assert.All(
             await AtOnceAsync(ids, id => Get<Stints>().Decide(_c, id, new DecideStint(NewId, true))),
             Assert.Null

@@ -87,7 +87,7 @@ public abstract partial class BookingSuite
         Assert.Equal(["照片"], (await OwnAsync(_member)).Own[0].Ticked);
 
         GoTo(1, 13.99);
-        Assert.Equal(Rulebook.NotFound, await slots.Cancel(_secretary, id, new ActivityRequest(NewId)));
+        Assert.Equal(CommonRefusals.NotFound, await slots.Cancel(_secretary, id, new ActivityRequest(NewId)));
         Assert.Null(await slots.Cancel(_member, id, new ActivityRequest(NewId)));
         Assert.Equal(
             [ActivityNews.SlotFree, ActivityNews.SlotFree],
@@ -141,7 +141,7 @@ public abstract partial class BookingSuite
             await Get<NoShows>().Enter(Contact(0), id, new EnterNoShow(NewId, true))
         );
         GoTo(1, 15);
-        Assert.Equal(Rulebook.NotFound, await Get<NoShows>().Enter(Contact(1), id, new EnterNoShow(NewId, true)));
+        Assert.Equal(CommonRefusals.NotFound, await Get<NoShows>().Enter(Contact(1), id, new EnterNoShow(NewId, true)));
         GoTo(2, 0);
         Assert.Equal(
             AppointmentRefusals.NoShowDay,
@@ -179,7 +179,7 @@ public abstract partial class BookingSuite
         {
             Assert.True(await Get<NoShows>().Visitors(DutyCaller.Of(officer), day) is { Visitors: [], Withheld: 1 });
             Assert.Equal(
-                Rulebook.NotFound,
+                CommonRefusals.NotFound,
                 await Get<NoShows>().Enter(DutyCaller.Of(officer), id, new EnterNoShow(NewId, true))
             );
             Assert.Null(await Get<CaseService>().Open(CaseCaller.Of(officer), dispute));

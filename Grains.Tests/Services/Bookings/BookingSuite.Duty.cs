@@ -49,7 +49,7 @@ public abstract partial class BookingSuite
         Assert.Null(await SlotAsync(_member, days[0], 0));
         Assert.Null(await duty.Swap(Contact(0), days[0].Id, new SwapDuty(NewId, days[1].Id, true, null)));
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await duty.Swap(Contact(0), days[1].Id, new SwapDuty(NewId, days[0].Id, true, null))
         );
         Assert.Equal(
@@ -78,7 +78,7 @@ public abstract partial class BookingSuite
     {
         await AgenciesAsync(2);
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Get<DutyDays>().Add(Contact(1), new AddDutyDay(NewId, _agencies[0], _monday, Afternoon))
         );
         AssertWon(

@@ -21,7 +21,7 @@ public abstract partial class BookingSuite
 
         var seen = (await Get<VenueQueries>().View(_neighbour, venue))!;
         Assert.Equal((2, 1), (seen.Taken.Length, seen.Bookings.Length));
-        Assert.Equal(Rulebook.NotFound, await CancelAsync(_neighbour, first.Result));
+        Assert.Equal(CommonRefusals.NotFound, await CancelAsync(_neighbour, first.Result));
         Assert.Null(
             await CancelAsync(_secretary, first.Result) ?? (await BookAsync(_keeper, venue, 1, 15.75, 16)).Refusal
         );
@@ -58,7 +58,7 @@ public abstract partial class BookingSuite
         GoTo(4, 9);
         var request = (await BookAsync(_member, venue, 14, 14, 16)).Result;
         Assert.Equal(At(9, 0), Assert.Single(await ((IWorklistSource)Get<VenueQueries>()).GetWorkItems(_keeper, Now, default)).Due);
-        Assert.Equal(Rulebook.NotFound, await DecideAsync(_secretary, request));
+        Assert.Equal(CommonRefusals.NotFound, await DecideAsync(_secretary, request));
 
         GoTo(8, 23.9);
         await Get<VenueBookings>().Run(null!, Now, default);
@@ -111,7 +111,7 @@ public abstract partial class BookingSuite
         Assert.Equal(VenueRefusals.Time, (await BookAsync(_neighbour, venues[0], 91, 8, 9)).Refusal);
         Assert.Equal(VenueRefusals.Time, (await BookAsync(_neighbour, venues[0], 0, 14, 16, times: 14)).Refusal);
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             (
                 await Get<VenueBookings>()
                     .Book(
@@ -190,7 +190,7 @@ public abstract partial class BookingSuite
         await VenueAsync();
         Assert.Null(await circle.Set(_secretary, _member.Node, new SetRegisteredPlace(NewId, "一号院", North(1_001))));
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await circle.Set(_secretary, _neighbour.Node, new SetRegisteredPlace(NewId, "二号院", North(1_000)))
         );
         Assert.Null(await circle.Set(_keeper, _neighbour.Node, new SetRegisteredPlace(NewId, "二号院", North(1_000))));

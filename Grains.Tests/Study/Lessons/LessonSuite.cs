@@ -45,7 +45,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
             (await SeesAsync(colleague, id), await SeesAsync(beijinger, id), await SeesAsync(villager, id))
         );
         Assert.Single((await Lessons.ForOfficer(_scene.Writer(_scene.Beijing), waiting: true, null)).Items);
-        Assert.Equal(Rulebook.NotFound, await ReviewAsync(_scene.Henan, id));
+        Assert.Equal(CommonRefusals.NotFound, await ReviewAsync(_scene.Henan, id));
         Assert.Equal(
             LessonRefusals.Reviewer,
             await Get<LessonService>()
@@ -137,7 +137,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         var item = await _scene.PublishAsync(_scene.Branch, StudyScene.Text("预备期") with { Author = "李明" });
         Assert.Equal(LessonRefusals.Script, (await SendAsync(_speaker, item: item)).Refusal);
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Get<LessonScripts>().Mark(_speaker, item, new MarkScript(Request(), true))
         );
         Assert.Null(
@@ -325,7 +325,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         var sharer = (await SharersAsync(id, 3))[0];
         Assert.Equal(1, await CountedAsync());
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Get<LessonService>().Withdraw(sharer, id, new WithdrawLesson(Request(), "不喜欢"))
         );
         Assert.Null(

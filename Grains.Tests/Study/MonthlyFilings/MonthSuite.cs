@@ -642,7 +642,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
                     .Grains.GetGrain<IReflectionsGrain>(item)
                     .Submit("w-1", [new Post(member, Request(), text, null, null)])
             )[0];
-        } while (answer.Refusal == Rulebook.Overtaken);
+        } while (answer.Refusal == CommonRefusals.Overtaken);
         Assert.Null(answer.Refusal);
     }
 
@@ -650,9 +650,9 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<string> SessionAsync(Actor member, bool came, bool spoke = false, DateTimeOffset? at = null)
     {
         var (opened, id) = (at ?? _calendar.At(_month.First.AddDays(9), new TimeOnly(19, 0)), Scene.Id("g-"));
-        var charter = Scene.Charter(_scene.Branch, opens: opened) with { Id = id };
+        var info = Scene.BuildInfo(_scene.Branch, opens: opened) with { Id = id };
         Assert.True(
-            await _scene.Scene.Gatherings.Create(charter, Scene.Terms(GatheringState.Open, opened), "e-1", default)
+            await _scene.Scene.Gatherings.Create(info, Scene.Terms(GatheringState.Open, opened), "e-1", default)
         );
         await hub.Database.Execute(
             $"""

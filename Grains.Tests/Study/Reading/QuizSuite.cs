@@ -171,7 +171,7 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
             )
         );
         Assert.Empty((await OpenAsync()).Cards);
-        Assert.Equal(Rulebook.NotFound, (await _quiz.Answer(_reader, new AnswerQuiz(requested.Day, 1, 0))).Refusal);
+        Assert.Equal(CommonRefusals.NotFound, (await _quiz.Answer(_reader, new AnswerQuiz(requested.Day, 1, 0))).Refusal);
         Assert.Empty((await _quiz.Open(await _scene.MemberAsync(_scene.Village), new OpenQuiz(false))).View!.Cards);
     }
 
@@ -187,7 +187,7 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
         );
         var requested = await OpenAsync();
         Assert.All(requested.Cards, static it => Assert.True(it is { Multiple: true, RightOnes: null }));
-        Assert.Equal(Rulebook.Invalid, (await _quiz.Answer(_reader, new(requested.Day, 1, 0, [0, 3]))).Refusal);
+        Assert.Equal(CommonRefusals.Invalid, (await _quiz.Answer(_reader, new(requested.Day, 1, 0, [0, 3]))).Refusal);
         await _quiz.Answer(_reader, new(requested.Day, 1, 2, [2, 0]));
         await _quiz.Answer(_reader, new(requested.Day, 2, 0, [0, 1, 2]));
         await _quiz.Answer(_reader, new(requested.Day, 3, 0));

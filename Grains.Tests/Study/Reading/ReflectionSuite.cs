@@ -226,7 +226,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         await SayAsync(item, member, Own);
         Assert.Null(await Threads.Page(stranger, item));
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             (await TryAsync(item, new Post(stranger, "c-1", Others[0], null, null))).Refusal
         );
 
@@ -240,7 +240,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Null(await Threads.Page(member, item));
         Assert.Null(await Threads.Page(_scene.Editor(_scene.Branch), item));
-        Assert.Equal(Rulebook.NotFound, (await TryAsync(item, new Post(member, "c-2", Others[0], null, null))).Refusal);
+        Assert.Equal(CommonRefusals.NotFound, (await TryAsync(item, new Post(member, "c-2", Others[0], null, null))).Refusal);
     }
 
     [Fact]
@@ -301,7 +301,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         var post = new Post(await _scene.MemberAsync(_scene.Branch), "c-once", Own, null, null);
         hub.Commits.BreakAfter();
         Assert.Equal(
-            Rulebook.Uncertain,
+            CommonRefusals.Uncertain,
             (await hub.Grains.GetGrain<IReflectionsGrain>(item).Submit("w-1", [post]))[0].Refusal
         );
         await hub.UpAsync();
@@ -412,7 +412,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         while (true)
         {
             var answer = (await hub.Grains.GetGrain<IReflectionsGrain>(item).Submit("w-1", [command]))[0];
-            if (answer.Refusal != Rulebook.Overtaken)
+            if (answer.Refusal != CommonRefusals.Overtaken)
             {
                 return answer;
             }

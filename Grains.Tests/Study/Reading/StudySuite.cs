@@ -339,7 +339,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(StudyRefusals.Stage, await Study.Release(editor, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Equal(StudyRefusals.Own, await Study.Release(writer, id, new StepItem(StudyScene.Request(), 1)));
-        Assert.Equal(Rulebook.NotFound, await Study.Release(reader, id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Equal(CommonRefusals.NotFound, await Study.Release(reader, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Empty(await _scene.TitlesAsync(reader));
 
         Assert.Contains(await WaitsAsync(editor), it => it.Id == id);
@@ -479,7 +479,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var item = await _scene.PublishAsync(_scene.Branch, StudyScene.Text("夜班吃什么") with { Studio = used });
         Assert.Equal("夜般工作室", (await Readers.Item(reader, item))!.StudioName);
         var correct = new CorrectStudio(StudyScene.Request(), "夜班工作室", null);
-        Assert.Equal(Rulebook.NotFound, await amendments.Correct(_scene.Writer(_scene.Village), used, correct));
+        Assert.Equal(CommonRefusals.NotFound, await amendments.Correct(_scene.Writer(_scene.Village), used, correct));
         Assert.Null(await Confirming.EditAsync(was => amendments.Correct(writer, used, correct with { Was = was })));
         Assert.Equal("夜班工作室", (await Readers.Item(reader, item))!.StudioName);
 
@@ -606,7 +606,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
 
         Assert.Equal("有误的一篇", (await Study.Open(_scene.Writer(_scene.Branch), id))!.Title);
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Study.Withdraw(_scene.Editor(_scene.Henan), id, new StepWhy(StudyScene.Request(), 1, "不归我管"))
         );
     }

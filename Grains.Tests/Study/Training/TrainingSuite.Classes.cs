@@ -41,7 +41,7 @@ public abstract partial class TrainingSuite
         {
             var id = (await classes.Create(Organiser, _scene.Beijing.Id, new SaveClass(NewId, 0, draft, null))).Result;
             Assert.Equal(TrainingRefusals.FiveFields, await classes.Open(Organiser, id, Request));
-            Assert.Equal(Rulebook.NotFound, await Get<Enrolments>().Enrol(_member, id, Request));
+            Assert.Equal(CommonRefusals.NotFound, await Get<Enrolments>().Enrol(_member, id, Request));
             Assert.Null(await classes.Cancel(Organiser, id, new CancelClass(NewId, null)));
         }
 
@@ -55,10 +55,10 @@ public abstract partial class TrainingSuite
     public async Task A_plan_is_validated_and_can_change_until_the_first_check_in()
     {
         var (plan, id) = (Plan(), await OpenAsync(Plan(), _member));
-        Assert.Equal(Rulebook.Invalid, await Save(null));
+        Assert.Equal(CommonRefusals.Invalid, await Save(null));
         Assert.Equal(TrainingRefusals.Text, await Save(plan with { Title = null! }));
         Assert.Equal(TrainingRefusals.Places, await Save(plan with { Places = -1 }));
-        Assert.Equal(Rulebook.NotFound, await Save(plan with { Base = "tb-none" }));
+        Assert.Equal(CommonRefusals.NotFound, await Save(plan with { Base = "tb-none" }));
         HalfDay[][] wrong =
         [
             null!,
@@ -154,7 +154,7 @@ public abstract partial class TrainingSuite
 
         Assert.Equal(3, (await queries.Catalogue(_member)).Count);
         Assert.Equal(open, Assert.Single(await queries.Catalogue(head)).Id);
-        Assert.Equal(Rulebook.NotFound, await Get<Enrolments>().Enrol(head, inner, Request));
+        Assert.Equal(CommonRefusals.NotFound, await Get<Enrolments>().Enrol(head, inner, Request));
         Assert.Empty(await queries.Catalogue(_scene.Editor(_scene.Village)));
 
         Assert.Null(await Get<PrivacyService>().Set(head.Member, new SetPrivacy(NewId, Audience.Nobody, [])));
@@ -257,8 +257,8 @@ public abstract partial class TrainingSuite
         var (exams, id, deadline) = (Get<Exams>(), await OpenAsync(Plan(), _member), Now.AddMinutes(30));
         Assert.Empty((await ViewAsync(id)).Exam!.Questions);
         await SitAsync(id, _member, 3, handIn: false);
-        Assert.Equal(Rulebook.Invalid, await exams.Answer(_member, id, new AnswerExam(NewId, -1, 0)));
-        Assert.Equal(Rulebook.Invalid, await exams.Answer(_member, id, new AnswerExam(NewId, 0, 2)));
+        Assert.Equal(CommonRefusals.Invalid, await exams.Answer(_member, id, new AnswerExam(NewId, -1, 0)));
+        Assert.Equal(CommonRefusals.Invalid, await exams.Answer(_member, id, new AnswerExam(NewId, 0, 2)));
 
         Advance(TimeSpan.FromMinutes(29));
         Assert.Null(await exams.Start(_member, id, Request));
@@ -394,7 +394,7 @@ public abstract partial class TrainingSuite
             )
         ).Result;
         var visit = (await bases.AddVisit(Organiser, id, new AddVisit(NewId, Now.AddDays(1).Ms(), "周岚", 10))).Result;
-        Assert.Equal(Rulebook.NotFound, await bases.Remove(_member, id, new TrainingRequest(NewId)));
+        Assert.Equal(CommonRefusals.NotFound, await bases.Remove(_member, id, new TrainingRequest(NewId)));
         Assert.Equal(TrainingRefusals.BaseUsed, await bases.Remove(Organiser, id, new TrainingRequest(NewId)));
 
         Assert.Null(

@@ -105,7 +105,7 @@ public abstract partial class TrainingSuite
             ((await HoursAsync()).Target, (await HoursAsync(Secretary)).Target, (await HoursAsync(activist)).Target)
         );
         Assert.Equal(TrainingRefusals.Own, await Exempt(Secretary, ExemptionGround.Age));
-        Assert.Equal(Rulebook.NotFound, await Exempt(Organiser, ExemptionGround.Age));
+        Assert.Equal(CommonRefusals.NotFound, await Exempt(Organiser, ExemptionGround.Age));
 
         Assert.Null(await Exempt(_member, ExemptionGround.Illness));
         Advance(TimeSpan.FromDays(365));

@@ -132,12 +132,12 @@ public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifet
         params (Actor Person, int Minutes)[] present
     )
     {
-        var charter = Scene.Charter(_scene.Branch, opens: Now) with { Type = type };
-        var end = charter.OpensAt.AddMinutes(minutes);
+        var info = Scene.BuildInfo(_scene.Branch, opens: Now) with { Type = type };
+        var end = info.OpensAt.AddMinutes(minutes);
         var room = await ScriptedGathering.PlanAsync(
             _scene.Scene.Gatherings,
             Get<IJournal>(),
-            charter,
+            info,
             TimeSpan.FromHours(4)
         );
         await room.OpenAsync(_scene.Scene.Gatherings);
@@ -148,6 +148,6 @@ public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifet
 
         await room.TellAsync(end, new Close(Secretary));
         Advance(end - Now);
-        return charter.Id;
+        return info.Id;
     }
 }

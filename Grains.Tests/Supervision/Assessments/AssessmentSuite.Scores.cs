@@ -55,8 +55,8 @@ public abstract partial class AssessmentSuite
     public async Task Only_the_level_above_judges_it_names_the_fact_and_of_two_at_once_the_first_counts()
     {
         Assert.Equal(RightRefusals.SuperiorOnly, await JudgeAsync("产业有特色", 90, actor: _secretary));
-        Assert.Equal(Rulebook.NotFound, await JudgeAsync("产业有特色", 90, actor: _neighbour));
-        Assert.Equal(Rulebook.Invalid, await JudgeAsync("运转有机制", 90));
+        Assert.Equal(CommonRefusals.NotFound, await JudgeAsync("产业有特色", 90, actor: _neighbour));
+        Assert.Equal(CommonRefusals.Invalid, await JudgeAsync("运转有机制", 90));
         Assert.Equal(AssessmentRefusals.JudgementScore, await JudgeAsync("产业有特色", 101));
         Assert.Equal(AssessmentRefusals.Text, await JudgeAsync("产业有特色", 90, fact: " "));
         Assert.Null(await Get<AssessmentQueries>().Read(_neighbour, _branch.Id, Last, 0));
@@ -116,7 +116,7 @@ public abstract partial class AssessmentSuite
     [Fact]
     public async Task Conduct_online_counts_flags_decided_within_1_working_day_and_never_how_many_there_are()
     {
-        var gathering = (await _scene.GatheringAsync(_branch)).Charter.Id;
+        var gathering = (await _scene.GatheringAsync(_branch)).Info.Id;
         var friday = Now.AddDays(4);
         IRoomWrite[] writes =
         [

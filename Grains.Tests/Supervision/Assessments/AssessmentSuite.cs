@@ -123,7 +123,7 @@ public abstract partial class AssessmentSuite(GrainsOverStorage hub) : IAsyncLif
         await hub.Database.Execute(
             $"""
             insert into held (gathering, node, host, kind, opened_at, closed_at, signed, valid, duties, expected, present, tallied)
-            values ({gathering.Charter.Id}, {node.Id}, {node.Id}, 'ThemeDay', {Now}, {Now}, 1, 1, 'themeDay lesson', 10, 8, 1)
+            values ({gathering.Info.Id}, {node.Id}, {node.Id}, 'ThemeDay', {Now}, {Now}, 1, 1, 'themeDay lesson', 10, 8, 1)
             """
         );
     }

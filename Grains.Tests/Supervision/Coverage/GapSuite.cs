@@ -248,7 +248,7 @@ public abstract class GapSuite(GrainsOverStorage hub)
             await it.Get<CommandRunner>()
                 .Run(
                     new Changes().Must(
-                        $"insert into attendance_mark (gathering, member, inside, at) values ({(await it.Scene.GatheringAsync(state: GatheringState.Closed)).Charter.Id}, {member}, 1, {hub.Clock.GetUtcNow()})"
+                        $"insert into attendance_mark (gathering, member, inside, at) values ({(await it.Scene.GatheringAsync(state: GatheringState.Closed)).Info.Id}, {member}, 1, {hub.Clock.GetUtcNow()})"
                     )
                 )
         );

@@ -109,7 +109,7 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
             Assert.Null((await it.TieAsync(enterprise, instructor)).Refusal);
         }
 
-        Assert.Equal(Rulebook.NotFound, await it.VisitAsync(all[0], other));
+        Assert.Equal(CommonRefusals.NotFound, await it.VisitAsync(all[0], other));
         Assert.Null(await it.VisitAsync(all[1], instructor));
         var first = it.Today;
         hub.Clock.Advance(TimeSpan.FromDays(1));
@@ -205,7 +205,7 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         Assert.Equal(2, (await Lines(it, it.Secretary, WorkItemKind.Handover)).Length);
         Assert.All(await ties.Handovers(it.Root.Path), static one => Assert.NotNull(one.Tie.PostEndedAt));
         Assert.Empty(await ties.OfferedTo(far));
-        Assert.Equal(Rulebook.NotFound, await it.VisitAsync(all[0], await it.ActorAsync(leaving.Member)));
+        Assert.Equal(CommonRefusals.NotFound, await it.VisitAsync(all[0], await it.ActorAsync(leaving.Member)));
         Assert.Equal(InstructorRefusals.TieOffer, (await it.TieAsync(all[0], busy, actor: busy)).Refusal);
         Assert.Null((await it.TieAsync(all[0], free, actor: free)).Refusal);
 

@@ -82,7 +82,7 @@ public abstract partial class DutySuite
         );
 
         Assert.Equal(
-            (DutyRefusals.Self, Rulebook.NotFound),
+            (DutyRefusals.Self, CommonRefusals.NotFound),
             (await Talk(year.Secretary.Member), await Talk(year.Above.Member))
         );
         Assert.Equal((null, null), (await Talk(year.Members[1].Member), await Talk(year.Members[1].Member)));
@@ -101,7 +101,7 @@ public abstract partial class DutySuite
         );
 
         var talk = Assert.Single(await duties.Talks(year.Members[1].Member));
-        Assert.Equal(Rulebook.NotFound, await duties.Deny(year.Members[2], talk.Id, new DenyTalk(People.Request())));
+        Assert.Equal(CommonRefusals.NotFound, await duties.Deny(year.Members[2], talk.Id, new DenyTalk(People.Request())));
         Assert.Null(await duties.Deny(year.Members[1], talk.Id, new DenyTalk(People.Request())));
         Assert.Equal(
             (Open, DutyRefusals.TalkDenied),
@@ -232,7 +232,7 @@ public abstract partial class DutySuite
         Assert.Contains(vacant.Id, (await year.Line(year.Above, WorkItemKind.Duty))?.To, StringComparison.Ordinal);
         var proposal = (await years.Propose(YearScene.Row(year.Branch), DutyIds.ThemeDay))!;
         Assert.Equal((YearScene.Moment("2026-12-18 16:00"), 90), (proposal.OpensAt, proposal.Minutes));
-        await year.Plan(year.Charter("2026-12-18 16:00", ThemeDay));
+        await year.Plan(year.BuildInfo("2026-12-18 16:00", ThemeDay));
         Assert.Null(await year.Line(year.Secretary, WorkItemKind.Duty));
 
         year.Go("2027-01-14 23:59");

@@ -18,7 +18,7 @@ public abstract partial class DutySuite
         var year = await YearScene.Found(hub, January);
         var (branch, plans, member) = (YearScene.Row(year.Branch), year.Get<YearPlanService>(), year.Members[1].Member);
         await year.Add(YearScene.Node(year.Branch, NodeKind.Group), 2);
-        await year.Plan(year.Charter("2027-04-20 14:00", ThemeDay));
+        await year.Plan(year.BuildInfo("2027-04-20 14:00", ThemeDay));
         var days = OfficialCalendar.With(HubCalendar.Usual, [], []);
         var proposals = ActivatorUtilities.CreateInstance<YearProposals>(
             hub.Services,
@@ -171,7 +171,7 @@ public abstract partial class DutySuite
     public async Task A_series_follows_its_weekday_avoids_holidays_and_its_meetings_can_be_renamed()
     {
         var year = await YearScene.Found(hub, Before);
-        var first = year.Charter("2026-01-16 14:00", ThemeDay) with { Topic = "1月主题党日" };
+        var first = year.BuildInfo("2026-01-16 14:00", ThemeDay) with { Topic = "1月主题党日" };
         await year.Plan(first);
         var plans = year.Get<PlanService>();
 
@@ -196,7 +196,7 @@ public abstract partial class DutySuite
                 ("3月主题党日", YearScene.Moment("2026-03-20 14:00")),
             ],
             (await year.Get<GatheringQueries>().AllPlanned(year.Secretary.Member, default)).Select(static it =>
-                (it.Charter.Topic, it.Charter.OpensAt)
+                (it.Info.Topic, it.Info.OpensAt)
             )
         );
     }

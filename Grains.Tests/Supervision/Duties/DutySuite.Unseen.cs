@@ -38,10 +38,10 @@ public abstract partial class DutySuite
         );
         Assert.Equal(3, (await year.Get<UnseenQueries>().Missed((await Unseen(year, absent))!)).Count);
 
-        var charter = year.Charter("2026-06-01 16:00", Flash);
-        var open = await year.Plan(charter);
+        var info = year.BuildInfo("2026-06-01 16:00", Flash);
+        var open = await year.Plan(info);
         await open.OpenAsync(year.Get<IGatheringStore>());
-        await open.TellAsync(charter.OpensAt, new Enter(absent, "d"));
+        await open.TellAsync(info.OpensAt, new Enter(absent, "d"));
         Assert.Null(await Unseen(year, absent));
     }
 
@@ -71,14 +71,14 @@ public abstract partial class DutySuite
     {
         var year = await YearScene.Found(hub, "2025-10-10 10:00", registered: 3);
         await year.Hold("2025-11-14 16:00", ThemeDay, [year.Secretary]);
-        var charter = year.Charter("2026-03-10 16:00", Flash) with { Trial = true };
-        var trial = await year.Plan(charter, 60, "主题党日");
+        var info = year.BuildInfo("2026-03-10 16:00", Flash) with { Trial = true };
+        var trial = await year.Plan(info, 60, "主题党日");
         year.Go("2026-03-10 16:00");
         await trial.OpenAsync(year.Get<IGatheringStore>());
 
-        await trial.TellAsync(charter.OpensAt, new Enter(year.Secretary, "d"), new Enter(year.Members[1], "d"));
+        await trial.TellAsync(info.OpensAt, new Enter(year.Secretary, "d"), new Enter(year.Members[1], "d"));
         Assert.NotNull(await Unseen(year, year.Members[1]));
-        await trial.TellAsync(charter.OpensAt.AddHours(1), new Close(year.Secretary));
+        await trial.TellAsync(info.OpensAt.AddHours(1), new Close(year.Secretary));
 
         Assert.Equal(1, (await Unseen(year, year.Members[2]))?.Missed);
         Assert.Null(await year.Line(year.Secretary, WorkItemKind.Absent));
@@ -94,7 +94,7 @@ public abstract partial class DutySuite
         year.Go("2026-03-10 10:00");
         Assert.NotNull(await year.Line(year.Secretary, WorkItemKind.Unseen));
 
-        Assert.Equal(Rulebook.NotFound, await Answer(member, UnseenAnswer.Contacted));
+        Assert.Equal(CommonRefusals.NotFound, await Answer(member, UnseenAnswer.Contacted));
         Assert.Equal(
             (null, UnseenRefusals.Answered),
             (await Answer(year.Secretary, UnseenAnswer.Contacted), await Answer(year.Above, UnseenAnswer.Contacted))

@@ -85,12 +85,12 @@ public abstract partial class DutySuite
         var year = await YearScene.Found(hub, Before);
         year.Go(January);
         var missed = await MissedInTable();
-        var charter = year.Charter("2027-02-19 14:00", OrganisationalLife) with { ForYear = 2026 };
-        await year.Plan(charter);
+        var info = year.BuildInfo("2027-02-19 14:00", OrganisationalLife) with { ForYear = 2026 };
+        await year.Plan(info);
         Assert.Equal((Planned, Open), (await year.State(DutyIds.Life, "2026"), await year.State(DutyIds.Life, "2027")));
         Assert.Equal(missed - 1, await MissedInTable());
 
-        Assert.Null(await year.Get<PlanService>().Cancel(year.Secretary, charter, "不开了", following: false));
+        Assert.Null(await year.Get<PlanService>().Cancel(year.Secretary, info, "不开了", following: false));
         Assert.Equal(Missed, await year.State(DutyIds.Life, "2026"));
 
         async Task<int> MissedInTable() =>
@@ -142,7 +142,7 @@ public abstract partial class DutySuite
             ["家里有困难", "家里有困难", "", ""],
             await Task.WhenAll(year.Members.Append(year.Above).Select(NoteFor))
         );
-        Assert.Equal(Rulebook.NotFound, await notes.Correct(year.Above, id, new(People.Request(), "改")));
+        Assert.Equal(CommonRefusals.NotFound, await notes.Correct(year.Above, id, new(People.Request(), "改")));
         Assert.Null(
             await notes.Correct(year.Secretary, id, new(People.Request(), "", Edits.Was(new { Note = "家里有困难" })))
         );

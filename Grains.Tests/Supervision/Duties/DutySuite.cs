@@ -54,24 +54,24 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     public async Task A_gathering_opened_on_31_March_at_23_50_and_signed_on_3_April_does_March_and_is_to_sign_in_between()
     {
         var year = await YearScene.Found(hub, Before);
-        var charter = year.Charter("2026-03-31 23:50", ThemeDay);
-        var told = await year.Plan(charter);
+        var info = year.BuildInfo("2026-03-31 23:50", ThemeDay);
+        var told = await year.Plan(info);
         year.Go("2026-03-30 09:00");
         Assert.Equal(Planned, await year.State(DutyIds.ThemeDay, "2026-03"));
 
         await told.OpenAsync(year.Get<IGatheringStore>());
-        await told.TellAsync(charter.OpensAt, year.Members.Select(static it => new Enter(it, "d")));
+        await told.TellAsync(info.OpensAt, year.Members.Select(static it => new Enter(it, "d")));
         year.Go("2026-04-01 00:01");
         Assert.Equal(ToSign, await year.State(DutyIds.ThemeDay, "2026-03"));
 
-        await told.TellAsync(charter.OpensAt.AddMinutes(40), new Close(year.Secretary));
+        await told.TellAsync(info.OpensAt.AddMinutes(40), new Close(year.Secretary));
         year.Go("2026-04-08 23:00");
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-03") is { State: ToSign, Late: false });
         year.Go("2026-04-09 00:00");
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-03") is { State: ToSign, Late: true });
         year.Go("2026-04-03 09:00");
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-03") is { State: ToSign, Late: false });
-        Assert.Null(await year.Sign(charter.Id));
+        Assert.Null(await year.Sign(info.Id));
         Assert.Equal(
             (Done, Open),
             (await year.State(DutyIds.ThemeDay, "2026-03"), await year.State(DutyIds.ThemeDay, "2026-04"))
@@ -90,7 +90,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             agenda: ["书记讲党课", "书记述职", "党员大会事项"]
         );
         var proof = await year.Get<DutyProofs>()
-            .Of(year.Secretary, (await year.Get<GatheringQueries>().One(id))!.Charter);
+            .Of(year.Secretary, (await year.Get<GatheringQueries>().One(id))!.Info);
         Assert.Equal((4, 3), (proof.Duties.Count(static it => it.Proves), proof.Duties.Count(static it => it.Chosen)));
 
         Assert.Equal(DutyRefusals.MaxDuties, await year.Sign(id, [.. proof.Duties.Select(static it => it.Id)]));
@@ -101,7 +101,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.Equal(DutyRefusals.Kind, await year.Sign(id, type: BranchCommittee));
         Assert.Null(await year.Sign(id, [DutyIds.BranchMeeting], BranchMeeting));
         Assert.Equal((Open, Open, Open, Done), await States());
-        Assert.Equal(BranchMeeting, (await year.Get<GatheringQueries>().One(id))!.Charter.Type);
+        Assert.Equal(BranchMeeting, (await year.Get<GatheringQueries>().One(id))!.Info.Type);
 
         async Task<(DutyState, DutyState, DutyState, DutyState)> States() =>
             (

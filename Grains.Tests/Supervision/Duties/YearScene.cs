@@ -79,11 +79,11 @@ internal sealed class YearScene(GrainsOverStorage hub)
 
     public async Task<Actor> Fresh(Actor actor) => (await Get<IOrganisationStore>().Actor(actor.Member, default))!;
 
-    public Task<ScriptedGathering> Plan(GatheringCharter charter, int minutes = 60, params string[] agenda) =>
+    public Task<ScriptedGathering> Plan(GatheringInfo info, int minutes = 60, params string[] agenda) =>
         ScriptedGathering.PlanAsync(
             Get<IGatheringStore>(),
             Get<IJournal>(),
-            charter,
+            info,
             TimeSpan.FromMinutes(minutes),
             Proceedings.None with
             {
@@ -91,9 +91,9 @@ internal sealed class YearScene(GrainsOverStorage hub)
             }
         );
 
-    public GatheringCharter Charter(string time, GatheringType type, RosterNode? node = null, Actor? actor = null) =>
+    public GatheringInfo BuildInfo(string time, GatheringType type, RosterNode? node = null, Actor? actor = null) =>
         (
-            Scene.Charter(node ?? Branch, opens: Moment(time)) with
+            Scene.BuildInfo(node ?? Branch, opens: Moment(time)) with
             {
                 Type = type,
                 Summoner = (actor ?? Secretary).Member,
@@ -116,20 +116,20 @@ internal sealed class YearScene(GrainsOverStorage hub)
         params string[] agenda
     )
     {
-        var (charter, chair) = (Charter(time, type, node, actor), actor ?? Secretary);
-        var told = await Plan(charter, minutes, agenda);
+        var (info, chair) = (BuildInfo(time, type, node, actor), actor ?? Secretary);
+        var told = await Plan(info, minutes, agenda);
         await told.OpenAsync(Get<IGatheringStore>());
         await told.TellAsync(
-            charter.OpensAt,
+            info.OpensAt,
             [
                 .. came.Select(static it => new Enter(it, "d")),
                 .. (excused ?? []).Select(it => new ExcuseMember(chair, it.Member, "出差")),
             ]
         );
-        await told.TellAsync(charter.OpensAt.AddMinutes(minutes), new Close(chair));
-        hub.Clock.Advance(charter.OpensAt.AddMinutes(minutes) - hub.Clock.GetUtcNow());
-        Assert.Null(sign ? await Sign(charter.Id, actor: chair) : null);
-        return charter.Id;
+        await told.TellAsync(info.OpensAt.AddMinutes(minutes), new Close(chair));
+        hub.Clock.Advance(info.OpensAt.AddMinutes(minutes) - hub.Clock.GetUtcNow());
+        Assert.Null(sign ? await Sign(info.Id, actor: chair) : null);
+        return info.Id;
     }
 
     /// <summary>Amends the minutes where they are signed.</summary>

@@ -49,7 +49,7 @@ public abstract partial class ContactSuite
 
         Assert.Null(await amendments.Undecide(Committee, _selection, new UndecideCandidate(Request, id, "点错了")));
         Assert.Equal((CandidateStage.Decision, "75 80 80"), await StandsAsync(link));
-        Assert.Equal(Rulebook.NotFound, await CorrectAsync(_first));
+        Assert.Equal(CommonRefusals.NotFound, await CorrectAsync(_first));
         Assert.Null(await CorrectAsync(Committee));
         Assert.Equal((CandidateStage.Failed, "57 80 80"), await StandsAsync(link));
         Assert.Equal(["", "75"], (await Seen.Own(link))!.Amendments.Select(static it => it.Was).Order());

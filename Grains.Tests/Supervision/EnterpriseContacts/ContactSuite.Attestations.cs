@@ -35,7 +35,7 @@ public abstract partial class ContactSuite
             await Attestations.Consent(Committee, waiting.Id, new AttestationStep(Request, null))
         );
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Attestations.Consent(_stranger, waiting.Id, new AttestationStep(Request, null))
         );
         Assert.Null(await Attestations.Consent(_secretary, waiting.Id, new AttestationStep(Request, null)));
@@ -101,7 +101,7 @@ public abstract partial class ContactSuite
         var issued = await IssueAsync();
         var neighbour = await LinkAsync(await EnterpriseAsync(_branch, UnitCover.Own));
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Attestations.Revoke(null, issued.Id, new AttestationStep(Request, neighbour))
         );
         Assert.Equal(AttestationState.Valid, (await Attested.Check(new ByLink(issued.Link))).State);

@@ -46,7 +46,7 @@ public abstract partial class ContactSuite
             await Filings.Answer(_secretary, filing.Id, new AnswerContract(Request, false, null))
         );
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Filings.Answer(_stranger, filing.Id, new AnswerContract(Request, false, null))
         );
         Assert.Equal(

@@ -31,7 +31,7 @@ public abstract partial class ContactSuite
         var open = new OpenSelection(Request, _enterprise, "专职书记", "负责党建", Today.AddDays(9), questions);
         Assert.Equal(SelectionRefusals.Days, (await Selections.Open(Committee, open)).Refusal);
         Assert.Equal(RightRefusals.SuperiorOnly, (await Selections.Open(_secretary, open)).Refusal);
-        Assert.Equal(Rulebook.NotFound, (await Selections.Open(_stranger, open)).Refusal);
+        Assert.Equal(CommonRefusals.NotFound, (await Selections.Open(_stranger, open)).Refusal);
         await OpenAsync(questions);
         Assert.Contains(await Seen.Posts(0), it => it.Id == _selection && it.ClosesAt >= it.At.AddDays(10));
 
@@ -74,7 +74,7 @@ public abstract partial class ContactSuite
             SelectionRefusals.Examiner,
             await Selections.Name(Committee, _selection, new NameExaminer(Request, ScorePart.Third, _first.Member))
         );
-        Assert.Equal(Rulebook.NotFound, await ExamineAsync(_head, near, 70));
+        Assert.Equal(CommonRefusals.NotFound, await ExamineAsync(_head, near, 70));
         Assert.Equal(SelectionRefusals.Score, await ExamineAsync(_first, near, 101));
 
         Assert.Null(await ExamineAsync(_first, near, 70));
@@ -111,7 +111,7 @@ public abstract partial class ContactSuite
         Assert.Equal(WorkItemKind.Selection, Assert.Single(await DeskAsync<SelectionQueries>(Committee)).Kind);
         Assert.Equal(SelectionRefusals.Yeses, await Selections.End(Committee, _selection, end));
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Selections.Choose(
                 new ChooseCandidate(Request, await LinkAsync(await EnterpriseAsync(_branch, UnitCover.Own)), id, true)
             )
@@ -200,7 +200,7 @@ public abstract partial class ContactSuite
         await OpenAsync();
         var member = await PersonAsync(_branch, "丁");
         var recommend = new EnterSelection(Request, null, member.Member, null, null, "肯干");
-        Assert.Equal(Rulebook.NotFound, await Candidates.Recommend(_stranger, _selection, recommend));
+        Assert.Equal(CommonRefusals.NotFound, await Candidates.Recommend(_stranger, _selection, recommend));
         Assert.Equal(
             SelectionRefusals.Self,
             await Candidates.Apply(Committee, _selection, recommend with { Member = null })

@@ -53,13 +53,13 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
     {
         var other = await EnterpriseAsync(_branch, UnitCover.Own);
         var give = new GiveContactLink(Request, Ids.New(""), "周经理", Today.AddYears(1).AddDays(-1));
-        Assert.Equal(Rulebook.NotFound, await Contacts.Give(_stranger, other, give));
+        Assert.Equal(CommonRefusals.NotFound, await Contacts.Give(_stranger, other, give));
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Contacts.Give(await PersonAsync(_branch, "指导员", Role.Instructor), other, give)
         );
         Assert.Equal(
-            Rulebook.NotFound,
+            CommonRefusals.NotFound,
             await Contacts.Give(await PersonAsync(_branch, "宣传委员", Role.Publicity), other, give)
         );
         Assert.Equal(
@@ -71,7 +71,7 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
             await Contacts.Give(_secretary, other, give with { LastDay = Today.AddDays(-1) })
         );
         Assert.Equal(
-            Rulebook.Invalid,
+            CommonRefusals.Invalid,
             await Contacts.Give(_secretary, other, give with { Link = new string('A', 22) })
         );
 

@@ -35,7 +35,7 @@ public abstract partial class RecordsSuite
             (Monthly with { Purpose = new string('用', 501) }, ReportRefusals.FormText),
             (Monthly with { Deadline = Today.AddDays(-1) }, ReportRefusals.FormDeadline),
             (Monthly with { Figures = [] }, ReportRefusals.FormEmpty),
-            (Monthly with { Figures = ["score"] }, Rulebook.Invalid),
+            (Monthly with { Figures = ["score"] }, CommonRefusals.Invalid),
             (Monthly with { Questions = six }, ReportRefusals.FormQuestions),
             (Monthly with { Questions = six[1..] }, null),
             (Asking("支部有多少党员？"), ReportRefusals.FormKnown),

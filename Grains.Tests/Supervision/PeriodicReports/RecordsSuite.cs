@@ -107,7 +107,7 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
             [await FigureAsync(branch, "becameKeyStaff"), await FigureAsync(branch, "keyStaffAdmitted")]
         );
         Assert.Equal(
-            Rulebook.Invalid,
+            CommonRefusals.Invalid,
             await stated.State(_people.Member, new WorkStatement(null, Today.Year + 1, false))
         );
     }
@@ -139,8 +139,8 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
     private async Task<string> HoldAsync(GatheringType type, DateOnly day, string? decision = null)
     {
         var opens = Calendar.At(day, new TimeOnly(9, 0));
-        var charter = (
-            Scene.Charter(_people.Branch, opens: opens) with
+        var info = (
+            Scene.BuildInfo(_people.Branch, opens: opens) with
             {
                 Type = type,
                 Summoner = _secretary.Member,
@@ -149,7 +149,7 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
         var gathering = await ScriptedGathering.PlanAsync(
             _people.Scene.Gatherings,
             Get<IJournal>(),
-            charter,
+            info,
             TimeSpan.FromHours(2)
         );
         await gathering.OpenAsync(_people.Scene.Gatherings);
@@ -161,6 +161,6 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
         await gathering.TellAsync(opens.AddHours(1), new Close(_secretary));
         await gathering.SignAsync(opens.AddHours(2), _secretary);
         await Get<DutyUpdater>().Settle(_people.Branch.Id);
-        return charter.Id;
+        return info.Id;
     }
 }

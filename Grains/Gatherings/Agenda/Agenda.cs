@@ -58,12 +58,12 @@ public sealed class Agenda(Room room)
     /// Until enough people are there, a 民主生活会 is only a roll call. People who leave after its first item stop nothing.
     /// </summary>
     public bool WaitsForPeople(RoomCommand command) =>
-        room.Charter.Type == GatheringType.DemocraticLife
+        room.Info.Type == GatheringType.DemocraticLife
         && room.IsOpen
         && room.Proceedings.Current == 0
         && command is GoToItem or Post or AskQuestion or GiveFloor or OpenPoll or Gatherings.Decide
         && room.Attendance.People.Count(static who => who is { Expected: true, Inside: true })
-            < room.Charter.Type.NeededToBegin(room.Counts.Expected);
+            < room.Info.Type.NeededToBegin(room.Counts.Expected);
 
     private static AgendaItem Unmarked(AgendaItem item) => item with { AboutPerson = null };
 

@@ -54,7 +54,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
         CancellationToken cancellation = default
     )
     {
-        var (id, wanted) = (gathering.Charter.Id, only?.ToString() ?? "");
+        var (id, wanted) = (gathering.Info.Id, only?.ToString() ?? "");
         var lines = await database.Query<LineRow>(
             $"""
             select r.member, r.name, r.unit, r.category, r.relation, r.expected, r.eligible, r.granted,
@@ -98,7 +98,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
             )
         ).ToHashSet();
         var (opened, ended) = (
-            gathering.Terms.OpenedAt ?? gathering.Charter.OpensAt,
+            gathering.Terms.OpenedAt ?? gathering.Info.OpensAt,
             gathering.Terms.ClosedAt ?? gathering.Terms.ClosesAt
         );
         return (

@@ -58,7 +58,7 @@ public sealed class Earnings(Room room)
     {
         if (
             author.Earns
-            && room.Charter.Type.EarnsPoints()
+            && room.Info.Type.EarnsPoints()
             && room.Attendance.MembersInside >= PointRules.Company
             && _earned.GetValueOrDefault(author.Member) < PointRules.MaxSpoke
             && SaysSomething(message)
@@ -81,7 +81,7 @@ public sealed class Earnings(Room room)
             )
             .ToList();
         if (
-            room.Charter.Type.AttendanceRule() is { } rule
+            room.Info.Type.AttendanceRule() is { } rule
             && length >= PointRules.ShortestAttended
             && stayed.Count(static w => w.IsPartyMember) >= PointRules.Company
         )
@@ -90,7 +90,7 @@ public sealed class Earnings(Room room)
         }
     }
 
-    public string SourceOf(long seq) => $"{room.Charter.Id}/{seq}";
+    public string SourceOf(long seq) => $"{room.Info.Id}/{seq}";
 
     // "1", "666" and "a" show that somebody is there, and say nothing.
     private static bool SaysSomething(Entry message) =>

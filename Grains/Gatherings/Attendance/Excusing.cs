@@ -19,8 +19,8 @@ public sealed class Excusing(Room room)
         var forgets = reason == Excuse.NoReason && who?.Excuse is not null;
         // Nobody could answer beforehand if the gathering was called on the spot.
         if (
-            room.Charter.WasPlanned()
-            && !room.Charter.IsAhead(room.Terms, draft.At)
+            room.Info.WasPlanned()
+            && !room.Info.IsAhead(room.Terms, draft.At)
             && !room.IsOfficer(excuse.Actor)
             && !forgets
         )
@@ -47,7 +47,7 @@ public sealed class Excusing(Room room)
         {
             var fact = new Excuse(excuse.Member, reason, excuse.Actor.Member, draft.At);
             draft.Add(fact);
-            draft.Audit(excuse.Actor.Member, AttendanceActions.Excuse, room.Charter.Id, excuse.Member);
+            draft.Audit(excuse.Actor.Member, AttendanceActions.Excuse, room.Info.Id, excuse.Member);
             room.Attendance.Apply(fact);
         }
 
@@ -73,7 +73,7 @@ public sealed class Excusing(Room room)
         {
             var fact = new Excuse(withdraw.Member, "", withdraw.Actor.Member, draft.At);
             draft.Add(fact);
-            draft.Audit(withdraw.Actor.Member, action, room.Charter.Id, withdraw.Member);
+            draft.Audit(withdraw.Actor.Member, action, room.Info.Id, withdraw.Member);
             room.Attendance.Apply(fact);
         }
 

@@ -41,7 +41,7 @@ public sealed class NotJoinedQueries(HubDatabase database) : IFeature
             [
                 .. await database.Query<string>(
                     $"""
-                    select l.member from roster_line l where l.gathering = {gathering.Charter.Id}
+                    select l.member from roster_line l where l.gathering = {gathering.Info.Id}
                         and l.member in {members} and l.expected = 1
                         and {marked}
                     """,

@@ -73,12 +73,12 @@ public sealed class RollCall(Room room)
             return RefuseUnlisted(enter.Actor);
         }
 
-        if (Rights.AuthorizeSigned(enter.Actor, room.Charter.NodePath) is { } unsigned)
+        if (Rights.AuthorizeSigned(enter.Actor, room.Info.NodePath) is { } unsigned)
         {
             return Refuse(unsigned);
         }
 
-        var leads = enter.Actor.Member == room.Charter.Summoner || RosterScope.KeepsAttendance(room.Charter, enter.Actor);
+        var leads = enter.Actor.Member == room.Info.Summoner || RosterScope.KeepsAttendance(room.Info, enter.Actor);
         if (who.Line is null && !leads && !records)
         {
             room.Chairing.SitIn(enter.Actor, draft);
@@ -86,7 +86,7 @@ public sealed class RollCall(Room room)
 
         if (
             !enter.IsProgram
-            && (leads || !enter.Watching || room.Charter.Type.IsLife())
+            && (leads || !enter.Watching || room.Info.Type.IsLife())
             && room.Attendance.Enter(who, draft.Node, enter.Device, draft.At, enter.Session) is { } mark
         )
         {
@@ -147,7 +147,7 @@ public sealed class RollCall(Room room)
 
     public RoomAnswer DecideOnSite(MarkOnSite mark, Draft draft)
     {
-        var isOfficer = RosterScope.AuthorizeRoster(room.Charter, mark.Actor) is null;
+        var isOfficer = RosterScope.AuthorizeRoster(room.Info, mark.Actor) is null;
         if (!isOfficer && (mark.Member != mark.Actor.Member || mark.On))
         {
             return room.RefuseOrder(mark.Actor);
@@ -177,7 +177,7 @@ public sealed class RollCall(Room room)
     {
         if (room.Attendance.Find(member) is not { Line: not null } who)
         {
-            return byCode ? RefuseUnlisted(actor) : Refuse(Rulebook.NotFound);
+            return byCode ? RefuseUnlisted(actor) : Refuse(CommonRefusals.NotFound);
         }
 
         if (who.OnSite != on)
@@ -210,7 +210,7 @@ public sealed class RollCall(Room room)
 
     public RoomAnswer DecideGuest(AdmitGuest admit, Draft draft)
     {
-        if (!room.Charter.Guests)
+        if (!room.Info.Guests)
         {
             return Refuse(GatheringRefusals.NoGuests);
         }
@@ -266,9 +266,9 @@ public sealed class RollCall(Room room)
     private RoomAnswer RefuseUnlisted(Actor actor) =>
         Refuse(
             room.Attendance.Find(actor.Member) is null
-            && !room.Charter.InvitesByList()
-            && RosterScope.Covers(room.Charter, actor) is true
+            && !room.Info.InvitesByList()
+            && RosterScope.Covers(room.Info, actor) is true
                 ? GatheringRefusals.JoinedLater
-                : Rulebook.NotFound
+                : CommonRefusals.NotFound
         );
 }

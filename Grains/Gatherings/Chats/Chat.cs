@@ -35,7 +35,7 @@ internal sealed record ChatRow(
     public static RoomState Empty => new(0, GatheringState.Open, Never, 0, [], [], []);
 
     /// <summary>The heading that the protocol gives every room.</summary>
-    public GatheringCharter Charter =>
+    public GatheringInfo Info =>
         new(
             Id,
             Node,

@@ -75,7 +75,7 @@ internal sealed class ChatGrain(
 
     public Task<RoomSnapshot?> Subscribe(string node, IRelayObserver relay)
     {
-        var snapshot = Turn.State is { } room ? room.Log.ToSnapshot(room.Charter) : null;
+        var snapshot = Turn.State is { } room ? room.Log.ToSnapshot(room.Info) : null;
         if (snapshot is not null)
         {
             _relays.Renew(node, relay, Now);
@@ -85,7 +85,7 @@ internal sealed class ChatGrain(
         return Task.FromResult(snapshot);
     }
 
-    public Task Moved(string path) => Turn.State?.Charter.NodePath == path ? Task.CompletedTask : Turn.Reload();
+    public Task Moved(string path) => Turn.State?.Info.NodePath == path ? Task.CompletedTask : Turn.Reload();
 
     public Task Unsubscribe(string node)
     {
@@ -108,7 +108,7 @@ internal sealed class ChatGrain(
         }
 
         _last = row.AliveAt;
-        var rules = await store.PostingRules(row.Charter, cancellation);
+        var rules = await store.PostingRules(row.Info, cancellation);
         var (before, reactions) = await chats.Before(row, Now, cancellation);
         var room = new ChatRoom(row, before with { Rules = rules.Current }, _devices, options.Value);
         var talk = room.Conversation;
@@ -132,7 +132,7 @@ internal sealed class ChatGrain(
             draft.NotifyMembers(GrainFactory);
         }
 
-        if (ChatNews.Of(state.Charter.Node, draft.Entries) is { } news)
+        if (ChatNews.Of(state.Info.Node, draft.Entries) is { } news)
         {
             GrainFactory.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).Announce(news).Ignore();
         }

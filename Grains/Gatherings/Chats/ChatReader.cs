@@ -22,7 +22,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
         DateTimeOffset now
     )
     {
-        var node = room.Charter.Node;
+        var node = room.Info.Node;
         var concerned = readers
             .Union(commands.Select(static command => command.Actor.Member))
             .Union(commands.OfType<Mute>().Select(static mute => mute.Member));
@@ -54,7 +54,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
         var flagged = commands
             .OfType<DismissFlags>()
             .Select(dismiss => room.Conversation.Posting.AuthorOf(dismiss.Seq));
-        var isRoot = Rights.IsRoot(room.Charter.NodePath) && !OutsideTree.IsOutside(room.Charter.NodePath);
+        var isRoot = Rights.IsRoot(room.Info.NodePath) && !OutsideTree.IsOutside(room.Info.NodePath);
         return new ChatPeople(members, from, await chats.Leaders(node, [.. flagged.OfType<string>()]), _names)
         {
             WithoutJudge = isRoot && commands.OfType<Flag>().Any() ? await chats.SoleLeader(node) : null,

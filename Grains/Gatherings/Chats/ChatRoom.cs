@@ -9,12 +9,12 @@ internal sealed class ChatRoom : IConversationHost
 
     public ChatRoom(ChatRow row, RoomState before, DeviceSet devices, RoomOptions options)
     {
-        (Charter, _devices) = (row.Charter, devices);
+        (Info, _devices) = (row.Info, devices);
         Log = new EntryLog(row.Id, row.Epoch, row.Fence, before);
         Conversation = new Conversation(Log, this, options);
     }
 
-    public GatheringCharter Charter { get; }
+    public GatheringInfo Info { get; }
     public EntryLog Log { get; }
     public Conversation Conversation { get; }
 
@@ -43,15 +43,15 @@ internal sealed class ChatRoom : IConversationHost
                 SetSlowMode slow => Conversation.SetSlowMode(slow, draft),
                 Mute mute => NameOf(mute.Member) is { } name
                     ? Conversation.Mute(mute, name, draft)
-                    : Refuse(Rulebook.NotFound),
-                _ => Refuse(Rulebook.Invalid),
+                    : Refuse(CommonRefusals.NotFound),
+                _ => Refuse(CommonRefusals.Invalid),
             };
 
     public bool Knows(Actor actor) => IsInside(actor.Member);
 
     public bool IsInside(string member) => People.Members.ContainsKey(member);
 
-    public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Charter, actor);
+    public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Info, actor);
 
     void IConversationHost.Posted(Draft draft, Entry message, string[] meant)
     {
@@ -74,8 +74,8 @@ internal sealed class ChatRoom : IConversationHost
         command switch
         {
             Exit => null,
-            _ when !Knows(command.Actor) => Rulebook.NotFound,
-            Enter { Watching: false } => Rights.AuthorizeSigned(command.Actor, Charter.NodePath),
+            _ when !Knows(command.Actor) => CommonRefusals.NotFound,
+            Enter { Watching: false } => Rights.AuthorizeSigned(command.Actor, Info.NodePath),
             Post { Until: not null } when !IsOfficer(command.Actor) => ChatRefusals.Notice,
             Post { Until: { } until } when until <= now || until > now + ChatLimits.NoticeLongest => ChatRefusals.Until,
             Post or Edit when IsSuspended(command.Actor) => RightRefusals.VirtualSuspended,
@@ -104,7 +104,7 @@ internal sealed class ChatRoom : IConversationHost
     }
 
     private bool IsSuspended(Actor actor) =>
-        actor.Memberships.Any(own => own.Path == Charter.NodePath && own.Terms.HasFlag(MembershipTerms.Suspended));
+        actor.Memberships.Any(own => own.Path == Info.NodePath && own.Terms.HasFlag(MembershipTerms.Suspended));
 
     // Somebody who has left can still be unmuted.
     private string? NameOf(string member) =>

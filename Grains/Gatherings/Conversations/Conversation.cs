@@ -67,7 +67,7 @@ public sealed class Conversation : ITalk
             : _log.Fold.IsMuted(post.Actor.Member) ? PostRefusals.Muted
             : !Rules.HasAccepted(post.Actor.Member) ? PostRefusals.Rules
             : text.Length == 0 && post.Picture is null && post.Clip is null && post.File is null ? PostRefusals.Empty
-            : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
+            : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? CommonRefusals.PostTooLong
             : _host.AuthorizeWrite(post.Actor)
                 ?? Posting.ValidateTarget(post.ReplyTo)
                 ?? Posting.Spend(post.Actor.Member, _log.Fold.SlowSeconds, _host.IsOfficer(post.Actor), draft.At);
@@ -119,7 +119,7 @@ public sealed class Conversation : ITalk
         var refusal =
             !_host.IsInside(edit.Actor.Member) ? GatheringRefusals.NotInside
             : _log.Fold.IsMuted(edit.Actor.Member) ? PostRefusals.Muted
-            : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
+            : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? CommonRefusals.PostTooLong
             : _host.AuthorizeWrite(edit.Actor)
                 ?? Posting.ValidateEdit(edit.Seq, edit.Actor.Member, text, draft.At)
                 ?? Posting.Spend(edit.Actor.Member, slowSeconds: 0, _host.IsOfficer(edit.Actor), draft.At);
@@ -186,10 +186,10 @@ public sealed class Conversation : ITalk
         _host.IsInside(flag.Actor.Member) ? Moderation.Flag(flag, draft) : Refuse(GatheringRefusals.NotInside);
 
     public RoomAnswer Appeal(Appeal appeal, Draft draft) =>
-        _host.Knows(appeal.Actor) ? Moderation.Appeal(appeal, draft) : Refuse(Rulebook.NotFound);
+        _host.Knows(appeal.Actor) ? Moderation.Appeal(appeal, draft) : Refuse(CommonRefusals.NotFound);
 
     public RoomAnswer AcceptRules(AcceptRules accept, Draft draft) =>
-        _host.Knows(accept.Actor) ? Rules.Accept(accept, draft) : Refuse(Rulebook.NotFound);
+        _host.Knows(accept.Actor) ? Rules.Accept(accept, draft) : Refuse(CommonRefusals.NotFound);
 
     /// <param name="name">Of the member concerned.</param>
     /// <param name="before">Called with the new state, if it changes, before the entry is written.</param>

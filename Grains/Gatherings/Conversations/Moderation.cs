@@ -221,7 +221,7 @@ public sealed class Moderation(ITalk talk)
                 ? ModerationRefusals.AppealSameOfficer
             : PlainText.CodePoints(note) > RoomLimits.ReasonCodePoints || (!decide.Restore && note.Length == 0)
                 ? ModerationRefusals.AppealNote
-            : decide.Restore && !Withheld.ContainsKey(decide.Seq) ? Rulebook.Busy
+            : decide.Restore && !Withheld.ContainsKey(decide.Seq) ? CommonRefusals.Busy
             : null;
         if (refusal is not null)
         {

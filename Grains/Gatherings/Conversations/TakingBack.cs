@@ -24,7 +24,7 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
     {
         if (!host.Knows(command.Actor) || posting.Find(command.Seq) is not { } message)
         {
-            return Refuse(Rulebook.NotFound);
+            return Refuse(CommonRefusals.NotFound);
         }
 
         if (message.Author != command.Actor.Member)

@@ -53,7 +53,7 @@ public sealed class Feeds(Room room)
     {
         if (!room.Knows(close.Actor))
         {
-            return Refuse(Rulebook.NotFound);
+            return Refuse(CommonRefusals.NotFound);
         }
 
         var screen = room.Proceedings.Screen?.Feed == close.Number ? room.Proceedings.Screen : null;
@@ -84,7 +84,7 @@ public sealed class Feeds(Room room)
         var isHere =
             (who is { Inside: true } && (who.Connected || Guests.IsGuest(who.Member)))
             || (who is { SitsIn: true } && room.IsOfficer(see.Actor));
-        return !room.Knows(see.Actor) ? Refuse(Rulebook.NotFound)
+        return !room.Knows(see.Actor) ? Refuse(CommonRefusals.NotFound)
             : isHere ? Done
             : Refuse(GatheringRefusals.NotInside);
     }
@@ -185,7 +185,7 @@ public sealed class Feeds(Room room)
     }
 
     private Refusal? AuthorizeSeen(Actor actor, FeedKind kind) =>
-        !room.Knows(actor) ? Rulebook.NotFound
+        !room.Knows(actor) ? CommonRefusals.NotFound
         : !room.IsOpen ? GatheringRefusals.NotOpen
         : !room.IsInside(actor.Member) ? GatheringRefusals.NotInside
         : room.Proceedings.Split is not null ? GroupRefusals.Out

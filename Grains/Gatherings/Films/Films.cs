@@ -98,7 +98,7 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
         );
         return isBegun ? null
             : await database.First<long>(count) >= FilmLimits.MaxFilms ? FilmRefusals.TooMany
-            : Rulebook.Conflict;
+            : CommonRefusals.Conflict;
     }
 
     /// <summary>False if the film has been removed meanwhile.</summary>

@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 public sealed class Chairing(Room room)
 {
     public NamedPerson Chair =>
-        room.Proceedings.Chair ?? new NamedPerson(room.Charter.Summoner, room.Charter.SummonerName);
+        room.Proceedings.Chair ?? new NamedPerson(room.Info.Summoner, room.Info.SummonerName);
 
     /// <summary>The chair no longer holds a post that may chair. Each batch that depends on this checks it first.</summary>
     public bool IsVacant { get; set; }
@@ -14,15 +14,15 @@ public sealed class Chairing(Room room)
     /// <summary>Somebody who may chair has come.</summary>
     public bool WasChaired => room.Terms.Chaired;
 
-    public bool MayChair(Actor actor) => RosterScope.MayChair(room.Charter, actor);
+    public bool MayChair(Actor actor) => RosterScope.MayChair(room.Info, actor);
 
     /// <summary>A meeting that votes has one chair at a time. Any officer can lead the other kinds.</summary>
-    public bool IsChair(Actor actor) => MayChair(actor) && (!room.Charter.Type.Votes() || actor.Member == Chair.Member);
+    public bool IsChair(Actor actor) => MayChair(actor) && (!room.Info.Type.Votes() || actor.Member == Chair.Member);
 
     public Refusal? AuthorizeChair(Actor actor) =>
         IsChair(actor) ? null
         : room.Knows(actor) ? AgendaRefusals.ChairOnly
-        : Rulebook.NotFound;
+        : CommonRefusals.NotFound;
 
     public RoomAnswer DecideChair(PassChair pass, Draft draft)
     {
@@ -36,7 +36,7 @@ public sealed class Chairing(Room room)
             return Done with { At = draft.At };
         }
 
-        if (!IsChair(pass.Actor) && !Rights.IsSecretary(pass.Actor, room.Charter.Node) && !ChairIsGone(draft.At))
+        if (!IsChair(pass.Actor) && !Rights.IsSecretary(pass.Actor, room.Info.Node) && !ChairIsGone(draft.At))
         {
             return Refuse(AgendaRefusals.ChairHere);
         }

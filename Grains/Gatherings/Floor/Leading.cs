@@ -21,10 +21,10 @@ public sealed class Leading(Room room)
     {
         if (room.Attendance.Find(mute.Member) is not { Line: not null } who)
         {
-            return Refuse(Rulebook.NotFound);
+            return Refuse(CommonRefusals.NotFound);
         }
 
-        if (who.Member == room.Charter.Summoner || who.Member == room.Chairing.Chair.Member)
+        if (who.Member == room.Info.Summoner || who.Member == room.Chairing.Chair.Member)
         {
             return Refuse(ModerationRefusals.MuteOfficer);
         }
@@ -43,13 +43,13 @@ public sealed class Leading(Room room)
 
     /// <summary>They hold in later gatherings too, so who only summoned this one does not set them.</summary>
     public RoomAnswer DecideRules(SetPostingRules set, Draft draft) =>
-        Rights.AuthorizeOfficer(set.Actor, room.Charter.NodePath) is { } refusal
-            ? Refuse(OutsideTree.IsOutside(room.Charter.NodePath) ? VirtualRefusals.LeaderOnly : refusal)
-            : room.Conversation.Rules.Publish(set, room.Charter.Node, draft);
+        Rights.AuthorizeOfficer(set.Actor, room.Info.NodePath) is { } refusal
+            ? Refuse(OutsideTree.IsOutside(room.Info.NodePath) ? VirtualRefusals.LeaderOnly : refusal)
+            : room.Conversation.Rules.Publish(set, room.Info.Node, draft);
 
     public RoomAnswer JudgeAppeal(DecideAppeal decide, Draft draft) =>
         room.Conversation.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
-        && Rights.AuthorizeSuperior(decide.Actor, room.Charter.NodePath) is not null
+        && Rights.AuthorizeSuperior(decide.Actor, room.Info.NodePath) is not null
             ? Refuse(ModerationRefusals.AppealAbove)
             : room.Conversation.Moderation.Decide(decide, draft);
 
@@ -113,7 +113,7 @@ public sealed class Leading(Room room)
     {
         if (room.Attendance.Find(remind.Member) is not { Expected: true } who)
         {
-            return Refuse(Rulebook.NotFound);
+            return Refuse(CommonRefusals.NotFound);
         }
 
         // Who has come or excused themselves meanwhile is left in peace.
@@ -132,7 +132,7 @@ public sealed class Leading(Room room)
         draft.Add(new Call(draft.At, who.Member));
         draft.Add(new Reminder(who.Member, draft.At));
         draft.News.Add(("again", [who.Member]));
-        draft.Audit(remind.Actor.Member, RoomActions.Remind, room.Charter.Id, who.Member);
+        draft.Audit(remind.Actor.Member, RoomActions.Remind, room.Info.Id, who.Member);
         return Done with { At = draft.At };
     }
 

@@ -46,7 +46,7 @@ internal sealed record BreakoutRow(
     public bool HasSeat(string member) => Array.Exists(GroupSeat.Read(Seats), seat => seat.Member == member);
 
     /// <summary>The heading that the protocol gives every room.</summary>
-    public GatheringCharter CharterIn(GatheringCharter hall) =>
+    public GatheringInfo InfoIn(GatheringInfo hall) =>
         new(
             Id,
             hall.Node,

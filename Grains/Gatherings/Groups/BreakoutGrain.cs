@@ -73,10 +73,10 @@ internal sealed class BreakoutGrain(
 
         _relays.Renew(node, relay, clock.Now());
         Beats.Start();
-        return room.Log.ToSnapshot(room.Charter);
+        return room.Log.ToSnapshot(room.Info);
     }
 
-    public Task Moved(string path) => Turn.State?.Charter.NodePath == path ? Task.CompletedTask : Turn.Reload();
+    public Task Moved(string path) => Turn.State?.Info.NodePath == path ? Task.CompletedTask : Turn.Reload();
 
     public Task Unsubscribe(string node)
     {
@@ -113,7 +113,7 @@ internal sealed class BreakoutGrain(
     {
         if (
             await (takesFence ? breakouts.Take(Id, cancellation) : breakouts.Running(Id)) is not { } row
-            || await gatherings.One(row.Gathering, cancellation) is not { Charter: var hall }
+            || await gatherings.One(row.Gathering, cancellation) is not { Info: var hall }
         )
         {
             return null;

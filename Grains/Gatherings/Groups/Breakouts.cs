@@ -134,7 +134,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
     /// </summary>
     /// <param name="only">Null for everybody.</param>
     internal async Task<Dictionary<string, SplitUnit>> Units(
-        GatheringCharter charter,
+        GatheringInfo info,
         SplitBy by,
         string[]? only = null
     )
@@ -146,8 +146,8 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
             join membership s on s.member = r.member and s.until is null and s.kind in ('Card', 'Home')
             join node n on n.id = s.node
             join node u on u.id = case when {by == SplitBy.Branch} = 1 and n.kind = 'Group' then n.parent else n.id end
-            where r.gathering = {charter.Id} {some}
-            order by case when substr(n.path, 1, length({charter.NodePath})) = {charter.NodePath} then 0 else 1 end, s.kind
+            where r.gathering = {info.Id} {some}
+            order by case when substr(n.path, 1, length({info.NodePath})) = {info.NodePath} then 0 else 1 end, s.kind
             """
         );
         return rows.DistinctBy(static row => row.Member)

@@ -11,7 +11,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     /// <summary>A page that loses its seat asks for it again. For an officer who was just moved, that is no visit.</summary>
     private static readonly TimeSpan NoVisitAfterMove = TimeSpan.FromSeconds(5);
 
-    private readonly GatheringCharter _hall;
+    private readonly GatheringInfo _hall;
     private readonly DeviceSet _devices;
 
     /// <summary>For each visitor, the last entry before the visit.</summary>
@@ -24,10 +24,10 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     private readonly Dictionary<string, DateTimeOffset> _movedOut = [];
     private GroupSeat[] _seats;
 
-    public GroupRoom(BreakoutRow row, GatheringCharter hall, DeviceSet devices, RoomOptions options)
+    public GroupRoom(BreakoutRow row, GatheringInfo hall, DeviceSet devices, RoomOptions options)
     {
         (_hall, _devices, _seats) = (hall, devices, GroupSeat.Read(row.Seats));
-        Charter = row.CharterIn(hall);
+        Info = row.InfoIn(hall);
         // A group is open from the start, and the meeting ends it.
         var empty = new RoomState(0, GatheringState.Open, row.AliveAt.AddYears(1), 0, [], [], [])
         {
@@ -39,7 +39,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         Summary = new GroupSummary(this);
     }
 
-    public GatheringCharter Charter { get; }
+    public GatheringInfo Info { get; }
     public EntryLog Log { get; }
     public Conversation Conversation { get; }
     public Microphones Microphones { get; }
@@ -116,7 +116,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
             _ when RosterScope.CheckOwner(_hall, command.Actor) is { } reset => Refuse(command, reset),
             Enter { Watching: false } enter when MayEnter(enter.Actor, draft.At) => Admit(enter, draft),
             CallChair { On: false } call when MayVisit(call.Actor) => SetCall(on: false, draft),
-            _ when !Knows(command.Actor) => Refuse(command, Rulebook.NotFound),
+            _ when !Knows(command.Actor) => Refuse(command, CommonRefusals.NotFound),
             Post or Edit or OpenMicrophone or WriteSummary when IsMuted(command.Actor.Member) => Refuse(
                 command,
                 PostRefusals.Muted
@@ -141,7 +141,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 
     public bool IsInside(string member) => _inside.Contains(member) || IsOwnGuest(member);
 
-    public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Charter, actor);
+    public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Info, actor);
 
     bool IMicrophoneHost.IsAt(string member, string node, string device) =>
         _devices.Has(member, node, device) || IsOwnGuest(member);
@@ -150,7 +150,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 
     Refusal? IMicrophoneHost.AuthorizeHeard(Actor actor) =>
         !IsOpen ? GroupRefusals.NotOut
-        : _movedOut.ContainsKey(actor.Member) ? Rulebook.NotFound
+        : _movedOut.ContainsKey(actor.Member) ? CommonRefusals.NotFound
         : IsMuted(actor.Member) ? PostRefusals.Muted
         : null;
 

@@ -34,12 +34,12 @@ public enum SummaryStep
 public sealed record WriteSummary(Actor Actor, [property: Id(0)] SummaryStep Step, [property: Id(1)] string? Text)
     : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => new(Rulebook.NotFound);
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => new(CommonRefusals.NotFound);
 }
 
 /// <summary>A group's people call the chair and take the call back. Whoever may visit can dismiss it.</summary>
 [GenerateSerializer, Immutable, Alias("call-chair")]
 public sealed record CallChair(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => new(Rulebook.NotFound);
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => new(CommonRefusals.NotFound);
 }

@@ -25,7 +25,7 @@ public sealed class LateSummaries(Room room)
         var member = write.Actor.Member;
         if (!room.Knows(write.Actor) || !_rows.TryGetValue(write.Group, out var row) || !row.HasSeat(member))
         {
-            return Refuse(Rulebook.NotFound);
+            return Refuse(CommonRefusals.NotFound);
         }
 
         var text = write.Text is null ? row.Summary : PlainText.Clean(write.Text, lines: true);

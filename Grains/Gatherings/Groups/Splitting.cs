@@ -15,7 +15,7 @@ public sealed class Splitting(Room room)
     public Refusal? ValidateSplit(Actor actor, SplitRequest request) =>
         !room.IsOpen ? GatheringRefusals.NotOpen
         : room.Chairing.AuthorizeChair(actor) is { } refusal ? refusal
-        : request.By is not { } how || !Enum.IsDefined(how) ? Rulebook.Invalid
+        : request.By is not { } how || !Enum.IsDefined(how) ? CommonRefusals.Invalid
         : how == SplitBy.Random && request.Size is not (>= 2 and <= Breakout.MaxPeople) ? GroupRefusals.Size
         : null;
 
@@ -99,7 +99,7 @@ public sealed class Splitting(Room room)
     {
         if (room.Attendance.Find(find.Actor.Member) is not { } who)
         {
-            return Refuse(Rulebook.NotFound);
+            return Refuse(CommonRefusals.NotFound);
         }
 
         if (Groups is null || !GoesToAGroup(who, room.Proceedings.Split!.Leader))

@@ -14,7 +14,7 @@ public sealed class Lifecycle(Room room)
     /// <summary>Opens: the roster is frozen, the first entry written.</summary>
     public void Open(Draft draft)
     {
-        var (end, length) = (room.Terms.ClosesAt, room.Terms.ClosesAt - room.Charter.OpensAt);
+        var (end, length) = (room.Terms.ClosesAt, room.Terms.ClosesAt - room.Info.OpensAt);
         room.Change(
             draft,
             room.Terms with
@@ -33,19 +33,19 @@ public sealed class Lifecycle(Room room)
             draft.Add(new Call(draft.At));
         }
 
-        if (room.Charter.Trial)
+        if (room.Info.Trial)
         {
             KeepFromWebhooks(draft);
         }
 
-        if (room.Charter.Emergency is { } why)
+        if (room.Info.Emergency is { } why)
         {
-            draft.Audit(room.Charter.Summoner, RoomActions.Emergency, room.Charter.Id, why.ToString());
+            draft.Audit(room.Info.Summoner, RoomActions.Emergency, room.Info.Id, why.ToString());
         }
 
         if (room.Attendance.People.Count(static w => w.Line is { Granted: true }) is > 0 and var granted)
         {
-            draft.Audit("", VotePolicyActions.Applied, room.Charter.Id, $"{granted}");
+            draft.Audit("", VotePolicyActions.Applied, room.Info.Id, $"{granted}");
         }
 
         draft.News.Add(("opened", null));
@@ -105,7 +105,7 @@ public sealed class Lifecycle(Room room)
     {
         // In overtime the minutes count from now.
         var from = draft.At > room.EndsAt ? draft.At + room.Terms.ClockSet : room.Terms.ClosesAt;
-        var longest = room.Overtime.RunningElection is null ? room.Charter.Type.LongestLength() : RoomLimits.WholeDay;
+        var longest = room.Overtime.RunningElection is null ? room.Info.Type.LongestLength() : RoomLimits.WholeDay;
         var until = from + TimeSpan.FromMinutes(Math.Clamp(extend.Minutes, 0, 60));
         if (extend.Minutes is < 1 or > 60 || until - room.Terms.ClockSet > room.Terms.OpenedAt + longest)
         {
@@ -128,7 +128,7 @@ public sealed class Lifecycle(Room room)
     public RoomAnswer DecideClose(Close close, Draft draft)
     {
         // Closing rules out every vote still to come, so an observer can't do it over the chair's head.
-        if (room.Charter.Type.Votes() && !room.Chairing.MayChair(close.Actor) && !room.Chairing.ChairIsGone(draft.At))
+        if (room.Info.Type.Votes() && !room.Chairing.MayChair(close.Actor) && !room.Chairing.ChairIsGone(draft.At))
         {
             return Refuse(AgendaRefusals.ChairOnly);
         }
@@ -139,7 +139,7 @@ public sealed class Lifecycle(Room room)
         }
 
         var seq = draft.NextSeq;
-        draft.Audit(close.Actor.Member, RoomActions.Close, room.Charter.Id);
+        draft.Audit(close.Actor.Member, RoomActions.Close, room.Info.Id);
         CloseRoom(draft, close.Actor);
         return Done with { Seq = seq, At = draft.At };
     }
@@ -152,7 +152,7 @@ public sealed class Lifecycle(Room room)
         draft.Add(Minutes = signed);
         if (signed.Body.Record?.Served is { } served)
         {
-            room.Charter = room.Charter with { Type = served.Kind, ForYear = served.ForYear };
+            room.Info = room.Info with { Type = served.Kind, ForYear = served.ForYear };
             draft.Add(served);
         }
 
@@ -165,7 +165,7 @@ public sealed class Lifecycle(Room room)
         draft.Audit(
             signed.SignedBy!,
             signed.Reason is null ? MinutesActions.Sign : MinutesActions.Amend,
-            room.Charter.Id,
+            room.Info.Id,
             $"version {signed.Version}"
         );
         draft.News.Add(("signed", null));
@@ -203,7 +203,7 @@ public sealed class Lifecycle(Room room)
     private void CloseRoom(Draft draft, Actor? actor, DateTimeOffset? ended = null)
     {
         EndLog(draft, actor, ended);
-        if (room.Charter.Trial)
+        if (room.Info.Trial)
         {
             EndTrial(draft);
             return;
@@ -212,7 +212,7 @@ public sealed class Lifecycle(Room room)
         room.Change(draft, room.Terms with { State = GatheringState.Closed, ClosedAt = ended ?? draft.At });
         draft.Add(Minutes = MinutesDraft.Write(room));
         draft.Add(new NotJoined());
-        LapsedPlaces.Mark(room.Charter, draft);
+        LapsedPlaces.Mark(room.Info, draft);
         draft.Add(new GatheringTouched());
         room.Earnings.RewardAttendance(draft);
         draft.News.Add(("closed", null));

@@ -31,7 +31,7 @@ public sealed class Outage(Room room)
             : isCutOff || lastAlive > room.EndsAt ? lastAlive
             : room.EndsAt;
         LostTheMeeting =
-            !room.Charter.Trial
+            !room.Info.Trial
             && until >= room.EndsAt
             && from - room.Terms.OpenedAt < TimeToCome
             && room.Decisions.Count == 0

@@ -7,14 +7,14 @@ public static class ReopenRules
 
     public static Refusal? Validate(
         Actor actor,
-        GatheringCharter charter,
+        GatheringInfo info,
         GatheringTerms terms,
         bool isEnteredLate,
         DateTimeOffset now
     ) =>
         terms switch
         {
-            _ when !PlanRules.MayLead(charter, actor) => RightRefusals.OfficerOnly,
+            _ when !PlanRules.MayLead(info, actor) => RightRefusals.OfficerOnly,
             { Voided: true } => VoidRefusals.IsVoid,
             { State: GatheringState.Signed } => ReopenRefusals.Signed,
             _ when terms.State != GatheringState.Closed || isEnteredLate => ReopenRefusals.NotEnded,

@@ -16,25 +16,25 @@ public sealed class ScriptedGathering
     public static async Task<ScriptedGathering> PlanAsync(
         IGatheringStore store,
         IJournal journal,
-        GatheringCharter charter,
+        GatheringInfo info,
         TimeSpan length,
         Proceedings? plan = null
     )
     {
-        var terms = new GatheringTerms(GatheringState.Planned, null, charter.OpensAt + length, null, 0)
+        var terms = new GatheringTerms(GatheringState.Planned, null, info.OpensAt + length, null, 0)
         {
             Proceedings = plan ?? Proceedings.None,
         };
-        await store.Create(charter, terms, Guid.NewGuid().ToString("N")[..8], default);
-        return new ScriptedGathering(journal, new Room((await store.Take(charter.Id, default))!, new RoomOptions()));
+        await store.Create(info, terms, Guid.NewGuid().ToString("N")[..8], default);
+        return new ScriptedGathering(journal, new Room((await store.Take(info.Id, default))!, new RoomOptions()));
     }
 
     /// <summary>Opens it at its time; answers who is called.</summary>
     public async Task<IReadOnlyList<RosterLine>> OpenAsync(IGatheringStore store)
     {
-        var roster = await store.Freeze(_room.Charter, default);
+        var roster = await store.Freeze(_room.Info, default);
         _room.Attendance.Load(roster);
-        await WriteAsync(_room.Charter.OpensAt, _room.Lifecycle.Open);
+        await WriteAsync(_room.Info.OpensAt, _room.Lifecycle.Open);
         return roster;
     }
 

@@ -10,11 +10,11 @@ public static class Trials
     /// Only a flash gathering that begins now can be a trial, because nothing may outlast it: a vote changes standings, and an SMS,
     /// a call at night and the calls of what members founded are each counted against a limit or put on record.
     /// </summary>
-    public static Refusal? Validate(GatheringCharter charter) =>
-        !charter.Trial ? null
-        : OutsideTree.IsOutside(charter.NodePath) ? GatheringRefusals.TrialOrganisation
-        : charter is not { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null }
-        || charter.WasPlanned()
+    public static Refusal? Validate(GatheringInfo info) =>
+        !info.Trial ? null
+        : OutsideTree.IsOutside(info.NodePath) ? GatheringRefusals.TrialOrganisation
+        : info is not { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null }
+        || info.WasPlanned()
             ? GatheringRefusals.TrialPlain
         : null;
 

@@ -17,11 +17,11 @@ public static class YearlyMeetings
         );
 
     /// <summary>The year before that of its date, if the meeting is for that one.</summary>
-    public static int? EarlierYear(this GatheringCharter charter) =>
-        CountedYear.IfEarlier(charter.ForYear, HubCalendar.Usual.DateOf(charter.OpensAt));
+    public static int? EarlierYear(this GatheringInfo info) =>
+        CountedYear.IfEarlier(info.ForYear, HubCalendar.Usual.DateOf(info.OpensAt));
 
-    public static Refusal? CheckYear(GatheringCharter charter, IEnumerable<AgendaItem> agenda) =>
-        charter.EarlierYear() is not null && !IsYearly(charter.Type, charter.Topic, agenda)
+    public static Refusal? CheckYear(GatheringInfo info, IEnumerable<AgendaItem> agenda) =>
+        info.EarlierYear() is not null && !IsYearly(info.Type, info.Topic, agenda)
             ? CountedYearRefusals.NotYearly
-            : CountedYear.Check(charter.ForYear, HubCalendar.Usual.DateOf(charter.OpensAt));
+            : CountedYear.Check(info.ForYear, HubCalendar.Usual.DateOf(info.OpensAt));
 }

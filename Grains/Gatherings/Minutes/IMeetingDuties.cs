@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// <summary>Which duties of organisational life a meeting serves.</summary>
 public interface IMeetingDuties
 {
-    Task<DutyProof> Of(Actor actor, GatheringCharter charter);
+    Task<DutyProof> Of(Actor actor, GatheringInfo info);
 
     /// <summary>What an open meeting would lack if it ended now; null if nothing.</summary>
     Task<DutyShortfall?> IfEnded(string gathering, DateTimeOffset now);
@@ -14,7 +14,7 @@ public interface IMeetingDuties
     /// <summary>Checks the kind, the duties and the year that the signer of the minutes chose.</summary>
     Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(
         Actor actor,
-        GatheringCharter charter,
+        GatheringInfo info,
         GatheringType? kind,
         string[]? duties,
         int? forYear

@@ -7,7 +7,7 @@ public sealed class Signing(Room room, Draft draft)
     {
         if (!room.IsOfficer(actor))
         {
-            return new SignAnswer(Rulebook.NotFound, null);
+            return new SignAnswer(CommonRefusals.NotFound, null);
         }
 
         if (room.Terms.Voided)

@@ -25,44 +25,44 @@ public static class PlanRules
     public static bool IsCalledOff(this GatheringState state) =>
         state is GatheringState.Cancelled or GatheringState.NotHeld;
 
-    public static bool WasPlanned(this GatheringCharter charter) => charter.OpensAt > charter.SummonedAt;
+    public static bool WasPlanned(this GatheringInfo info) => info.OpensAt > info.SummonedAt;
 
     /// <summary>
     /// Its time has not come. The state alone does not say so, because it changes only at the next tick.
     /// </summary>
-    public static bool IsAhead(this GatheringCharter charter, GatheringTerms terms, DateTimeOffset now) =>
-        terms.State == GatheringState.Planned && now < charter.OpensAt;
+    public static bool IsAhead(this GatheringInfo info, GatheringTerms terms, DateTimeOffset now) =>
+        terms.State == GatheringState.Planned && now < info.OpensAt;
 
     /// <summary>Members had until the opening of a planned meeting to enter 请假.</summary>
-    public static bool RepliesClosed(this GatheringCharter charter, GatheringTerms terms) =>
-        terms.State == GatheringState.Open && charter.WasPlanned();
+    public static bool RepliesClosed(this GatheringInfo info, GatheringTerms terms) =>
+        terms.State == GatheringState.Open && info.WasPlanned();
 
     /// <summary>
     /// Officers from above only sit in, unless they called the gathering. A meeting that votes takes its chair, or its own officer who
     /// keeps the files.
     /// </summary>
-    public static bool MayLead(GatheringCharter charter, Actor actor) =>
-        RosterScope.IsOfficer(charter, actor)
-        && (charter.Summoner == actor.Member || RosterScope.KeepsAttendance(charter, actor))
+    public static bool MayLead(GatheringInfo info, Actor actor) =>
+        RosterScope.IsOfficer(info, actor)
+        && (info.Summoner == actor.Member || RosterScope.KeepsAttendance(info, actor))
         && (
-            !charter.Type.Votes()
-            || RosterScope.MayChair(charter, actor)
+            !info.Type.Votes()
+            || RosterScope.MayChair(info, actor)
             || Rights.AuthorizePersonnel(
                 actor with
                 {
-                    Offices = [.. actor.Offices.Where(o => o.Path == charter.NodePath)],
+                    Offices = [.. actor.Offices.Where(o => o.Path == info.NodePath)],
                 },
-                charter.NodePath
+                info.NodePath
             )
                 is null
         );
 
     /// <summary>Its time, agenda and papers.</summary>
-    public static bool MayArrange(GatheringCharter charter, Actor actor) =>
-        MayLead(charter, actor) || RosterScope.Prepares(charter, actor);
+    public static bool MayArrange(GatheringInfo info, Actor actor) =>
+        MayLead(info, actor) || RosterScope.Prepares(info, actor);
 
     /// <summary>A 党务干事 never signs, not even for a gathering that they called.</summary>
-    public static bool MaySign(GatheringCharter charter, Actor actor) => MayLead(charter, Rights.WithoutClerk(actor));
+    public static bool MaySign(GatheringInfo info, Actor actor) => MayLead(info, Rights.WithoutClerk(actor));
 
     /// <summary>Counts from the first date, so a series on the 31st returns to the 31st after a short month.</summary>
     public static DateTimeOffset Occurrence(DateTimeOffset first, Recurrence every, int nth, HubCalendar calendar) =>

@@ -11,19 +11,19 @@ public sealed class Planning(Room room)
         var sent = new
         {
             OpensAt = to.OpensAt.Ms(),
-            Place = to.Place ?? room.Charter.Place,
-            Topic = to.Topic ?? room.Charter.Topic,
-            ForYear = to.ForYear ?? room.Charter.ForYear,
+            Place = to.Place ?? room.Info.Place,
+            Topic = to.Topic ?? room.Info.Topic,
+            ForYear = to.ForYear ?? room.Info.ForYear,
         };
         var clash = Edits.Merge(
             to.Was,
             sent,
             new
             {
-                OpensAt = room.Charter.OpensAt.Ms(),
-                room.Charter.Place,
-                room.Charter.Topic,
-                room.Charter.ForYear,
+                OpensAt = room.Info.OpensAt.Ms(),
+                room.Info.Place,
+                room.Info.Topic,
+                room.Info.ForYear,
             },
             out var edit
         );
@@ -43,25 +43,25 @@ public sealed class Planning(Room room)
             return Refuse(GatheringRefusals.TopicMissing);
         }
 
-        var changed = room.Charter with { OpensAt = opensAt, Place = place, Topic = topic, ForYear = edit.ForYear };
+        var changed = room.Info with { OpensAt = opensAt, Place = place, Topic = topic, ForYear = edit.ForYear };
         if (YearlyMeetings.CheckYear(changed, room.Proceedings.Agenda) is { } wrongYear)
         {
             return Refuse(wrongYear);
         }
 
-        if (changed == room.Charter)
+        if (changed == room.Info)
         {
             return Done with { At = draft.At };
         }
 
-        if (opensAt != room.Charter.OpensAt)
+        if (opensAt != room.Info.OpensAt)
         {
-            room.Change(draft, room.Terms with { ClosesAt = opensAt + (room.Terms.ClosesAt - room.Charter.OpensAt) });
+            room.Change(draft, room.Terms with { ClosesAt = opensAt + (room.Terms.ClosesAt - room.Info.OpensAt) });
             ForgetReplies(draft);
         }
 
-        var isMoved = opensAt != room.Charter.OpensAt || place != room.Charter.Place;
-        room.Charter = changed;
+        var isMoved = opensAt != room.Info.OpensAt || place != room.Info.Place;
+        room.Info = changed;
         draft.Add(
             SqlWrite.May(
                 $"""
@@ -83,15 +83,15 @@ public sealed class Planning(Room room)
     }
 
     public Refusal? AuthorizeStart(Actor actor) =>
-        !PlanRules.MayLead(room.Charter, actor) ? RightRefusals.OfficerOnly
+        !PlanRules.MayLead(room.Info, actor) ? RightRefusals.OfficerOnly
         : room.IsOver ? PlanRefusals.StartOver
         : null;
 
     /// <summary>It keeps its length, and the replies: nobody is asked again for a meeting that is beginning.</summary>
     public void BringForward(Actor actor, Draft draft)
     {
-        room.Change(draft, room.Terms with { ClosesAt = draft.At + (room.Terms.ClosesAt - room.Charter.OpensAt) });
-        room.Charter = room.Charter with { OpensAt = draft.At };
+        room.Change(draft, room.Terms with { ClosesAt = draft.At + (room.Terms.ClosesAt - room.Info.OpensAt) });
+        room.Info = room.Info with { OpensAt = draft.At };
         draft.Add(
             SqlWrite.May($"update gathering set opens_at = {draft.At}, revision = revision + 1 where id = {room.Id}")
         );
@@ -103,7 +103,7 @@ public sealed class Planning(Room room)
     public bool IsByClerk(RoomCommand command) =>
         room.Terms.State == GatheringState.Planned
         && command is SetAgenda or Reschedule or CancelMeeting or AcceptProposal
-        && RosterScope.Prepares(room.Charter, command.Actor);
+        && RosterScope.Prepares(room.Info, command.Actor);
 
     public RoomAnswer DecideCancel(CancelMeeting cancel, Draft draft)
     {
@@ -134,7 +134,7 @@ public sealed class Planning(Room room)
 
     /// <summary>A meeting shorter than the wait for its chair lapses at its planned end.</summary>
     public bool LacksChair(DateTimeOffset now) =>
-        room.Charter.WasPlanned()
+        room.Info.WasPlanned()
         && (now >= room.EndsAt || now >= room.Terms.OpenedAt + PlanRules.WaitForChair)
         && !room.Chairing.WasChaired;
 
@@ -163,7 +163,7 @@ public sealed class Planning(Room room)
     // A duty of last year stays open only while its meeting is planned.
     private void TouchItsYear(Draft draft)
     {
-        if (room.Charter.ForYear is not null)
+        if (room.Info.ForYear is not null)
         {
             draft.Add(new GatheringTouched());
         }
@@ -172,8 +172,8 @@ public sealed class Planning(Room room)
     private Refusal? AuthorizeChange(Actor actor, DateTimeOffset now) =>
         room.Terms.State switch
         {
-            _ when !PlanRules.MayArrange(room.Charter, actor) => RightRefusals.OfficerOnly,
-            _ when room.Charter.IsAhead(room.Terms, now) => null,
+            _ when !PlanRules.MayArrange(room.Info, actor) => RightRefusals.OfficerOnly,
+            _ when room.Info.IsAhead(room.Terms, now) => null,
             var state when state.IsCalledOff() => PlanRefusals.Over,
             _ => GatheringRefusals.HasOpened,
         };
@@ -182,7 +182,7 @@ public sealed class Planning(Room room)
     {
         // The later meetings of a series are beyond the usual limit already.
         var limit = now + RoomLimits.PlanAhead;
-        var latest = room.Charter.OpensAt > limit ? room.Charter.OpensAt.AddMonths(1) : limit;
+        var latest = room.Info.OpensAt > limit ? room.Info.OpensAt.AddMonths(1) : limit;
         return opensAt <= now || opensAt > latest ? GatheringRefusals.OpensAtPast : null;
     }
 
@@ -197,7 +197,7 @@ public sealed class Planning(Room room)
     {
         var line = $"{place}/{draft.At.ToUnixTimeMilliseconds()}";
         Sql members =
-            $"select distinct w.member from ({Rosters.Invited(room.Charter)}) w where w.member <> {actor.Member}";
+            $"select distinct w.member from ({Rosters.Invited(room.Info)}) w where w.member <> {actor.Member}";
         draft.Add(SqlWrite.May(InboxLines.Add(members, line, urgency, place, draft.At)));
     }
 }

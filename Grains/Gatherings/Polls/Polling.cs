@@ -31,7 +31,7 @@ public sealed class Polling(Room room)
         }
 
         Put(draft, new PollDraft(form.Id, form));
-        draft.Audit(prepare.Actor.Member, PollActions.Prepare, room.Charter.Id, form.Id);
+        draft.Audit(prepare.Actor.Member, PollActions.Prepare, room.Info.Id, form.Id);
         return Done with { At = draft.At };
     }
 
@@ -46,7 +46,7 @@ public sealed class Polling(Room room)
         if (Polls.Prepared(drop.Poll) is not null)
         {
             Put(draft, new PollDraft(drop.Poll, Form: null));
-            draft.Audit(drop.Actor.Member, PollActions.Drop, room.Charter.Id, drop.Poll);
+            draft.Audit(drop.Actor.Member, PollActions.Drop, room.Info.Id, drop.Poll);
         }
 
         return Done with
@@ -103,7 +103,7 @@ public sealed class Polling(Room room)
 
         var seq = draft.NextSeq;
         EndPoll(draft, poll, close.Actor.Member);
-        draft.Audit(close.Actor.Member, PollActions.Close, room.Charter.Id, $"{poll.Seq}");
+        draft.Audit(close.Actor.Member, PollActions.Close, room.Info.Id, $"{poll.Seq}");
         return Done with { Seq = seq, At = draft.At };
     }
 
@@ -175,7 +175,7 @@ public sealed class Polling(Room room)
     private void RewardAnswer(Draft draft, OpenedPoll poll, string member)
     {
         if (
-            room.Charter.Type.EarnsPoints()
+            room.Info.Type.EarnsPoints()
             && member != poll.AskedBy
             && room.Attendance.Find(member) is { Earns: true }
         )

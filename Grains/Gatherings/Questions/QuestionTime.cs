@@ -127,8 +127,8 @@ public sealed class QuestionTime(Room room)
             var notice = new FlowNotice(
                 Flow.Question,
                 outcome,
-                room.Charter.Topic,
-                $"/room/{room.Charter.Id}?questions"
+                room.Info.Topic,
+                $"/room/{room.Info.Id}?questions"
             );
             var authors = questions.Select(static it => it.Entry.Author!).Where(static it => !Guests.IsGuest(it));
             draft.Add(notice.Send(authors, actor.Member, draft.At), actor.Member);

@@ -73,7 +73,7 @@ public sealed class RecordingRules(Room room)
         var next = room.Proceedings with { Current = item };
         return next is { Recording: not (RecordingState.On or RecordingState.Barred), RecordingPaused: null } ? next
             : next.IsAtItemAboutPerson() ? next with { Recording = RecordingState.Barred, RecordingPaused = null }
-            : next.Recording == RecordingState.On && room.Charter.Type == GatheringType.Lesson ? next
+            : next.Recording == RecordingState.On && room.Info.Type == GatheringType.Lesson ? next
             : next with { Recording = RecordingState.Off, RecordingPaused = true };
     }
 
@@ -87,7 +87,7 @@ public sealed class RecordingRules(Room room)
     }
 
     private Refusal? ValidateRecording() =>
-        room.Charter.Type.IsLife() ? RecordingRefusals.LifeMeeting
+        room.Info.Type.IsLife() ? RecordingRefusals.LifeMeeting
         : IsAboutPeople ? RecordingRefusals.Personal
         : room.Proceedings.Split is not null ? GroupRefusals.Out
         : room.Proceedings.Voice is null ? RecordingRefusals.NoVoice

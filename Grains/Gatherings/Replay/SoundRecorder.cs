@@ -60,7 +60,7 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
 
     public Task SaveRest(Room room)
     {
-        var (tape, screen) = room.Charter.Trial ? (null, null) : (_tape, _screen);
+        var (tape, screen) = room.Info.Trial ? (null, null) : (_tape, _screen);
         (_tape, _screen) = (null, null);
         return _saving = Save(_saving, room, tape?.Cut() ?? [], screen?.Cut() ?? []);
     }
@@ -109,6 +109,6 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
 
     // A 党课 can be recorded also in the weeks in which its branch evaluates.
     private async Task<bool> IsEvaluating(Room room) =>
-        (room.TakesVotes || room.Charter.Type == GatheringType.GroupMeeting)
-        && await services.GetRequiredService<IRunningEvaluations>().IsEvaluating(room.Charter.NodePath);
+        (room.TakesVotes || room.Info.Type == GatheringType.GroupMeeting)
+        && await services.GetRequiredService<IRunningEvaluations>().IsEvaluating(room.Info.NodePath);
 }

@@ -27,16 +27,16 @@ public static class ActivityRoster
             """;
 
     /// <summary>The lines of <see cref="Rosters"/>: who has a place, and the officers of all hosts.</summary>
-    internal static Sql Ties(GatheringCharter charter) =>
+    internal static Sql Ties(GatheringInfo info) =>
         $"""
             select m.id as member, m.name, h.name as unit, m.category, m.relation, case when {Rosters.PartyMember}
                 then 1 else 0 end as expected, 0 as eligible, 0 as granted, 0 as tie
             from member m join node h on h.id = m.node
-            where m.id in ({Placed($"{charter.Activity}", $"{charter.OpensAt}")})
+            where m.id in ({Placed($"{info.Activity}", $"{info.OpensAt}")})
             union all
             select m.id, m.name, h.name, m.category, m.relation, 0, 0, 0, 1
             from member m join node h on h.id = m.node
             where m.id in (select member from office where role in {HostRoles} and ended_at is null
-              and node in (select node from activity_host where activity = {charter.Activity} and state = 'Agreed'))
+              and node in (select node from activity_host where activity = {info.Activity} and state = 'Agreed'))
             """;
 }

@@ -21,13 +21,13 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
             """,
             cancellation
         );
-        return [.. lines.Where(it => RosterScope.HasLapsed(it.Charter, actor, it.Expected)).Select(static it => it.Id)];
+        return [.. lines.Where(it => RosterScope.HasLapsed(it.Info, actor, it.Expected)).Select(static it => it.Id)];
     }
 
     /// <summary>Adds to the closing commit whom a roster frozen now would leave out.</summary>
-    internal static void Mark(GatheringCharter charter, Draft draft)
+    internal static void Mark(GatheringInfo info, Draft draft)
     {
-        if (charter.InvitesByList() && charter.Type != GatheringType.Secretaries)
+        if (info.InvitesByList() && info.Type != GatheringType.Secretaries)
         {
             return;
         }
@@ -35,14 +35,14 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
         Sql secretaries =
             $"select o.member from office o where o.role in ('Secretary', 'Deputy') and {Rosters.Held($"{draft.At}")}";
         Sql keeping =
-            charter.Type == GatheringType.Secretaries
+            info.Type == GatheringType.Secretaries
                 ? secretaries
-                : Rosters.Invited(charter with { OpensAt = draft.At });
+                : Rosters.Invited(info with { OpensAt = draft.At });
         draft.Add(
             SqlWrite.May(
                 $"""
-                update roster_line set lapsed = 1 where gathering = {charter.Id}
-                    and member in (select member from roster_line where gathering = {charter.Id} except {keeping})
+                update roster_line set lapsed = 1 where gathering = {info.Id}
+                    and member in (select member from roster_line where gathering = {info.Id} except {keeping})
                 """
             )
         );

@@ -19,16 +19,16 @@ public static class Rosters
     /// The roster as it would be frozen now, one line a person: member, name, unit, category, relation, expected, eligible, granted.
     /// A person who belongs in several ways gets the line with the lowest <c>tie</c>.
     /// </summary>
-    public static Sql Lines(GatheringCharter charter) => OneEach(Ties(charter));
+    public static Sql Lines(GatheringInfo info) => OneEach(Ties(info));
 
     /// <summary>The <see cref="Lines"/> as they were when a past meeting began.</summary>
-    public static Sql PastLines(GatheringCharter charter) =>
+    public static Sql PastLines(GatheringInfo info) =>
         OneEach(
-            charter.Type switch
+            info.Type switch
             {
-                var type when type.IsCommittee() => PastCommittee(charter),
-                var type when type.SpansUnits() => DelegatesAndSeats(charter, PastDelegate(charter.OpensAt)),
-                _ => PastMembers(charter),
+                var type when type.IsCommittee() => PastCommittee(info),
+                var type when type.SpansUnits() => DelegatesAndSeats(info, PastDelegate(info.OpensAt)),
+                _ => PastMembers(info),
             }
         );
 
@@ -36,37 +36,37 @@ public static class Rosters
     /// Where Hub knows no group, committee or delegate of that day: today's lines, of those who were Party members in the
     /// same branch then.
     /// </summary>
-    public static Sql LinesOfThoseThere(GatheringCharter charter)
+    public static Sql LinesOfThoseThere(GatheringInfo info)
     {
         Sql listed = $"select member from today";
         Sql lines = $"""
-            with today as ({Lines(charter)})
+            with today as ({Lines(info)})
             select today.* from today join ({RosterAsItWas.People(listed,
-                charter.OpensAt
+                info.OpensAt
             )}) m on m.id = today.member
             join member own on own.id = m.id join node home on home.id = own.node
             where {PartyMember} and (m.node = home.id
-                or home.parent = ({RosterAsItWas.BranchOf($"m.id", charter.OpensAt)}))
+                or home.parent = ({RosterAsItWas.BranchOf($"m.id", info.OpensAt)}))
             """;
         return lines;
     }
 
     /// <summary>应到, in the column <c>member</c>.</summary>
-    public static Sql Expected(GatheringCharter charter) =>
-        $"select distinct member from ({Ties(charter)}) t where expected = 1";
+    public static Sql Expected(GatheringInfo info) =>
+        $"select distinct member from ({Ties(info)}) t where expected = 1";
 
     /// <summary>Everyone who may come, in the column <c>member</c>.</summary>
-    public static Sql Invited(GatheringCharter charter)
+    public static Sql Invited(GatheringInfo info)
     {
-        Sql listed = $"select distinct member from ({Ties(charter)}) t";
-        Sql everyone = $"{listed} union select m.id from member m where m.node in ({Units(charter)}) and {PartyMember}";
-        return charter.Type == GatheringType.JointActivity ? everyone : listed;
+        Sql listed = $"select distinct member from ({Ties(info)}) t";
+        Sql everyone = $"{listed} union select m.id from member m where m.node in ({Units(info)}) and {PartyMember}";
+        return info.Type == GatheringType.JointActivity ? everyone : listed;
     }
 
     /// <summary>Ids of the node and of everything attached to it on either line, each once.</summary>
-    public static Sql Units(GatheringCharter charter) => Units(charter.Node, charter.NodePath);
+    public static Sql Units(GatheringInfo info) => Units(info.Node, info.NodePath);
 
-    /// <inheritdoc cref="Units(GatheringCharter)" />
+    /// <inheritdoc cref="Units(GatheringInfo)" />
     public static Sql Units(string node, string path) =>
         $"""
             with recursive line (id) as (
@@ -81,10 +81,10 @@ public static class Rosters
             """;
 
     /// <summary>Whether the unit <c>n</c> should send somebody but has neither a secretary nor a deputy.</summary>
-    public static Sql IsGap(GatheringCharter charter) =>
+    public static Sql IsGap(GatheringInfo info) =>
         $"""
-            n.id <> {charter.Node} and n.kind in ('Committee', 'GeneralBranch', 'Branch', 'JointBranch') and ({Delegate(
-                Held($"{charter.OpensAt}")
+            n.id <> {info.Node} and n.kind in ('Committee', 'GeneralBranch', 'Branch', 'JointBranch') and ({Delegate(
+                Held($"{info.OpensAt}")
             )}) is null
             """;
 
@@ -141,54 +141,54 @@ public static class Rosters
             where nth = 1
             """;
 
-    private static Sql Ties(GatheringCharter charter) =>
-        charter.Type switch
+    private static Sql Ties(GatheringInfo info) =>
+        info.Type switch
         {
-            _ when charter.Activity is not null => ActivityRoster.Ties(charter),
-            var type when type.IsCommittee() => Committee(charter),
-            var type when type.SpansUnits() => DelegatesAndSeats(charter, Delegate(Held($"{charter.OpensAt}"))),
-            _ => Members(charter),
+            _ when info.Activity is not null => ActivityRoster.Ties(info),
+            var type when type.IsCommittee() => Committee(info),
+            var type when type.SpansUnits() => DelegatesAndSeats(info, Delegate(Held($"{info.OpensAt}"))),
+            _ => Members(info),
         };
 
     /// <summary>A 党小组 comes with its branch, except at that branch's own meeting.</summary>
-    private static Sql UnitOf(GatheringCharter charter, Sql node) =>
-        $"case when {charter.Node} in ({node}.id, {node}.parent) then {node}.name else {BranchOfGroup.PlaceName(node)} end";
+    private static Sql UnitOf(GatheringInfo info, Sql node) =>
+        $"case when {info.Node} in ({node}.id, {node}.parent) then {node}.name else {BranchOfGroup.PlaceName(node)} end";
 
-    private static Sql Committee(GatheringCharter charter) =>
+    private static Sql Committee(GatheringInfo info) =>
         $"""
-            select m.id as member, m.name, {UnitOf(charter, $"h")} as unit,
+            select m.id as member, m.name, {UnitOf(info, $"h")} as unit,
                 m.category, m.relation, 1 as expected,
                 {VotesAtHome} as eligible, 0 as granted, 0 as tie
             from office o join member m on m.id = o.member join node h on h.id = m.node
-            where o.node = {charter.Node} and {CommitteePost} and {Held($"{charter.OpensAt}")}
+            where o.node = {info.Node} and {CommitteePost} and {Held($"{info.OpensAt}")}
             """;
 
-    private static Sql DelegatesAndSeats(GatheringCharter charter, Sql delegateOfUnit) =>
+    private static Sql DelegatesAndSeats(GatheringInfo info, Sql delegateOfUnit) =>
         $"""
-            select m.id as member, m.name, {UnitOf(charter, $"n")} as unit,
+            select m.id as member, m.name, {UnitOf(info, $"n")} as unit,
                 m.category, m.relation,
-                {charter.Type == GatheringType.Secretaries} as expected,
+                {info.Type == GatheringType.Secretaries} as expected,
                 0 as eligible, 0 as granted, 0 as tie
             from node n join member m on m.id = ({delegateOfUnit})
-            where n.id in ({Units(charter)}) and n.id <> {charter.Node} and n.kind <> 'Group'
+            where n.id in ({Units(info)}) and n.id <> {info.Node} and n.kind <> 'Group'
             union all
             select m.id, m.name, n.name, m.category, m.relation, 0, 0, 0, 1
             from membership s join member m on m.id = s.member join node n on n.id = s.node
-            where s.until is null and s.kind = 'Seat' and s.node in ({Units(charter)})
+            where s.until is null and s.kind = 'Seat' and s.node in ({Units(info)})
             """;
 
     // People who belong by a card or a seat have no vote here, and a seat is not expected either.
     // An officer who was sent in is invited, but is expected and votes at home.
-    private static Sql Members(GatheringCharter charter) =>
+    private static Sql Members(GatheringInfo info) =>
         $"""
-            select m.id as member, m.name, {UnitOf(charter, $"n")} as unit,
+            select m.id as member, m.name, {UnitOf(info, $"n")} as unit,
                 m.category, m.relation, case when {PartyMember} then 1
                 else 0 end as expected,
-                {VotesAtHome} as eligible, case when {Granted(charter)} then 1 else 0 end as granted, 0 as tie
+                {VotesAtHome} as eligible, case when {Granted(info)} then 1 else 0 end as granted, 0 as tie
             from member m join node n on n.id = m.node
-            where {Within(charter)} and ({Attends(charter)})
+            where {Within(info)} and ({Attends(info)})
             union all
-            select m.id, m.name, {UnitOf(charter, $"h")}, m.category,
+            select m.id, m.name, {UnitOf(info, $"h")}, m.category,
                 case when s.kind = 'Card' then 'ActivityCard' else m.relation end,
                 case when s.kind <> 'Seat' and {PartyMember} then 1 else 0 end, 0, 0,
                 case when s.kind = 'Seat' then 2
@@ -197,71 +197,71 @@ public static class Rosters
             join membership s on s.node = n.id and s.until is null and s.kind <> 'Home'
             join member m on m.id = s.member
             join node h on h.id = m.node
-            where {Within(charter)}
-                and case when s.kind = 'Seat' then {charter.Type.TakesGuests()} = 1 else s.kind = 'Life'
-                or {Attends(charter)} end
+            where {Within(info)}
+                and case when s.kind = 'Seat' then {info.Type.TakesGuests()} = 1 else s.kind = 'Life'
+                or {Attends(info)} end
             union all
-            select m.id, m.name, {UnitOf(charter, $"h")}, m.category,
+            select m.id, m.name, {UnitOf(info, $"h")}, m.category,
                 m.relation, 0, 0, 0, 3
             from office o join member m on m.id = o.member join node h on h.id = m.node
-            where o.node = {charter.Node} and {SentIn($"{charter.NodePath}")} and {Held($"{charter.OpensAt}")}
+            where o.node = {info.Node} and {SentIn($"{info.NodePath}")} and {Held($"{info.OpensAt}")}
             """;
 
-    private static Sql PastCommittee(GatheringCharter charter)
+    private static Sql PastCommittee(GatheringInfo info)
     {
-        var posts = RosterAsItWas.Posts($"o.node = {charter.Node} and {CommitteePost}", charter.OpensAt);
+        var posts = RosterAsItWas.Posts($"o.node = {info.Node} and {CommitteePost}", info.OpensAt);
         Sql holders = $"select held.member from ({posts}) held";
         Sql lines = $"""
-            select m.id as member, m.name, {UnitOf(charter, $"h")} as unit,
+            select m.id as member, m.name, {UnitOf(info, $"h")} as unit,
                 m.category, m.relation, 1 as expected,
                 {VotesAtHome} as eligible, 0 as granted, 0 as tie
-            from ({RosterAsItWas.People(holders, charter.OpensAt)}) m join node h on h.id = m.node
+            from ({RosterAsItWas.People(holders, info.OpensAt)}) m join node h on h.id = m.node
             """;
         return lines;
     }
 
     // A candidate is at the meeting that admits her, but is not expected there.
-    private static Sql PastMembers(GatheringCharter charter)
+    private static Sql PastMembers(GatheringInfo info)
     {
         var below = TreeAsItWas.Below;
         Sql visitors = $"select member from visitor";
         Sql lines = $"""
-            {TreeAsItWas.Subtree(charter.Node, charter.OpensAt)}, visitor as
-                ({RosterAsItWas.Visitors(below, charter.OpensAt)})
-            select m.id as member, m.name, {UnitOf(charter, $"n")} as unit,
+            {TreeAsItWas.Subtree(info.Node, info.OpensAt)}, visitor as
+                ({RosterAsItWas.Visitors(below, info.OpensAt)})
+            select m.id as member, m.name, {UnitOf(info, $"n")} as unit,
                 m.category, m.relation, case when {PartyMember} then 1 else 0 end as expected, {VotesAtHome} as eligible,
-                case when {Granted(charter)} then 1 else 0 end as granted, 0 as tie
-            from ({RosterAsItWas.OnRoster(below, charter.OpensAt)}) m join node n on n.id = m.node
+                case when {Granted(info)} then 1 else 0 end as granted, 0 as tie
+            from ({RosterAsItWas.OnRoster(below, info.OpensAt)}) m join node n on n.id = m.node
             where {PartyMember} or exists (select 1 from member admitted
-                where admitted.id = m.id and admitted.joined_on = {HubCalendar.Usual.DateOf(charter.OpensAt)})
+                where admitted.id = m.id and admitted.joined_on = {HubCalendar.Usual.DateOf(info.OpensAt)})
             union all
             select m.id, m.name, n.name, m.category, case when s.kind = 'Card' then 'ActivityCard' else m.relation end,
                 1, 0, 0, 1
-            from ({RosterAsItWas.People(visitors, charter.OpensAt)}) m
+            from ({RosterAsItWas.People(visitors, info.OpensAt)}) m
             join visitor s on s.member = m.id join node n on n.id = m.node where {PartyMember}
             """;
         return lines;
     }
 
     // The level above can give a vote to the 非在册 full members of a node.
-    private static Sql Granted(GatheringCharter charter) =>
+    private static Sql Granted(GatheringInfo info) =>
         $"""
             m.category = 'Full' and m.relation <> 'Registered' 
-            and (n.id = {charter.Node} or (n.parent = {charter.Node} and n.kind = 'Group')) and exists (
+            and (n.id = {info.Node} or (n.parent = {info.Node} and n.kind = 'Group')) and exists (
                 select 1 from vote_policy p
-                where p.node = {charter.Node} and p.allowed = 1 and p.since <= {charter.OpensAt}
-                    and p.until > {charter.OpensAt}
+                where p.node = {info.Node} and p.allowed = 1 and p.since <= {info.OpensAt}
+                    and p.until > {info.OpensAt}
                     and p.version = (select max(l.version) from vote_policy l where l.node = p.node))
             """;
 
-    private static Sql Attends(GatheringCharter charter) =>
-        $"{PartyMember} or ({charter.Activists} = 1 and m.category in ('Activist', 'Applicant', 'Candidate'))";
+    private static Sql Attends(GatheringInfo info) =>
+        $"{PartyMember} or ({info.Activists} = 1 and m.category in ('Activist', 'Applicant', 'Candidate'))";
 
-    private static Sql Within(GatheringCharter charter) =>
+    private static Sql Within(GatheringInfo info) =>
         $"""
             n.dissolved_at is null
-            and (n.id = {charter.Node} or ({charter.Subtree} = 1 and n.path >= {charter.NodePath} and n.path < {Paths.End(
-                charter.NodePath
+            and (n.id = {info.Node} or ({info.Subtree} = 1 and n.path >= {info.NodePath} and n.path < {Paths.End(
+                info.NodePath
             )}))
             """;
 }

@@ -133,7 +133,7 @@ public sealed class OpinionRounds(Room room)
 
         if (_rounds.Find(it => it.Number == advance.Round) is not { } round)
         {
-            return Refuse(Rulebook.NotFound);
+            return Refuse(CommonRefusals.NotFound);
         }
 
         if (round.Stage >= advance.To)
@@ -153,7 +153,7 @@ public sealed class OpinionRounds(Room room)
                 PublishAll(draft);
                 return Ordered(advance, RoundActions.Publish, draft);
             default:
-                return Refuse(advance.To == RoundStage.Published ? RoundRefusals.Running : Rulebook.Invalid);
+                return Refuse(advance.To == RoundStage.Published ? RoundRefusals.Running : CommonRefusals.Invalid);
         }
     }
 
@@ -162,7 +162,7 @@ public sealed class OpinionRounds(Room room)
         var member = move.Actor.Member;
         if (room.Attendance.Find(member) is not { Inside: true } who)
         {
-            return Refuse(room.Knows(move.Actor) ? GatheringRefusals.NotInside : Rulebook.NotFound);
+            return Refuse(room.Knows(move.Actor) ? GatheringRefusals.NotInside : CommonRefusals.NotFound);
         }
 
         if (Running is not { } round || round.Number != move.Round || _play is null)
@@ -225,7 +225,7 @@ public sealed class OpinionRounds(Room room)
 
     private Refusal? CheckOpening(OpenRound open, string question) =>
         !RequestId.IsValid(open.ClientId) ? PostRefusals.ClientId
-        : room.Charter.Type.IsLife() ? RoundRefusals.Private
+        : room.Info.Type.IsLife() ? RoundRefusals.Private
         : PlainText.CodePoints(question) is 0 or > RoundLimits.MaxQuestionLength ? RoundRefusals.Question
         : open.Minutes is < 1 or > RoundLimits.MaxMinutes ? RoundRefusals.Minutes
         : Running is not null ? RoundRefusals.Running
@@ -283,7 +283,7 @@ public sealed class OpinionRounds(Room room)
     /// </summary>
     private void Reward(Draft draft, RoundRow round, RoundBox box)
     {
-        if (!room.Charter.Type.EarnsPoints() || box.People == 0)
+        if (!room.Info.Type.EarnsPoints() || box.People == 0)
         {
             return;
         }

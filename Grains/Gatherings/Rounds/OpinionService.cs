@@ -32,7 +32,7 @@ public sealed class OpinionService(
         {
             if (request.Opinions is not { Length: > 0 and <= MaxMergedAtOnce } ids || ids.Contains(null))
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             if (CheckMerge(sheet, into, ids) is { } refusal)
@@ -118,7 +118,7 @@ public sealed class OpinionService(
             || $"{new OpinionRows(gathering, sheet.Round.Number).KeyOf(request.Key ?? ""):x16}" != id
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var text = Texts.Required(() => request.Text);
@@ -157,7 +157,7 @@ public sealed class OpinionService(
         {
             if (await results.SheetWith(gathering, id) is not { Round: var round } sheet)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             return new Changes()

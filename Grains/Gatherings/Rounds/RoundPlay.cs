@@ -100,7 +100,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         {
             // Sent again: the answer shows what is stored, also if that has been withdrawn since.
             var hasAuthor = known.Text is not null && known.Owners > known.Joined;
-            return !hasAuthor || (known == player.Own && !player.HasJoined) ? null : Rulebook.Conflict;
+            return !hasAuthor || (known == player.Own && !player.HasJoined) ? null : CommonRefusals.Conflict;
         }
 
         var text = PlainText.Clean(give.Text);

@@ -37,7 +37,7 @@ public sealed partial class Conference(Room room)
     {
         if (room.Attendance.Find(follow.Actor.Member) is not { Inside: true } who)
         {
-            return Refuse(room.Knows(follow.Actor) ? GatheringRefusals.NotInside : Rulebook.NotFound);
+            return Refuse(room.Knows(follow.Actor) ? GatheringRefusals.NotInside : CommonRefusals.NotFound);
         }
 
         if (room.Proceedings.ConferenceAt is null)

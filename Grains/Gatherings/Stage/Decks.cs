@@ -88,7 +88,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
         );
         return isBegun ? null
             : await database.First<long>(count) >= StageLimits.MaxDecks ? StageRefusals.TooManyDecks
-            : Rulebook.Conflict;
+            : CommonRefusals.Conflict;
     }
 
     /// <summary>Adds the next page. False if the deck has been removed meanwhile.</summary>

@@ -136,7 +136,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
 
     /// <summary>Why the person may put nothing on stage now; null if they may.</summary>
     public Refusal? AuthorizePresent(Actor actor) =>
-        !IsOnStage(actor) ? (room.Knows(actor) ? StageRefusals.PresenterOnly : Rulebook.NotFound)
+        !IsOnStage(actor) ? (room.Knows(actor) ? StageRefusals.PresenterOnly : CommonRefusals.NotFound)
         : room.Log.Fold.IsMuted(actor.Member) ? PostRefusals.Muted
         : null;
 

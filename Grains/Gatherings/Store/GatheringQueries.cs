@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 
 /// <summary>A gathering without its figures, which <c>FigureQueries</c> reads.</summary>
 /// <param name="Head">Seq of its last entry.</param>
-public sealed record GatheringSummary(GatheringCharter Charter, GatheringTerms Terms, string Epoch, long Head)
+public sealed record GatheringSummary(GatheringInfo Info, GatheringTerms Terms, string Epoch, long Head)
 {
     /// <summary>How many have asked for leave from a gathering that is planned, and so has no roster yet.</summary>
     public int ExcusedAhead { get; init; }
@@ -225,7 +225,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                     """,
                     cancellation
                 )
-            ).Select(static row => new GatheringSummary(row.Charter, row.Terms, row.Epoch, row.Head)
+            ).Select(static row => new GatheringSummary(row.Info, row.Terms, row.Epoch, row.Head)
             {
                 ExcusedAhead = row.ExcusedAhead,
                 IsEnteredLate = row.IsEnteredLate,

@@ -49,7 +49,7 @@ public class GatheringData
     public bool Voided { get; set; }
     public bool IsEnteredLate { get; set; }
 
-    public GatheringCharter Charter =>
+    public GatheringInfo Info =>
         new(Id, Node, NodePath, NodeName, Subtree, Type, Topic, Activists, Summoner, SummonerName, OpensAt, SummonedAt)
         {
             Sms = Sms,

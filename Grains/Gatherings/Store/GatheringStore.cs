@@ -14,30 +14,30 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
     private static readonly TimeSpan DueGrace = TimeSpan.FromSeconds(10);
 
     public Task<bool> Create(
-        GatheringCharter charter,
+        GatheringInfo info,
         GatheringTerms terms,
         string epoch,
         CancellationToken cancellation
     )
     {
-        var made = CommandWrite.Made(charter.Summoner, charter.SummonedAt, charter.Id);
+        var made = CommandWrite.Made(info.Summoner, info.SummonedAt, info.Id);
         return database.WriteAsync(
             async (_, transaction) =>
             {
-                var created = await transaction.Execute(Insert(charter, terms, epoch)) == 1;
+                var created = await transaction.Execute(Insert(info, terms, epoch)) == 1;
                 if (created)
                 {
                     await transaction.Execute(made);
                 }
 
-                if (created && charter.OpensAt > charter.SummonedAt)
+                if (created && info.OpensAt > info.SummonedAt)
                 {
-                    await NoteUnits(transaction, charter);
+                    await NoteUnits(transaction, info);
                 }
 
-                if (created && charter.EarlierYear() is not null)
+                if (created && info.EarlierYear() is not null)
                 {
-                    await transaction.Execute(DutyTouch.Row(charter.Id, null, DutyTouch.GatheringTurn));
+                    await transaction.Execute(DutyTouch.Row(info.Id, null, DutyTouch.GatheringTurn));
                 }
 
                 return created;
@@ -46,7 +46,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         );
     }
 
-    public static Sql Insert(GatheringCharter charter, GatheringTerms terms, string epoch) =>
+    public static Sql Insert(GatheringInfo info, GatheringTerms terms, string epoch) =>
         $"""
             insert into gathering (
                 id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at,
@@ -54,24 +54,24 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
                 state, opened_at, closes_at, closed_at, slow_seconds, epoch, head, fence, alive_at, frozen,
                 sms, emergency, place, guests, proceedings, recorder, activity, trial, for_year)
             values (
-                {charter.Id}, {charter.Node}, {charter.NodePath}, {charter.NodeName}, {charter.Subtree},
-                {charter.Type},
-                    {charter.Topic},
-                {charter.Activists}, {charter.Summoner}, {charter.SummonerName}, {charter.OpensAt},
-                    {charter.SummonedAt},
+                {info.Id}, {info.Node}, {info.NodePath}, {info.NodeName}, {info.Subtree},
+                {info.Type},
+                    {info.Topic},
+                {info.Activists}, {info.Summoner}, {info.SummonerName}, {info.OpensAt},
+                    {info.SummonedAt},
                 {terms.State}, {terms.OpenedAt}, {terms.ClosesAt}, {terms.ClosedAt}, {terms.SlowSeconds}, {epoch},
                 0, 0,
-                    {charter.SummonedAt}, 0,
-                {charter.Sms}, {charter.Emergency?.ToString() ?? ""}, {charter.Place}, {charter.Guests},
+                    {info.SummonedAt}, 0,
+                {info.Sms}, {info.Emergency?.ToString() ?? ""}, {info.Place}, {info.Guests},
                 {terms.Proceedings.ToJson()},
-                {terms.Proceedings.Recorder?.Member}, {charter.Activity}, {charter.Trial}, {charter.ForYear})
+                {terms.Proceedings.Recorder?.Member}, {info.Activity}, {info.Trial}, {info.ForYear})
             on conflict do nothing
             """;
 
-    private static Sql InsertRoster(GatheringCharter charter) =>
+    private static Sql InsertRoster(GatheringInfo info) =>
         $"""
             insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible, granted)
-            select {charter.Id}, l.* from ({Rosters.Lines(charter)}) l
+            select {info.Id}, l.* from ({Rosters.Lines(info)}) l
             """;
 
     private static Sql Columns(string gathering) =>
@@ -93,24 +93,24 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
 
     private static GatheringRow? RowOf(IReadOnlyList<GatheringData> found) =>
         found is [var row]
-            ? new GatheringRow(row.Charter, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt, row.IsEnteredLate)
+            ? new GatheringRow(row.Info, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt, row.IsEnteredLate)
             : null;
 
-    public async Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation)
+    public async Task<IReadOnlyList<RosterLine>> Freeze(GatheringInfo info, CancellationToken cancellation)
     {
         await database.WriteAsync(
             async (_, transaction) =>
             {
                 if (
-                    await transaction.Execute($"update gathering set frozen = 1 where id = {charter.Id} and frozen = 0")
+                    await transaction.Execute($"update gathering set frozen = 1 where id = {info.Id} and frozen = 0")
                     == 0
                 )
                 {
                     return false;
                 }
 
-                await NoteUnits(transaction, charter);
-                await transaction.Execute(InsertRoster(charter));
+                await NoteUnits(transaction, info);
+                await transaction.Execute(InsertRoster(info));
                 return true;
             },
             cancellation
@@ -119,7 +119,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             $"""
             select member, name, unit, category, relation, expected, eligible, granted, on_site, conference_at, invited
             from roster_line
-                where gathering = {charter.Id} order by member
+                where gathering = {info.Id} order by member
             """,
             cancellation
         );
@@ -140,16 +140,16 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             cancellation
         );
 
-    private static async Task NoteUnits(DbTransaction transaction, GatheringCharter charter)
+    private static async Task NoteUnits(DbTransaction transaction, GatheringInfo info)
     {
-        if (charter.Type.SpansUnits())
+        if (info.Type.SpansUnits())
         {
-            await transaction.Execute($"delete from gathering_unit where gathering = {charter.Id}");
+            await transaction.Execute($"delete from gathering_unit where gathering = {info.Id}");
             await transaction.Execute(
                 $"""
                 insert into gathering_unit (gathering, node, gap)
-                select {charter.Id}, n.id, case when {Rosters.IsGap(charter)} then 1 else 0 end from node n
-                where n.id in ({Rosters.Units(charter)})
+                select {info.Id}, n.id, case when {Rosters.IsGap(info)} then 1 else 0 end from node n
+                where n.id in ({Rosters.Units(info)})
                 """
             );
         }
@@ -204,9 +204,9 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         );
     }
 
-    public async Task<RulesRows> PostingRules(GatheringCharter charter, CancellationToken cancellation)
+    public async Task<RulesRows> PostingRules(GatheringInfo info, CancellationToken cancellation)
     {
-        var nodes = charter.NodePath.Split('/', StringSplitOptions.RemoveEmptyEntries);
+        var nodes = info.NodePath.Split('/', StringSplitOptions.RemoveEmptyEntries);
         var rules = await database.Query<PostingRules>(
             $"select node, version, text from posting_rules where node in {nodes} order by version desc",
             cancellation
@@ -222,7 +222,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             .Reverse()
             .Select(node => rules.FirstOrDefault(row => row.Node == node))
             .FirstOrDefault(static row => row is not null);
-        return new RulesRows(nearest, rules.FirstOrDefault(row => row.Node == charter.Node)?.Version ?? 0, consents);
+        return new RulesRows(nearest, rules.FirstOrDefault(row => row.Node == info.Node)?.Version ?? 0, consents);
     }
 
     public async Task<FlagRows> Flags(string gathering, CancellationToken cancellation) =>

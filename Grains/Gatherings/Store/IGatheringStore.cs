@@ -8,7 +8,7 @@ namespace Grains.Gatherings;
 public interface IGatheringStore
 {
     /// <summary>Writes a planned gathering's row (head 0, fence 0); false where the id exists already.</summary>
-    Task<bool> Create(GatheringCharter charter, GatheringTerms terms, string epoch, CancellationToken cancellation);
+    Task<bool> Create(GatheringInfo info, GatheringTerms terms, string epoch, CancellationToken cancellation);
 
     /// <summary>
     /// Raises the fence by one and reads the row: from now on no older activation can write. Null where there is none.
@@ -21,7 +21,7 @@ public interface IGatheringStore
     /// <summary>
     /// Freezes the roster from the members as they are now, once; a second call changes nothing. Answers the lines.
     /// </summary>
-    Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation);
+    Task<IReadOnlyList<RosterLine>> Freeze(GatheringInfo info, CancellationToken cancellation);
 
     /// <summary>Roster lines for those of the members who are invited to this 联合活动.</summary>
     Task<IReadOnlyList<RosterLine>> Newcomers(string gathering, string[] members, CancellationToken cancellation);
@@ -41,7 +41,7 @@ public interface IGatheringStore
     /// <summary>
     /// Posting rules of the nearest node above the gathering that has any, and who has accepted rules on its path.
     /// </summary>
-    Task<RulesRows> PostingRules(GatheringCharter charter, CancellationToken cancellation);
+    Task<RulesRows> PostingRules(GatheringInfo info, CancellationToken cancellation);
     Task<FlagRows> Flags(string gathering, CancellationToken cancellation);
 
     /// <summary>Seqs of the messages that earned points, also where those were taken back.</summary>

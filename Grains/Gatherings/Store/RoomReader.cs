@@ -25,7 +25,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
 
         var polls = await store.Polls(room.Id, cancellation);
         room.Polling.Polls.Load(polls);
-        if (room.Charter.Type.Votes())
+        if (room.Info.Type.Votes())
         {
             room.Votes.Load(await VoteStore.Load(room.Id), polls);
             await ReadVoters(room);
@@ -57,7 +57,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     public async Task ReadForOpening(Room room, DateTimeOffset now)
     {
         room.Attendance.Grace = (await VoteStore.Policy(now)).Grace;
-        room.Attendance.Load(await store.Freeze(room.Charter, CancellationToken.None));
+        room.Attendance.Load(await store.Freeze(room.Info, CancellationToken.None));
         await LoadExcusesAndRules(room, CancellationToken.None);
     }
 
@@ -79,14 +79,14 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     }
 
     public async Task<Dictionary<string, SplitUnit>> Units(Room room, SplitBy by) =>
-        by == SplitBy.Random ? [] : await Breakouts.Units(room.Charter, by);
+        by == SplitBy.Random ? [] : await Breakouts.Units(room.Info, by);
 
     public async Task ReadVoters(Room room)
     {
         if (room.TakesVotes)
         {
             room.Votes.Policy = await VoteStore.Policy(room.HeldAt);
-            room.Votes.Lost.UnionWith(room.IsOpen ? await VoteStore.Lost(room.Charter) : []);
+            room.Votes.Lost.UnionWith(room.IsOpen ? await VoteStore.Lost(room.Info) : []);
         }
     }
 
@@ -130,7 +130,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
 
     private async Task LoadHistory(Room room, long head, CancellationToken cancellation)
     {
-        room.Attendance.Load(room.Terms.HasRoster() ? await store.Freeze(room.Charter, cancellation) : []);
+        room.Attendance.Load(room.Terms.HasRoster() ? await store.Freeze(room.Info, cancellation) : []);
         await store.Replay(room.Id, 0, head, Apply, cancellation);
         foreach (var mark in await store.Marks(room.Id, cancellation))
         {
@@ -160,7 +160,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
             room.Attendance.Apply(excuse);
         }
 
-        room.Conversation.Rules.Load(await store.PostingRules(room.Charter, cancellation));
+        room.Conversation.Rules.Load(await store.PostingRules(room.Info, cancellation));
     }
 
     private async Task LoadGroups(Room room)
@@ -179,7 +179,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     {
         var named = room.Chairing.Chair.Member;
         room.Chairing.IsVacant =
-            room.Charter.Type.Votes()
+            room.Info.Type.Votes()
             && commands.Any(it => it is PassChair or Close && it.Actor.Member != named)
             && await services.GetRequiredService<IOrganisationStore>().Actor(named, default) is { } chair
             && !room.Chairing.MayChair(chair);
@@ -196,7 +196,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         [
             .. commands.OfType<FindGroup>().Select(static it => it.Actor.Member).Where(it => groups.GroupOf(it) is null),
         ];
-        groups.UnitsOfLatecomers = latecomers.Length == 0 ? [] : await Breakouts.Units(room.Charter, by, latecomers);
+        groups.UnitsOfLatecomers = latecomers.Length == 0 ? [] : await Breakouts.Units(room.Info, by, latecomers);
     }
 
     private async Task ReadWithheld(Room room, RoomCommand[] commands)
@@ -222,7 +222,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     // A 联合活动 lists members as they come, and the live part of an activity those who got a place after it opened.
     private async ValueTask<IReadOnlyList<RosterLine>> Newcomers(Room room, RoomCommand[] commands)
     {
-        if (room is not { IsOpen: true, Charter: { Type: GatheringType.JointActivity } or { Activity: not null } })
+        if (room is not { IsOpen: true, Info: { Type: GatheringType.JointActivity } or { Activity: not null } })
         {
             return [];
         }

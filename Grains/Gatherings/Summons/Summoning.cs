@@ -96,10 +96,10 @@ public sealed class Summoning(
         Rights.AuthorizeSummon(actor, path) is null || Rights.Chairs(actor, path) || Rights.LeadsCentreOf(actor, path);
 
     /// <summary>A meeting that opens now, with nothing chosen yet.</summary>
-    public GatheringCharter Charter(Actor actor, NodeRow node, GatheringType type)
+    public GatheringInfo BuildInfo(Actor actor, NodeRow node, GatheringType type)
     {
         var now = clock.Now();
-        return new GatheringCharter(
+        return new GatheringInfo(
             "",
             node.Id,
             node.Path,
@@ -127,10 +127,10 @@ public sealed class Summoning(
             return refusal;
         }
 
-        var charter = Charter(actor, node, type) with { OpensAt = heldAt };
-        var committee = Rosters.PastLines(charter);
+        var info = BuildInfo(actor, node, type) with { OpensAt = heldAt };
+        var committee = Rosters.PastLines(info);
         refusal = Validate(actor, node, type, await database.First<int>($"select count(*) from ({committee}) past"));
-        return refusal == GatheringRefusals.KindSmallCommittee && heldAt.AddDays(1) < charter.SummonedAt
+        return refusal == GatheringRefusals.KindSmallCommittee && heldAt.AddDays(1) < info.SummonedAt
             ? refusal with
             {
                 Zh =
@@ -142,13 +142,13 @@ public sealed class Summoning(
     }
 
     /// <summary>Refuses a meeting that another officer has planned already.</summary>
-    public async Task<Refusal?> ValidateTwin(GatheringCharter charter) =>
-        charter.OpensAt > charter.SummonedAt
+    public async Task<Refusal?> ValidateTwin(GatheringInfo info) =>
+        info.OpensAt > info.SummonedAt
         && await database.First<string>(
             $"""
             select summoner_name from gathering
-            where node_path = {charter.NodePath} and opens_at = {charter.OpensAt} and type = {charter.Type}
-                and state = 'Planned' and summoner <> {charter.Summoner}
+            where node_path = {info.NodePath} and opens_at = {info.OpensAt} and type = {info.Type}
+                and state = 'Planned' and summoner <> {info.Summoner}
             """
         )
             is { } first
@@ -180,31 +180,31 @@ public sealed class Summoning(
     /// <summary>A 党务干事 who sets up a meeting leaves the chair to another, and takes the minutes.</summary>
     public async Task<(Refusal? Refusal, Proceedings Plan)> WithChair(
         Actor actor,
-        GatheringCharter charter,
+        GatheringInfo info,
         Proceedings plan
     )
     {
-        if (RosterScope.MayChair(charter, actor) || !RosterScope.Prepares(charter, actor))
+        if (RosterScope.MayChair(info, actor) || !RosterScope.Prepares(info, actor))
         {
             return (null, plan);
         }
 
-        if (await UsualChair(charter) is not { } chair)
+        if (await UsualChair(info) is not { } chair)
         {
             return (AgendaRefusals.NoChair, plan);
         }
 
         // A 记录人 reads all that a committee says, so only its chair names one.
-        return charter.Type.IsCommittee()
+        return info.Type.IsCommittee()
             ? (plan.Recorder is null ? null : AgendaRefusals.ChairOnly, plan with { Chair = chair })
             : (null, plan with { Chair = chair, Recorder = plan.Recorder ?? NamedPerson.Of(actor) });
     }
 
     /// <summary>Who chairs a meeting that the 党务干事 sets up: the secretary, or who stands in. Null if there is nobody.</summary>
-    public async Task<NamedPerson?> UsualChair(GatheringCharter charter) =>
-        (await Committee(charter.Node))
-            .Where(it => Rights.Chairs(it, charter.NodePath))
-            .OrderByDescending(it => Rights.IsSecretary(it, charter.Node))
+    public async Task<NamedPerson?> UsualChair(GatheringInfo info) =>
+        (await Committee(info.Node))
+            .Where(it => Rights.Chairs(it, info.NodePath))
+            .OrderByDescending(it => Rights.IsSecretary(it, info.Node))
             .Select(NamedPerson.Of)
             .FirstOrDefault();
 
@@ -226,17 +226,17 @@ public sealed class Summoning(
     }
 
     /// <summary>The roster of a meeting that was held without the hub.</summary>
-    public async Task<Sql> PastRoster(GatheringCharter charter) =>
+    public async Task<Sql> PastRoster(GatheringInfo info) =>
         await database.First<string>(
-            $"select member from ({Rosters.PastLines(charter)}) past where expected = 1 limit 1"
+            $"select member from ({Rosters.PastLines(info)}) past where expected = 1 limit 1"
         )
             is not null
-            ? Rosters.PastLines(charter)
-            : Rosters.LinesOfThoseThere(charter);
+            ? Rosters.PastLines(info)
+            : Rosters.LinesOfThoseThere(info);
 
-    public async Task<MeetingPreview> Preview(GatheringCharter charter)
+    public async Task<MeetingPreview> Preview(GatheringInfo info)
     {
-        var lines = charter.OpensAt < charter.SummonedAt ? await PastRoster(charter) : Rosters.Lines(charter);
+        var lines = info.OpensAt < info.SummonedAt ? await PastRoster(info) : Rosters.Lines(info);
         // One statement for the counts and the names, because finding the roster is what takes the time.
         var rows = await database.Query<PreviewRow>(
             $"""
@@ -256,29 +256,29 @@ public sealed class Summoning(
             .Select(static row => new ExpectedPerson(row.Member, row.Name, row.Unit, row.Path))
             .ToList();
         var invited =
-            charter.Type == GatheringType.JointActivity
-                ? await database.First<int>($"select count(*) from ({Rosters.Invited(charter)}) i")
+            info.Type == GatheringType.JointActivity
+                ? await database.First<int>($"select count(*) from ({Rosters.Invited(info)}) i")
                 : listed;
-        var gaps = await Gaps(charter, $"n.id in ({Rosters.Units(charter)}) and {Rosters.IsGap(charter)}");
+        var gaps = await Gaps(info, $"n.id in ({Rosters.Units(info)}) and {Rosters.IsGap(info)}");
         return new MeetingPreview(
             expected,
             invited,
             names,
             gaps,
-            charter.Type.Votes() ? await Needs(voters) : null,
-            charter.Type.NeededToBegin(expected)
+            info.Type.Votes() ? await Needs(voters) : null,
+            info.Type.NeededToBegin(expected)
         );
     }
 
-    public async Task<bool> Invites(GatheringCharter charter, string member) =>
-        await database.First<string>($"select member from ({Rosters.Invited(charter)}) i where member = {member}")
+    public async Task<bool> Invites(GatheringInfo info, string member) =>
+        await database.First<string>($"select member from ({Rosters.Invited(info)}) i where member = {member}")
             is not null;
 
     /// <summary>The gaps of a meeting that has been called.</summary>
-    public Task<UnitGaps> Gaps(GatheringCharter charter)
+    public Task<UnitGaps> Gaps(GatheringInfo info)
     {
-        Sql noted = $"n.id in (select node from gathering_unit where gathering = {charter.Id} and gap = 1)";
-        return Gaps(charter, noted);
+        Sql noted = $"n.id in (select node from gathering_unit where gathering = {info.Id} and gap = 1)";
+        return Gaps(info, noted);
     }
 
     /// <summary>The naming ends with the post of either of the two.</summary>
@@ -287,7 +287,7 @@ public sealed class Summoning(
         {
             if (!Rights.IsSecretary(actor, node))
             {
-                return await Find(actor, node) is null ? Rulebook.NotFound : AgendaRefusals.StandInSecretary;
+                return await Find(actor, node) is null ? CommonRefusals.NotFound : AgendaRefusals.StandInSecretary;
             }
 
             if (
@@ -314,7 +314,7 @@ public sealed class Summoning(
         commands.Run(actor.Member, request.RequestId, $"centre {grid} {request.Unit}", async _ =>
         {
             var node = await Find(actor, grid);
-            if ((node is null ? Rulebook.NotFound : AuthorizeCentre(actor, node)) is { } refusal)
+            if ((node is null ? CommonRefusals.NotFound : AuthorizeCentre(actor, node)) is { } refusal)
             {
                 return refusal;
             }
@@ -344,7 +344,7 @@ public sealed class Summoning(
     private Refusal? Validate(Actor actor, NodeRow node, GatheringType type, int committee) =>
         !Calls(actor, node.Path) && !type.Votes()
             ? Rights.AuthorizeSummon(actor, node.Path)
-            : type.ValidateOffered(node.Kind, committee) ?? RosterScope.AuthorizeCall(Charter(actor, node, type), actor);
+            : type.ValidateOffered(node.Kind, committee) ?? RosterScope.AuthorizeCall(BuildInfo(actor, node, type), actor);
 
     private static Refusal? AuthorizeCentre(Actor actor, NodeRow node) =>
         Rights.AuthorizePersonnel(actor, node.Path) ?? (node.Kind == NodeKind.Grid ? null : GatheringRefusals.CentreUnit);
@@ -363,10 +363,10 @@ public sealed class Summoning(
             )
         );
 
-    private async Task<UnitGaps> Gaps(GatheringCharter charter, Sql which)
+    private async Task<UnitGaps> Gaps(GatheringInfo info, Sql which)
     {
         var rows =
-            charter.Type != GatheringType.Secretaries
+            info.Type != GatheringType.Secretaries
                 ? []
                 : await database.Query<(string Name, int Count)>(
                     $"select n.name, count(*) over () from node n where {which} order by n.name, n.id limit {RoomLimits.RosterPage}"

@@ -10,7 +10,7 @@ internal static class SummonsRules
 
     /// <param name="id">Of the meeting that was asked.</param>
     /// <param name="isRepeat">It exists already, so its time may have passed.</param>
-    public static Refusal? Validate(string id, Actor actor, GatheringCharter request, TimeSpan length, bool isRepeat)
+    public static Refusal? Validate(string id, Actor actor, GatheringInfo request, TimeSpan length, bool isRepeat)
     {
         var now = request.SummonedAt;
         return RosterScope.AuthorizeCall(request, actor)
@@ -28,6 +28,6 @@ internal static class SummonsRules
             );
     }
 
-    public static bool IsRepeatOf(GatheringCharter stored, Actor actor, GatheringCharter request) =>
+    public static bool IsRepeatOf(GatheringInfo stored, Actor actor, GatheringInfo request) =>
         (stored.Summoner, stored.Node, stored.Topic, stored.Trial) == (actor.Member, request.Node, request.Topic, request.Trial);
 }

@@ -46,5 +46,5 @@ public sealed class EntryLog(string id, string epoch, long fence, RoomState from
     public RoomFrame ToFrame(Draft draft, Counts? counts = null, RosterStatus[]? roster = null) =>
         new(id, epoch, Head, [.. draft.Entries], counts ?? Uncounted, roster ?? [], draft.At, fence);
 
-    public RoomSnapshot ToSnapshot(GatheringCharter charter) => new(charter, epoch, Fold.ToState(), Uncounted, fence);
+    public RoomSnapshot ToSnapshot(GatheringInfo info) => new(info, epoch, Fold.ToState(), Uncounted, fence);
 }

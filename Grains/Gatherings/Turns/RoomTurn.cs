@@ -39,7 +39,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
     public bool IsDiskFull => _fullAt is not null;
 
     /// <summary>The answer where <see cref="State"/> is null, or is not for the caller.</summary>
-    public Refusal Missing => _dropped ? Rulebook.Overtaken : Rulebook.NotFound;
+    public Refusal Missing => _dropped ? CommonRefusals.Overtaken : CommonRefusals.NotFound;
 
     /// <summary>Reads the log unless that has been done. It may have been founded since the last look.</summary>
     public async ValueTask<TState?> Load(CancellationToken cancellation = default) =>
@@ -111,7 +111,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         {
             if (State is not { } state || batch.Faults == MaxFaultsInBatch)
             {
-                batch.RefuseRest(State is null ? Missing : Rulebook.Busy);
+                batch.RefuseRest(State is null ? Missing : CommonRefusals.Busy);
                 break;
             }
 
@@ -121,7 +121,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
                 && Array.TrueForAll(attempt, static it => it is Post)
             )
             {
-                batch.RefuseRest(Rulebook.DiskFull);
+                batch.RefuseRest(CommonRefusals.DiskFull);
                 break;
             }
 
@@ -181,7 +181,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         {
             // If there is space by now, the sender has it decided again.
             await Reload();
-            return _hasFence ? Rulebook.Overtaken : Rulebook.DiskFull;
+            return _hasFence ? CommonRefusals.Overtaken : CommonRefusals.DiskFull;
         }
 
         var outcome = await Append(writes);
@@ -196,7 +196,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
             Drop();
         }
 
-        return outcome == Commit.Done ? null : Rulebook.Of(outcome) with { FaultId = writes.FaultId };
+        return outcome == Commit.Done ? null : CommonRefusals.Of(outcome) with { FaultId = writes.FaultId };
     }
 
     private async ValueTask<Commit> Append(WriteBatch writes)
@@ -220,8 +220,8 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         var id = log.Fault(fault, $"A turn of {_id}");
         await Reload();
         return (
-            fault is DiskFullException ? Rulebook.DiskFull
-            : fault is DbException ? Rulebook.Busy
+            fault is DiskFullException ? CommonRefusals.DiskFull
+            : fault is DbException ? CommonRefusals.Busy
             : TurnRefusals.Fault
         ) with
         {

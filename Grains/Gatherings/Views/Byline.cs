@@ -19,17 +19,17 @@ public sealed record Byline(
     public static string Tag(string branch) => branch[^Math.Min(TagLength, branch.Length)..];
 
     /// <summary>A virtual branch or life group is not told where its people are at home.</summary>
-    public static bool NamesBranches(GatheringCharter meeting) =>
+    public static bool NamesBranches(GatheringInfo meeting) =>
         (meeting.Subtree || meeting.Type.SpansUnits()) && !OutsideTree.IsOutside(meeting.NodePath);
 
     /// <summary>Null if there is nothing to say.</summary>
-    internal static Byline? Of(GatheringCharter meeting, Actor author, bool leads)
+    internal static Byline? Of(GatheringInfo meeting, Actor author, bool leads)
     {
         var (post, branch) = (PostOf(meeting, author), BranchOf(meeting, author));
         return post is null && branch is null && !leads ? null : new Byline(post, leads ? true : null, branch);
     }
 
-    private static string? PostOf(GatheringCharter meeting, Actor author)
+    private static string? PostOf(GatheringInfo meeting, Actor author)
     {
         if (author.Offices.Length == 0)
         {
@@ -46,7 +46,7 @@ public sealed record Byline(
         return nearest is null ? null : JsonNamingPolicy.CamelCase.ConvertName(nearest.Role.ToString());
     }
 
-    private static string? BranchOf(GatheringCharter meeting, Actor author) =>
+    private static string? BranchOf(GatheringInfo meeting, Actor author) =>
         NamesBranches(meeting)
         && !Guests.IsGuest(author.Member)
         && (meeting.Type.SpansUnits() || author.Path.StartsWith(meeting.NodePath, StringComparison.Ordinal))

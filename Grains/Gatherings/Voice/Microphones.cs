@@ -31,7 +31,7 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
         var member = open.Actor.Member;
         if (!host.IsAt(member, draft.Node, open.Device))
         {
-            return Refuse(people.Knows(open.Actor) ? GatheringRefusals.NotInside : Rulebook.NotFound);
+            return Refuse(people.Knows(open.Actor) ? GatheringRefusals.NotInside : CommonRefusals.NotFound);
         }
 
         var refusal =
@@ -52,7 +52,7 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
     {
         if (!people.Knows(close.Actor))
         {
-            return Refuse(Rulebook.NotFound);
+            return Refuse(CommonRefusals.NotFound);
         }
 
         if (Book.OwnerOf(close.Number) is { } owner && owner != close.Actor.Member && !people.IsOfficer(close.Actor))

@@ -81,7 +81,7 @@ public sealed class Exclusions(
                 || Rights.AuthorizePersonnel(actor, place.Path) is not null
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var person = await organisation.Actor(request.Member ?? "", default);
@@ -118,7 +118,7 @@ public sealed class Exclusions(
                 || Rights.AuthorizePersonnel(actor, place.Path) is not null
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var outcome = request.State switch
@@ -215,11 +215,11 @@ public sealed class Exclusions(
 
         return meeting.Votes.Any(static vote => vote.State == VoteState.Closed)
             && (
-                meeting.Charter.Type != GatheringType.BranchMeeting || !await elections.IsElecting(meeting.Charter.Node)
+                meeting.Info.Type != GatheringType.BranchMeeting || !await elections.IsElecting(meeting.Info.Node)
             );
     }
 
-    private static Sql ConsentedFor(Meeting meeting) => $"node = {meeting.Charter.Node} and state = 'Consented'";
+    private static Sql ConsentedFor(Meeting meeting) => $"node = {meeting.Info.Node} and state = 'Consented'";
 
     private Task<IReadOnlyList<Exclusion>> Running(string node) =>
         database.Query<Exclusion>($"{Select} where e.node = {node} and e.state in ('Asked', 'Consented')");
@@ -230,7 +230,7 @@ public sealed class Exclusions(
             ExclusionState.Withdrawn => found.State is ExclusionState.Asked or ExclusionState.Consented
                 ? null
                 : VoteRefusals.ExclusionDecided,
-            not (ExclusionState.Consented or ExclusionState.Declined) => Rulebook.Invalid,
+            not (ExclusionState.Consented or ExclusionState.Declined) => CommonRefusals.Invalid,
             _ when ApprovalOf(found, place).Check(actor) is { } refusal => refusal,
             ExclusionState.Declined when Texts.Required(() => request.Reason) is null => VoteRefusals.Reason,
             _ => null,

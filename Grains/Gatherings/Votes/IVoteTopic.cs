@@ -26,7 +26,7 @@ public interface IVoteTopic
 /// <param name="Late">It was held on paper and entered later (事后录入).</param>
 /// <param name="Votes">Its votes so far, oldest first.</param>
 public sealed record Meeting(
-    GatheringCharter Charter,
+    GatheringInfo Info,
     DateTimeOffset Now,
     DateOnly Day,
     bool Late,

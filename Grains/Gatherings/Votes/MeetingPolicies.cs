@@ -111,7 +111,7 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
                 || Texts.Required(() => request.Source) is not { } source
             )
             {
-                return Rulebook.PolicyReason;
+                return CommonRefusals.PolicyReason;
             }
 
             if (

@@ -63,7 +63,7 @@ public sealed class PhonePermissions(
             || !(Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path))
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         return DataRights.AuthorizeStanding(actor, node.Kind, node.Path) is null ? null : RightRefusals.SuperiorOnly;

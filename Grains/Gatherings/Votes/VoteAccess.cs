@@ -6,10 +6,10 @@ public sealed class VoteAccess(Room room)
     private const int MaxElectableListed = 300;
 
     public bool RunsVotes(Actor actor) =>
-        room.Charter.Type.Votes()
+        room.Info.Type.Votes()
         && (
             room.Terms.State == GatheringState.Planned
-                ? RosterScope.MayChair(room.Charter, actor)
+                ? RosterScope.MayChair(room.Info, actor)
                 : room.Chairing.AuthorizeChair(actor) is null
         );
 
@@ -21,8 +21,8 @@ public sealed class VoteAccess(Room room)
         }
 
         var belongs =
-            RosterScope.Covers(room.Charter, actor) is not null
-            && (room.Charter.Type.IsCommittee() || actor.Path.StartsWith(room.Charter.NodePath, StringComparison.Ordinal));
+            RosterScope.Covers(room.Info, actor) is not null
+            && (room.Info.Type.IsCommittee() || actor.Path.StartsWith(room.Info.NodePath, StringComparison.Ordinal));
         return belongs ? Rights.Authorize(actor.Category, actor.Relation, Right.Vote) ?? actor.CheckOwner() : RightRefusals.GuestHere;
     }
 
@@ -40,7 +40,7 @@ public sealed class VoteAccess(Room room)
         VoteRule[] rules =
         [
             VoteRule.Resolution,
-            room.Charter.Type.IsCommittee() ? VoteRule.Personnel : VoteRule.Admission,
+            room.Info.Type.IsCommittee() ? VoteRule.Personnel : VoteRule.Admission,
             VoteRule.Election,
         ];
         var gates = Array.ConvertAll(rules, rule => new VoteQuorum(

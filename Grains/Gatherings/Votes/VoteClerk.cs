@@ -19,7 +19,7 @@ internal sealed class VoteClerk(
         room.Votes.NoteArrivals();
         return order switch
         {
-            _ when !room.Charter.Type.Votes() => VoteRefusals.Kind,
+            _ when !room.Info.Type.Votes() => VoteRefusals.Kind,
             CloseVote
             or EnterCount
             or ConfirmCount
@@ -44,7 +44,7 @@ internal sealed class VoteClerk(
             ),
             AnnounceVote announce => await Announce(room, draft, actor, announce),
             SendOpinion opinion => Opine(room, draft, actor, opinion),
-            _ => Rulebook.NotFound,
+            _ => CommonRefusals.NotFound,
         };
     }
 
@@ -58,7 +58,7 @@ internal sealed class VoteClerk(
 
     private async Task<VoteMethod[]> Methods(Room room, DateTimeOffset now) =>
         room.Votes.Late ? [VoteMethod.Paper]
-        : await phones.Allows(room.Charter.Node, calendar.DateOf(now)) ? Enum.GetValues<VoteMethod>()
+        : await phones.Allows(room.Info.Node, calendar.DateOf(now)) ? Enum.GetValues<VoteMethod>()
         : [VoteMethod.Open, VoteMethod.Paper];
 
     private async Task<VoteAnswer> Open(Room room, Draft draft, Actor actor, VoteRequest request)
@@ -67,7 +67,7 @@ internal sealed class VoteClerk(
         {
             return known.Vote.Topic == request.Topic && known.Vote.Subject == request.Subject
                 ? VoteAnswer.Done
-                : Rulebook.Conflict;
+                : CommonRefusals.Conflict;
         }
 
         request = request with { Note = PlainText.Clean(request.Note, lines: true) };
@@ -96,13 +96,13 @@ internal sealed class VoteClerk(
             ),
             not VoteMethod.Paper when room.Votes.Late => VoteRefusals.OnPaper,
             VoteMethod.Open when motion.Secret || motion.Candidates.Length > 0 => VoteRefusals.Secret,
-            VoteMethod.Phone when !await phones.Allows(room.Charter.Node, calendar.DateOf(draft.At)) =>
+            VoteMethod.Phone when !await phones.Allows(room.Info.Node, calendar.DateOf(draft.At)) =>
                 VoteRefusals.Phones,
             _ => new Voting(room, draft).Open(actor, request, motion),
         };
         if (answer.Refusal is null)
         {
-            draft.Add(new Changes().May(CommandWrite.Made(actor.Member, draft.At, room.Charter.Id, request.Id)), actor.Member);
+            draft.Add(new Changes().May(CommandWrite.Made(actor.Member, draft.At, room.Info.Id, request.Id)), actor.Member);
         }
 
         return answer;
@@ -110,7 +110,7 @@ internal sealed class VoteClerk(
 
     private static Refusal? ValidateOpen(Room room, VoteRequest request) =>
         !RequestId.IsValid(request.Id) || request is not { Topic: not null, Subject.Length: <= RequestId.MaxLength }
-            ? Rulebook.Invalid
+            ? CommonRefusals.Invalid
         : !room.TakesVotes ? GatheringRefusals.NotOpen
         : Texts.Optional(() => request.Note) is null ? VoteRefusals.Title
         : room.Votes.Open is not null ? VoteRefusals.Running
@@ -211,7 +211,7 @@ internal sealed class VoteClerk(
 
     private async Task<VoteAnswer> Announce(Room room, Draft draft, Actor actor, AnnounceVote request)
     {
-        if (!room.VoteAccess.RunsVotes(actor) || !room.Charter.IsAhead(room.Terms, draft.At))
+        if (!room.VoteAccess.RunsVotes(actor) || !room.Info.IsAhead(room.Terms, draft.At))
         {
             return room.VoteAccess.RunsVotes(actor) ? GatheringRefusals.HasOpened : AgendaRefusals.ChairOnly;
         }
@@ -259,7 +259,7 @@ internal sealed class VoteClerk(
     private static VoteAnswer Opine(Room room, Draft draft, Actor actor, SendOpinion opinion)
     {
         if (
-            (room.Charter.IsAhead(room.Terms, draft.At) ? room.VoteAccess.AuthorizeVoter(actor) : VoteRefusals.OpinionLate) is
+            (room.Info.IsAhead(room.Terms, draft.At) ? room.VoteAccess.AuthorizeVoter(actor) : VoteRefusals.OpinionLate) is
             { } refusal
         )
         {
@@ -268,7 +268,7 @@ internal sealed class VoteClerk(
 
         if (room.Votes.Announced.Find(one => one.Vote.Subject == opinion.Subject) is not { } opinions)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         opinions.Set(actor.Member, opinion.Choice);
@@ -283,7 +283,7 @@ internal sealed class VoteClerk(
 
     private Meeting MeetingOf(Room room, DateTimeOffset now) =>
         new(
-            room.Charter,
+            room.Info,
             now,
             calendar.DateOf(room.HeldAt),
             room.Votes.Late,

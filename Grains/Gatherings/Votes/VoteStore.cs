@@ -20,7 +20,7 @@ internal interface IVoteStore
     /// <summary>
     /// The voters on the frozen roster who have since lost their vote by a transfer or a change of standing.
     /// </summary>
-    Task<IReadOnlyList<string>> Lost(GatheringCharter charter);
+    Task<IReadOnlyList<string>> Lost(GatheringInfo info);
 
     /// <summary>Whether the election still has seats to fill.</summary>
     Task<bool> IsUnfinished(string election);
@@ -66,18 +66,18 @@ internal sealed class VoteStore(
 
     public Task<long> LastChange() => database.First<long>($"select coalesce(max(seq), 0) from organisation_change");
 
-    public Task<IReadOnlyList<string>> Lost(GatheringCharter charter)
+    public Task<IReadOnlyList<string>> Lost(GatheringInfo info)
     {
-        Sql leftNode = $"n.path < {charter.NodePath} or n.path >= {Paths.End(charter.NodePath)}";
+        Sql leftNode = $"n.path < {info.NodePath} or n.path >= {Paths.End(info.NodePath)}";
         // A committee member may belong to any branch, so a transfer matters only if it ended the post.
         Sql leftCommittee = $"""
-            not exists (select 1 from office o where o.member = m.id and o.node = {charter.Node} and o.ended_at is null)
+            not exists (select 1 from office o where o.member = m.id and o.node = {info.Node} and o.ended_at is null)
             and exists (select 1 from membership s where s.member = m.id and s.kind = 'Home'
-                and s.until >= {charter.OpensAt})
+                and s.until >= {info.OpensAt})
             """;
         // An officer's correction of the roster touches no running meeting.
         Sql since =
-            $"organisation_change c where c.subject = m.id and c.kind = 'Standing' and c.at >= {charter.OpensAt}";
+            $"organisation_change c where c.subject = m.id and c.kind = 'Standing' and c.at >= {info.OpensAt}";
         Sql corrected = $"""
             (exists (select 1 from {since} and c.cause = {RosterDraft.Cause})
                 and not exists (select 1 from {since} and c.cause <> {RosterDraft.Cause}))
@@ -85,9 +85,9 @@ internal sealed class VoteStore(
         return database.Query<string>(
             $"""
             select r.member from roster_line r join member m on m.id = r.member join node n on n.id = m.node
-            where r.gathering = {charter.Id} and r.eligible = 1
+            where r.gathering = {info.Id} and r.eligible = 1
                 and (m.category <> 'Full' or (m.relation <> 'Registered' and r.granted = 0)
-                or ({(charter.Type.IsCommittee() ? leftCommittee : leftNode)}))
+                or ({(info.Type.IsCommittee() ? leftCommittee : leftNode)}))
                 and not {corrected}
             """
         );

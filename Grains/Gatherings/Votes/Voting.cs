@@ -66,7 +66,7 @@ public sealed class Voting(Room room, Draft draft)
     {
         if (room.Attendance.Find(cast.Actor.Member) is not { } who || Book.Find(cast.Vote) is not { } box)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (box.HasTaken(cast))
@@ -279,7 +279,7 @@ public sealed class Voting(Room room, Draft draft)
     // A meeting that was entered later has no room in which its chair and scrutineers would see the change.
     private void Notify(VoteRecord vote, bool ring)
     {
-        var notices = new Changes().Push(room.Charter.Summoner, NoticeKinds.Me, room.Charter.Summoner);
+        var notices = new Changes().Push(room.Info.Summoner, NoticeKinds.Me, room.Info.Summoner);
         foreach (var (member, _) in vote.Scrutineers)
         {
             notices.Push(member, NoticeKinds.Me, member);

@@ -53,7 +53,7 @@ public sealed class AuditRoutes : IRoutes
             || (to is { } last && !Moments.Is(last))
         )
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (
@@ -61,13 +61,13 @@ public sealed class AuditRoutes : IRoutes
             || DataRights.AuthorizeAudit(reader, row.Path) is not null
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var position = before is null ? null : await audit.PositionOf(acting, row.Path, before, cancellation);
         if (before is not null && position is null)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         showing.LogAccessTo([row.Id], kind);

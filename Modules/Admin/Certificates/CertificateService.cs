@@ -73,7 +73,7 @@ public sealed class CertificateService(
     {
         if (upload.Files is not { } files || files.Any(static it => it is null || !Base64.IsValid(it)))
         {
-            return (null, Rulebook.Invalid);
+            return (null, CommonRefusals.Invalid);
         }
 
         var (pair, refusal) = https.ServedTo(request)?.Source switch

@@ -73,7 +73,7 @@ public sealed class OperateRoutes : IRoutes
             count: Paging.Max,
             cancellation: cancellation
         );
-        var heads = await figures.Of([.. live.Select(static it => it.Charter.Id)], cancellation);
+        var heads = await figures.Of([.. live.Select(static it => it.Info.Id)], cancellation);
         var carried = told.Rooms.ToLookup(static room => room.Gathering, StringComparer.Ordinal);
         return Answers.Ok(
             new OperateView(
@@ -81,7 +81,7 @@ public sealed class OperateRoutes : IRoutes
                 [.. told.Samples.Select(NodeSampleView.Of)],
                 [
                     .. live.Select(summary =>
-                            LiveRoomView.Of(summary, heads[summary.Charter.Id], [.. carried[summary.Charter.Id]])
+                            LiveRoomView.Of(summary, heads[summary.Info.Id], [.. carried[summary.Info.Id]])
                         )
                         .OrderByDescending(static room => room.Connections),
                 ]

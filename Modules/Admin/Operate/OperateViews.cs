@@ -82,9 +82,9 @@ public sealed record LiveRoomView(
 {
     public static LiveRoomView Of(GatheringSummary summary, GatheringFigures figures, RoomFigures[] carried) =>
         new(
-            summary.Charter.Id,
-            summary.Charter.Topic,
-            summary.Charter.NodeName,
+            summary.Info.Id,
+            summary.Info.Topic,
+            summary.Info.NodeName,
             summary.Terms.OpenedAt?.ToUnixTimeMilliseconds(),
             summary.Terms.ClosesAt.ToUnixTimeMilliseconds(),
             figures.Expected,

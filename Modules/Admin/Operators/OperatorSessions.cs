@@ -39,7 +39,7 @@ public sealed class OperatorSessions(HubDatabase database, CommandRunner command
                 .Audit(isNew ? OperatorActions.Password : OperatorActions.SignIn, account.Name),
             account.Id
         );
-        return refusal == Rulebook.Overtaken ? OperatorRefusals.CodeUsed : refusal;
+        return refusal == CommonRefusals.Overtaken ? OperatorRefusals.CodeUsed : refusal;
     }
 
     /// <summary>Records that somebody had the password but not the second factor: it may have leaked.</summary>

@@ -93,7 +93,7 @@ public sealed class OperatorSignInService(
     {
         if (request is not { Name.Length: > 0 and <= MaxName, Password.Length: > 0 and <= PasswordPolicy.Longest * 2 })
         {
-            return (Answers.Refused(Rulebook.Invalid), null);
+            return (Answers.Refused(CommonRefusals.Invalid), null);
         }
 
         var (address, name) = (Throttle.AddressOf(context), $"operator {request.Name.Trim().ToLowerInvariant()}");
@@ -112,7 +112,7 @@ public sealed class OperatorSignInService(
         using var turn = await throttle.TurnAsync(known: false, context.RequestAborted);
         if (!turn.IsAcquired)
         {
-            return (Answers.Refused(Rulebook.Busy), null);
+            return (Answers.Refused(CommonRefusals.Busy), null);
         }
 
         if (!passwords.Check(account?.Hash ?? "", request.Password).Right || account!.CodeUntil <= clock.Now())

@@ -388,7 +388,7 @@ public sealed class DirectoryRuns(
     }
 
     private async Task<Refusal?> Commit(Changes changes, string actorId, Refusal overtaken) =>
-        await commands.Run(changes, actorId) is var refusal && refusal == Rulebook.Overtaken ? overtaken : refusal;
+        await commands.Run(changes, actorId) is var refusal && refusal == CommonRefusals.Overtaken ? overtaken : refusal;
 
     private Sql Waiting(int allowed) =>
         $"insert into directory_run (id, at, state, busy, allowed) values ({Ids.New("dr-")}, {clock.Now()}, {RunState.Waiting}, 1, {allowed}) on conflict do nothing";

@@ -61,12 +61,12 @@ public sealed class Leavers(
         });
 
     public async Task<Refusal?> Transfer(Actor actor, string member, BeginTransfer request) =>
-        await Find(actor, member) is { } leaver ? await transfers.Draft(actor, leaver, request) : Rulebook.NotFound;
+        await Find(actor, member) is { } leaver ? await transfers.Draft(actor, leaver, request) : CommonRefusals.NotFound;
 
     public Task<Refusal?> Keep(Actor actor, string member, KeepLeaver request) =>
         commands.Run(actor.Member, request.RequestId, $"keep {member}", async now =>
             await Find(actor, member) is null
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : new Changes().Must(LeaverRows.MarkKept(member, now)).Audit(DirectoryActions.Keep, member)
         );
 
@@ -74,7 +74,7 @@ public sealed class Leavers(
     public Task<Refusal?> Unkeep(Actor actor, string member, TakeStepBack request) =>
         commands.Run(actor.Member, request.RequestId, $"unkeep {member}", async now => await Find(actor, member)
                 is not { } leaver
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : await database.First<long?>($"select kept_at from leaver where member = {member}") is null
                 ? AmendmentRefusals.Nothing
             : new Changes()

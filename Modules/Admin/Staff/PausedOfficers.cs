@@ -50,14 +50,14 @@ public sealed class PausedOfficers(
         commands.Run(actor.Member, request.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
                 is not [var it]
             || !it.Concerns(actor)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : !it.IsDecidedBy(actor) ? DirectoryRefusals.Decider
             : Store(it, request, now));
 
     public Task<Refusal?> DecideAsOperator(string actorId, string member, DecideReading request) =>
         commands.Run(actorId, request.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
                 is not [var it]
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : it.Above is not [] ? DirectoryRefusals.Decider
             : Store(it, request, now));
 

@@ -178,7 +178,7 @@ public sealed class AppealService(
         Func<CaseFile, AppealRow, Refusal?> ask,
         Func<CaseFile, string, Task<Changes>> take
     ) => cases.Act(CaseCaller.Of(actor), id, request.RequestId, what, async file => await appeals.Find(id) is not { } appeal
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : (ask(file, appeal) ?? file.Handle()) is { } refusal ? refusal
             : Texts.Required(() => request.Reason) is { } reason ? await take(file, reason)
             : CaseRefusals.Text);
@@ -202,7 +202,7 @@ public sealed class AppealService(
         file.AuthorizeHandle() ?? (file.Row.State == CaseState.Accepted ? null : CaseRefusals.MovedOn);
 
     private static Refusal Unknown(FileAppeal request) =>
-        request.Decision is null ? AppealRefusals.Decision : Rulebook.NotFound;
+        request.Decision is null ? AppealRefusals.Decision : CommonRefusals.NotFound;
 
     private async Task<Decision?> Find(Actor actor, FileAppeal request, DateTimeOffset now) =>
         request.Decision is { } key ? (await Against(actor)).FirstOrDefault(it => it.Key == key)

@@ -20,7 +20,7 @@ public sealed class CaseCodes(CaseService cases, CodeTries tries) : IWebFeature
         {
             (_, { } refused) => refused,
             ({ } party, _) => Answers.Found(await read(party.Id, party.By)),
-            _ => Rulebook.NotFound,
+            _ => CommonRefusals.NotFound,
         };
 
     /// <inheritdoc cref="Read" />
@@ -28,7 +28,7 @@ public sealed class CaseCodes(CaseService cases, CodeTries tries) : IWebFeature
         await Open(context, typed) switch
         {
             (_, { } refused) => refused,
-            var (party, _) => Answers.Done(party is null ? Rulebook.NotFound : await act(party.Id, party.By)),
+            var (party, _) => Answers.Done(party is null ? CommonRefusals.NotFound : await act(party.Id, party.By)),
         };
 
     /// <summary>Whoever hands out a code has seen it, so it opens nothing in their browser.</summary>

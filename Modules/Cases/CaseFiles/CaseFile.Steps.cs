@@ -73,7 +73,7 @@ public sealed partial class CaseFile
             CaseStep.Solved => AuthorizeOwner() ?? When(Row.State != CaseState.Closed && _answers.Count > 0),
             CaseStep.Unsolved => AuthorizeOwner() ?? When(Row.State == CaseState.Answered),
             CaseStep.Raise => AuthorizeOwner() ?? When(Now < RaiseBy),
-            _ => Rulebook.Invalid,
+            _ => CommonRefusals.Invalid,
         };
 
     /// <summary>Takes the step, or says why not. A file that has refused is thrown away.</summary>

@@ -41,7 +41,7 @@ public sealed class CaseRoutes : IRoutes
                 "/case-code/steps",
                 (StepByCode request, HttpContext context, CaseCodes codes, CaseService cases) =>
                     codes.Act(context, request.Code, async (id, by) =>
-                        request.Step is null ? Rulebook.Invalid : await cases.Take(by, id, request.Step)
+                        request.Step is null ? CommonRefusals.Invalid : await cases.Take(by, id, request.Step)
                     )
             )
             .AllowAnonymous();
@@ -51,7 +51,7 @@ public sealed class CaseRoutes : IRoutes
                     codes.Act(context, request.Code, async (id, by) =>
                         CaseCodes.SecretOf(request.Next) is { } secret
                             ? await cases.ReplaceCode(by, id, request.RequestId, secret)
-                            : Rulebook.Invalid
+                            : CommonRefusals.Invalid
                     )
             )
             .AllowAnonymous();
@@ -84,7 +84,7 @@ public sealed class CaseRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await cases.Open(CaseCaller.Of(acting), id, cancellation) is not { } file
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : showing.WithAccessLog(CaseView.Of(file), file.AtDesk ? file.Row.Node : null, id);
 }
 

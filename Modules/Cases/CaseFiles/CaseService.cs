@@ -77,7 +77,7 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
         {
             if (await database.First<string>($"select file from case_party where secret = {secret}") is not null)
             {
-                return Rulebook.Conflict;
+                return CommonRefusals.Conflict;
             }
 
             file.Join(file.Me! with { Secret = secret });
@@ -156,7 +156,7 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
     {
         if (await store.Read(by, [id], now, threads: true, default) is not [var file])
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         // A step that comes too late finds the case closed, whether or not the clock has had its turn.

@@ -28,7 +28,7 @@ public sealed class CodeTries(DeclarationThrottle throttle) : IWebFeature, IDisp
         var (address, isCode) = (Throttle.AddressOf(context), Receipt.TryRead(typed, out var code));
         if (!_opened.TryGetValue((address, code), out _) && throttle.Count(address) is { } wait)
         {
-            return (null, Answers.Refused(Rulebook.TooMany, wait));
+            return (null, Answers.Refused(CommonRefusals.TooMany, wait));
         }
 
         var found = isCode ? await find(code!) : null;

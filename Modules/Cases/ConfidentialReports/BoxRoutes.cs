@@ -38,7 +38,7 @@ public sealed class BoxRoutes : IRoutes
         var coded = box.MapGroup("").AddEndpointFilter(Limited(1));
         coded.MapLazyPost("/send", static async (FileDisclosure request, DisclosureBox reports) =>
             Answers.Done(
-                Receipt.TryRead(request.Receipt, out var receipt) ? await reports.File(receipt, request) : Rulebook.Invalid
+                Receipt.TryRead(request.Receipt, out var receipt) ? await reports.File(receipt, request) : CommonRefusals.Invalid
             )
         );
         coded.MapLazyPost("/open", static async (OpenBox request, DisclosureBox reports) =>
@@ -46,7 +46,7 @@ public sealed class BoxRoutes : IRoutes
         );
         coded.MapLazyPost("/add", static async (AddToBox request, DisclosureBox reports) =>
             Answers.Done(
-                Receipt.TryRead(request.Receipt, out var receipt) ? await reports.Add(receipt, request) : Rulebook.NotFound
+                Receipt.TryRead(request.Receipt, out var receipt) ? await reports.Add(receipt, request) : CommonRefusals.NotFound
             )
         );
         coded.MapLazyPost("/picture", AddPicture);
@@ -63,7 +63,7 @@ public sealed class BoxRoutes : IRoutes
                 .GetRequiredService<BoxThrottle>()
                 .Allows($"{times} {Throttle.AddressOf(call.HttpContext)}", max)
                 ? next(call)
-                : new(Answers.Refused(Rulebook.TooMany, TimeSpan.FromMinutes(1)));
+                : new(Answers.Refused(CommonRefusals.TooMany, TimeSpan.FromMinutes(1)));
         };
 
     /// <summary>
@@ -78,7 +78,7 @@ public sealed class BoxRoutes : IRoutes
     {
         if (!Receipt.TryRead(code, out var receipt) || !await reports.Knows(receipt))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize =

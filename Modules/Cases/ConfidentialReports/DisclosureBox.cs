@@ -194,7 +194,7 @@ public sealed class DisclosureBox(
         {
             var (request, text) = (input.RequestId, Texts.Required(() => input.Text));
             var refusal =
-                request is null || !RequestId.IsValid(request) ? Rulebook.Invalid
+                request is null || !RequestId.IsValid(request) ? CommonRefusals.Invalid
                 : text is null ? DisclosureRefusals.Text
                 : it.File.Texts.Count(static earlier => earlier.Act is null) >= DisclosureRules.MaxTexts
                     ? DisclosureRefusals.Full
@@ -244,7 +244,7 @@ public sealed class DisclosureBox(
             {
                 if (await store.ByReceipt(receipt) is not { } it)
                 {
-                    return Rulebook.NotFound;
+                    return CommonRefusals.NotFound;
                 }
 
                 var (refusal, changed) = await change(transaction, it, day);

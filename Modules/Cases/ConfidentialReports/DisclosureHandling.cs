@@ -84,7 +84,7 @@ public sealed class DisclosureHandling(
             var nth = it.File.Pictures.FindIndex(known => known.Id == picture && !known.Waiting);
             if (nth < 0)
             {
-                return (Rulebook.NotFound, null);
+                return (CommonRefusals.NotFound, null);
             }
 
             custody.Note(it, DeskAct.Picture, by.Actor.Name, $"{nth + 1}");
@@ -99,7 +99,7 @@ public sealed class DisclosureHandling(
         {
             if (name is not { Length: > 0 } || !it.File.Accused.Names.Append(it.File.Reporter).Contains(name))
             {
-                return (Rulebook.NotFound, null);
+                return (CommonRefusals.NotFound, null);
             }
 
             // The desk above is not to learn the reporter's name from the register.
@@ -121,7 +121,7 @@ public sealed class DisclosureHandling(
 
     public async Task<Refusal?> Do(OpenReaderKey by, string id, DeskStep step) =>
         step is not { RequestId: { } request, Act: { } act } || !RequestId.IsValid(request)
-            ? Rulebook.Invalid
+            ? CommonRefusals.Invalid
             : (
                 await Work<string>(by, id, async (it, _) =>
                     (it.File.Take($"desk {request}") ? await Decide(by.Actor.Name, it, act, step) : null, "")
@@ -202,7 +202,7 @@ public sealed class DisclosureHandling(
                 if (await custody.Follow(it, seating))
                 {
                     await Work<string>(by, id, static (_, _) =>
-                        Task.FromResult<(Refusal?, string?)>((Rulebook.NotFound, null))
+                        Task.FromResult<(Refusal?, string?)>((CommonRefusals.NotFound, null))
                     );
                 }
 
@@ -230,7 +230,7 @@ public sealed class DisclosureHandling(
         {
             if (await store.ByReader(id, by.Actor.Member, by.Pair) is not { } it)
             {
-                return (Rulebook.NotFound, null);
+                return (CommonRefusals.NotFound, null);
             }
 
             var seating = await finder.Check(it);
@@ -242,7 +242,7 @@ public sealed class DisclosureHandling(
             var outcome =
                 it.IsReadBy(by.Actor.Member) || (above && it.IsOverseenBy(by.Actor.Member))
                     ? await work(it, seating)
-                    : (Rulebook.NotFound, null);
+                    : (CommonRefusals.NotFound, null);
             if (outcome.Refusal is null)
             {
                 await DisclosureStore.Save(transaction, it);
@@ -339,7 +339,7 @@ public sealed class DisclosureHandling(
         }
 
         var refusal =
-            PlainText.CodePoints(body) is 0 or > DisclosureRules.MaxLine ? Rulebook.Invalid
+            PlainText.CodePoints(body) is 0 or > DisclosureRules.MaxLine ? CommonRefusals.Invalid
             : Folded.Of(body) == Folded.Of(it.File.Accused.UnitName) ? DisclosureRefusals.Barred
             : it.File.Sheet.Length == 0 ? DisclosureRefusals.Sheet
             : null;

@@ -43,7 +43,7 @@ public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase datab
                 ? refusal
             : Texts.Required(() => request.Reason) is not { } reason
             || Texts.Required(() => request.Source) is not { } source
-                ? Rulebook.PolicyReason
+                ? CommonRefusals.PolicyReason
             : request.Hours < 1
             || DayHours % request.Hours != 0
             || request.Years is < 1 or > MaxYears

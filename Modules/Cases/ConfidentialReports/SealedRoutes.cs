@@ -49,7 +49,7 @@ public sealed class SealedRoutes : IRoutes
         );
         open.MapLazyPost("/step", static async (SealedStep request, HttpContext context, DisclosureHandling reports) =>
             Answers.Done(
-                request.Step is null ? Rulebook.Invalid : await reports.Do(By(context), request.Id ?? "", request.Step)
+                request.Step is null ? CommonRefusals.Invalid : await reports.Do(By(context), request.Id ?? "", request.Step)
             )
         );
         open.MapLazyPost("/take-over", static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
@@ -97,7 +97,7 @@ public sealed class SealedRoutes : IRoutes
     {
         var acting = await Acting.BindAsync(call.HttpContext);
         call.HttpContext.Features.Set(acting);
-        return ReaderKeys.IsInspector(acting) ? await next(call) : Answers.Refused(Rulebook.NotFound);
+        return ReaderKeys.IsInspector(acting) ? await next(call) : Answers.Refused(CommonRefusals.NotFound);
     }
 
     private static ValueTask<object?> FewGuesses(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
@@ -105,7 +105,7 @@ public sealed class SealedRoutes : IRoutes
             .HttpContext.RequestServices.GetRequiredService<BoxThrottle>()
             .Allows(call.HttpContext.User.Member(), GuessesPerMinute)
             ? next(call)
-            : new(Answers.Refused(Rulebook.TooMany, TimeSpan.FromMinutes(1)));
+            : new(Answers.Refused(CommonRefusals.TooMany, TimeSpan.FromMinutes(1)));
 
     private static async ValueTask<object?> UnlockedOnly(
         EndpointFilterInvocationContext call,

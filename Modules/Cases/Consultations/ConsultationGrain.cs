@@ -58,7 +58,7 @@ internal sealed class ConsultationGrain(
         var subject = PlainText.Clean(ask.Subject);
         var refusal =
             !RoomId.IsWellFormed(Id, RoomKind.Consultation) || ask.Topic is not { } topic || !Enum.IsDefined(topic)
-                ? Rulebook.Invalid
+                ? CommonRefusals.Invalid
             : PlainText.CodePoints(subject) is 0 or > ConsultationLimits.SubjectCodePoints
                 ? ConsultationRefusals.Subject
             : ConsultationRules.ValidateText(ask.ClientId, ask.Text, ask.Picture, ask.File)
@@ -75,7 +75,7 @@ internal sealed class ConsultationGrain(
 
         if (found.Row.Subject != subject || found.Row.Topic != ask.Topic)
         {
-            return new ConsultationAnswer(Rulebook.Conflict, Repeat: found.Head > 0 ? Repeat.Changed : null);
+            return new ConsultationAnswer(CommonRefusals.Conflict, Repeat: found.Head > 0 ? Repeat.Changed : null);
         }
 
         var repeat = found.Taken(new Say(ask.Actor, ask.ClientId, ask.Text, ask.Picture, ask.File))?.Repeat

@@ -20,7 +20,7 @@ public sealed class ConsultationMedia(
     {
         if (!Shape.Id(place.Id) || !RoomId.IsConsultation(place.Id))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         // The consultation need not exist yet, because its first message needs the upload before that.
@@ -31,7 +31,7 @@ public sealed class ConsultationMedia(
                 : null;
         }
 
-        return await IsPartyAsync(place.Id, member, cancellation) ? null : Rulebook.NotFound;
+        return await IsPartyAsync(place.Id, member, cancellation) ? null : CommonRefusals.NotFound;
     }
 
     public Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) =>

@@ -125,7 +125,7 @@ public sealed class ConsultationRoutes : IRoutes
     {
         if (await consultations.Open(acting, id, cancellation) is not { } it)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var entries = await consultations.Entries(id, Math.Max(0, it.Head - Latest), Latest, cancellation);
@@ -168,12 +168,12 @@ public sealed class ConsultationRoutes : IRoutes
     {
         if (after < 0 || count is < 1 or > MaxLog)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (await consultations.Open(acting, id, cancellation) is not { } it)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var entries = await consultations.Entries(id, after, count, cancellation);
@@ -193,7 +193,7 @@ public sealed class ConsultationRoutes : IRoutes
     {
         if (!Shape.Id(request.Id) || request.Topic is null)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var refusal = await ValidatePicture(request.Picture, request.Id, acting, uploads, cancellation)
@@ -226,7 +226,7 @@ public sealed class ConsultationRoutes : IRoutes
         TimeProvider clock,
         CancellationToken cancellation
     ) =>
-        await access.OpenAsync(id, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
+        await access.OpenAsync(id, context.User.Member(), cancellation) is not { } place ? CommonRefusals.NotFound
         : Rights.AuthorizeDesk(place.Actor, id) is not null ? RightRefusals.OfficerOnly
         : await consultations.Figures(id, Days, clock.Now(), options.Value.FirstReplyLimit, cancellation);
 
@@ -239,7 +239,7 @@ public sealed class ConsultationRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         picture is null ? null
-        : !Shape.Picture(picture.Media, picture.Width, picture.Height) ? Rulebook.Invalid
+        : !Shape.Picture(picture.Media, picture.Width, picture.Height) ? CommonRefusals.Invalid
         : await uploads.ValidateConsultAsync(id, acting.Actor.Member, picture, cancellation);
 
     private static async Task<Refusal?> ValidateFile(
@@ -250,7 +250,7 @@ public sealed class ConsultationRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         file is null ? null
-        : !Shape.Id(file.Media) ? Rulebook.Invalid
+        : !Shape.Id(file.Media) ? CommonRefusals.Invalid
         : await uploads.ValidateFileAsync(id, acting.Actor.Member, file, cancellation);
 
     internal static long Limit(IOptions<ConsultationOptions> options) =>
@@ -303,7 +303,7 @@ public sealed record ConsultationCall(
         // Who is no party is turned away before the grain is woken.
         if (await Consultations.Open(By, Id, Cancellation) is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var answer = await Grains.GetGrain<IConsultationGrain>(Id).Submit(command);

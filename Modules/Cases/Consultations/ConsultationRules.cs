@@ -27,7 +27,7 @@ internal sealed class ConsultationRules(
         var mine = actor.Member == It.Member;
         if (!mine && !desk.Any(officer => officer.Member == actor.Member))
         {
-            return (Rulebook.NotFound, 0);
+            return (CommonRefusals.NotFound, 0);
         }
 
         if (command is MarkRead read)
@@ -55,7 +55,7 @@ internal sealed class ConsultationRules(
                     ? DecideSettle(actor, ConsultationEntryKind.Converted)
                     : (ConsultationRefusals.MemberOnly, 0),
                 ChooseAfterWait => mine ? default : (ConsultationRefusals.MemberOnly, 0),
-                _ => (Rulebook.Invalid, 0),
+                _ => (CommonRefusals.Invalid, 0),
             };
     }
 
@@ -74,7 +74,7 @@ internal sealed class ConsultationRules(
         var clean = PlainText.Clean(text, lines: true);
         return !RequestId.IsValid(clientId) ? PostRefusals.ClientId
             : clean.Length == 0 && picture is null && file is null ? PostRefusals.Empty
-            : PlainText.CodePoints(clean) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
+            : PlainText.CodePoints(clean) > RoomLimits.TextCodePoints ? CommonRefusals.PostTooLong
             : null;
     }
 

@@ -11,7 +11,7 @@ public sealed class ConsultationSharing(CommandRunner commands, ConsultationQuer
         {
             if (await consultations.Open(actor, id, default) is not { } it)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (it.Member != actor.Member)

@@ -44,7 +44,7 @@ public sealed class MediationRoutes : IRoutes
                 "/case-code/mediation/steps",
                 (MediationStepByCode request, HttpContext context, CaseCodes codes, MediationService mediations) =>
                     codes.Act(context, request.Code, async (id, by) =>
-                        request.Step is null ? Rulebook.Invalid : await mediations.Take(by, id, request.Step)
+                        request.Step is null ? CommonRefusals.Invalid : await mediations.Take(by, id, request.Step)
                     )
             )
             .AllowAnonymous();
@@ -59,7 +59,7 @@ public sealed class MediationRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await mediations.Namesakes(acting, id, side, cancellation) is not var (node, people)
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : showing.WithAccessLog(new NamesakesView(people), node, id);
 }
 

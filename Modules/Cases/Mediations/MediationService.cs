@@ -90,7 +90,7 @@ public sealed class MediationService(
             if (
                 (
                     file.Row.Kind != CaseKind.Mediation
-                        ? Rulebook.NotFound
+                        ? CommonRefusals.NotFound
                         : Validate(file, request.Step) ?? (file.Me is null ? file.Handle() : null)
                 ) is
                 { } refusal

@@ -39,9 +39,9 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
         commands.RunFor(actor.Member, request.RequestId, $"ask peer {request.Member}", async now => PeerCards.PostOf(actor)
                 is not { } post
                 ? PeerRefusals.SecretaryOnly
-            : request.Member is null ? Rulebook.NotFound
+            : request.Member is null ? CommonRefusals.NotFound
             : await cards.NameOf(actor.Member) is null ? PeerRefusals.CardFirst
-            : request.Member == actor.Member || await cards.NameOf(request.Member) is not { } name ? Rulebook.NotFound
+            : request.Member == actor.Member || await cards.NameOf(request.Member) is not { } name ? CommonRefusals.NotFound
             : await cases.File(
                 CaseCaller.Of(actor),
                 new NewCase(
@@ -67,7 +67,7 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
 
     public Task<Refusal?> Take(Actor actor, string id, TakeJointStep request) =>
         cases.Act(CaseCaller.Of(actor), id, request.RequestId, $"joint {request.Step}", file => Task.FromResult(
-                file.Row.Kind != CaseKind.Joint ? Rulebook.NotFound
+                file.Row.Kind != CaseKind.Joint ? CommonRefusals.NotFound
                 : !May(file, request.Step) ? CaseRefusals.MovedOn
                 : Take(file, request)
             ));

@@ -40,7 +40,7 @@ public sealed class PromiseService(
 
     /// <summary>The caller is an officer of the meeting.</summary>
     public Task<Refusal?> Reply(Actor actor, GatheringSummary meeting, string id, ReplyToOpinion request) =>
-        opinions.Change(actor, meeting.Charter.Id, id, request.RequestId, "reply", async (sheet, opinion, now) =>
+        opinions.Change(actor, meeting.Info.Id, id, request.RequestId, "reply", async (sheet, opinion, now) =>
         {
             if (meeting.Terms.Voided)
             {
@@ -48,7 +48,7 @@ public sealed class PromiseService(
             }
 
             var earlier = sheet.ReplyTo(id);
-            var reply = await ReplyOf(actor, meeting.Charter, request, earlier, now);
+            var reply = await ReplyOf(actor, meeting.Info, request, earlier, now);
             if ((OpinionService.CheckStands(sheet, id) ?? Check(request, reply, earlier, now)) is { } refusal)
             {
                 return refusal;
@@ -59,17 +59,17 @@ public sealed class PromiseService(
                 return RoundRefusals.PromiseSigned;
             }
 
-            var (charter, isOver) = (meeting.Charter, meeting.Terms.State != GatheringState.Open);
+            var (info, isOver) = (meeting.Info, meeting.Terms.State != GatheringState.Open);
             var changes = earlier?.Case is { } replaced ? await End(replaced, now) : new Changes();
             // Nothing outlasts a trial, and what members founded has no desk that a late case could go up from.
-            if (!reply.IsPromise || charter.Trial || OutsideTree.IsOutside(charter.NodePath))
+            if (!reply.IsPromise || info.Trial || OutsideTree.IsOutside(info.NodePath))
             {
-                return changes.Then(OpinionReplies.Add(charter.Id, id, reply, isOver));
+                return changes.Then(OpinionReplies.Add(info.Id, id, reply, isOver));
             }
 
             var filing = new NewCase(
                 CaseKind.Suggestion,
-                charter.Node,
+                info.Node,
                 Limit.CalendarDays(Math.Max(1, reply.Due!.Value.DayNumber - calendar.DateOf(now).DayNumber)),
                 SuggestionQueries.SubjectOf(opinion.Text),
                 opinion.Text
@@ -80,8 +80,8 @@ public sealed class PromiseService(
             };
             return changes.Then(
                 await cases.File(CaseCaller.Hub, filing, now, file =>
-                    Promise(file, charter, opinion.Text, reply)
-                        .Then(OpinionReplies.Add(charter.Id, id, reply with { Case = file.Id }, isOver))
+                    Promise(file, info, opinion.Text, reply)
+                        .Then(OpinionReplies.Add(info.Id, id, reply with { Case = file.Id }, isOver))
                 )
             );
         });
@@ -92,11 +92,11 @@ public sealed class PromiseService(
         {
             if (
                 await replies.Of(gathering, id) is not { } promise
-                || await gatherings.One(gathering) is not { Charter: var charter }
-                || ((promise.Owner != actor.Member || promise.HasOwnerLeft) && !RosterScope.IsOfficer(charter, actor))
+                || await gatherings.One(gathering) is not { Info: var info }
+                || ((promise.Owner != actor.Member || promise.HasOwnerLeft) && !RosterScope.IsOfficer(info, actor))
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var text = PlainText.Clean(request.Text, lines: true);
@@ -154,7 +154,7 @@ public sealed class PromiseService(
                 (ReplyKind.Later, ReplyKind.Withdrawn);
 
     /// <summary>An owner who does not sit at the desk gets a part in the case.</summary>
-    private static Changes Promise(CaseFile file, GatheringCharter charter, string text, OpinionReply reply)
+    private static Changes Promise(CaseFile file, GatheringInfo info, string text, OpinionReply reply)
     {
         var owner = reply.Owner!;
         file.AnswerFor(
@@ -168,7 +168,7 @@ public sealed class PromiseService(
         var changes = new Changes().Must(
             $"""
             insert into case_suggestion (file, member, at, text, node)
-            values ({file.Id}, '', {file.Now}, {text}, {charter.Id})
+            values ({file.Id}, '', {file.Now}, {text}, {info.Id})
             """
         );
         if (file.Handler?.Member != owner.Member)
@@ -208,7 +208,7 @@ public sealed class PromiseService(
 
     private async Task<OpinionReply> ReplyOf(
         Actor actor,
-        GatheringCharter charter,
+        GatheringInfo info,
         ReplyToOpinion request,
         OpinionReply? earlier,
         DateTimeOffset now
@@ -226,17 +226,17 @@ public sealed class PromiseService(
             Result: null
         );
         var owner = request.Owner ?? (reply.Kind == ReplyKind.Later ? actor.Member : "");
-        return reply.IsPromise ? reply with { Owner = await Owner(actor, charter, owner), Due = request.Due } : reply;
+        return reply.IsPromise ? reply with { Owner = await Owner(actor, info, owner), Due = request.Due } : reply;
     }
 
-    private async Task<NamedPerson?> Owner(Actor actor, GatheringCharter charter, string member) =>
+    private async Task<NamedPerson?> Owner(Actor actor, GatheringInfo info, string member) =>
         await database.First<string>(
             $"""
             select m.name from member m where m.id = {member} and (m.id = {actor.Member}
-                or exists (select 1 from roster_line r where r.gathering = {charter.Id} and r.member = m.id)
-                or exists (select 1 from office o where o.node = {charter.Node} and o.member = m.id
+                or exists (select 1 from roster_line r where r.gathering = {info.Id} and r.member = m.id)
+                or exists (select 1 from office o where o.node = {info.Node} and o.member = m.id
                     and o.ended_at is null))
-                and not {OpinionReplies.HasLeft($"m.id", $"{charter.Id}")}
+                and not {OpinionReplies.HasLeft($"m.id", $"{info.Id}")}
             """
         )
             is { } name
@@ -247,7 +247,7 @@ public sealed class PromiseService(
     {
         if (request.Kind is null || (reply.Kind == ReplyKind.Withdrawn && earlier is null))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var needsText = reply.Kind is ReplyKind.Adopted or ReplyKind.Declined;
@@ -268,7 +268,7 @@ public sealed class PromiseService(
     {
         if (request.Outcome is null)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (!promise.IsPromise)

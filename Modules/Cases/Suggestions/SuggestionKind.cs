@@ -42,8 +42,8 @@ public sealed class SuggestionKind(
 
         var isNamed =
             await database.First<string>($"select node from case_suggestion where file = {file.Id}") is { } meeting
-            && await gatherings.One(meeting) is { Charter: var charter }
-            && (await names.Withheld(RosterScope.ReaderOf(charter, reader), [owner])).Count == 0;
+            && await gatherings.One(meeting) is { Info: var info }
+            && (await names.Withheld(RosterScope.ReaderOf(info, reader), [owner])).Count == 0;
         return isNamed ? null : owner;
     }
 

@@ -16,7 +16,7 @@ public sealed class SuggestionService(
         {
             if (await suggestions.TextOf(actor, request) is not { } text)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (owner, _, node) = Array.Find(await suggestions.Owners(actor, request.Chat, text), it =>
@@ -44,7 +44,7 @@ public sealed class SuggestionService(
                 var follows = file.Row.Kind == CaseKind.Suggestion && file.Party(actor.Member)?.Role == PartyRole.Follower;
                 if (!follows && !await suggestions.IsShownTo(actor, id))
                 {
-                    return Rulebook.NotFound;
+                    return CommonRefusals.NotFound;
                 }
 
                 // Its authors and its desk read it anyway, and an officer must not get rid of a case by becoming a party to it.
@@ -69,7 +69,7 @@ public sealed class SuggestionService(
     public Task<Refusal?> Merge(Actor actor, string id, MergeSuggestion request) =>
         cases.Act(CaseCaller.Of(actor), id, request.RequestId, $"merge {request.Into}", async later => later.Row.Kind
             != CaseKind.Suggestion
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : later.Handle() is { } refusal ? refusal
             : (await suggestions.Open(actor, id))?.MayMergeInto.Any(it => it.Id == request.Into) != true
                 ? SuggestionRefusals.Merge
@@ -81,7 +81,7 @@ public sealed class SuggestionService(
     public Task<Refusal?> Unmerge(Actor actor, string id, TakeStepBack request) =>
         cases.Act(CaseCaller.Of(actor), id, request.RequestId, "unmerge", async later => later.Row.Kind
             != CaseKind.Suggestion
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : later.AuthorizeHandle() is { } refusal ? refusal
             : await database.First<string>($"select merged_into from case_suggestion where file = {id}") is not { } into
                 ? AmendmentRefusals.Nothing

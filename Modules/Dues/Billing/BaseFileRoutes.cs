@@ -36,7 +36,7 @@ public sealed class BaseFileRoutes : IRoutes
         var people = await bases.People(acting, id);
         if (people is null)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         showing.LogAccessTo([""]);
@@ -76,7 +76,7 @@ public sealed class BaseFileRoutes : IRoutes
     {
         if (await bases.People(acting, id) is not { } people)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         return await TableUpload.Take<BaseImport>(
@@ -86,9 +86,9 @@ public sealed class BaseFileRoutes : IRoutes
             async (file, choices) =>
             {
                 var (refusal, result) = await bases.Import(acting, people, file, write == true, choices);
-                return Answers.Either((refusal == Rulebook.Overtaken ? Rulebook.Busy : refusal, result));
+                return Answers.Either((refusal == CommonRefusals.Overtaken ? CommonRefusals.Busy : refusal, result));
             },
-            Rulebook.TooLarge
+            CommonRefusals.TooLarge
         );
     }
 }

@@ -119,8 +119,8 @@ public sealed class BaseService(
             write && reading.Problems.Count == 0,
             reading.Preview()
         );
-        var refusal = result.Imported ? Rulebook.Overtaken : null;
-        for (var attempt = 0; attempt < Attempts && refusal == Rulebook.Overtaken; attempt++)
+        var refusal = result.Imported ? CommonRefusals.Overtaken : null;
+        for (var attempt = 0; attempt < Attempts && refusal == CommonRefusals.Overtaken; attempt++)
         {
             var from = sheet.PaidMonths.Count > 0 ? default : sheet.Bases.Min(static it => it.Since);
             var changed = (await accounts.Load(listed, now, from)).FindAll(account =>

@@ -243,8 +243,8 @@ public sealed class Billing(
 
     private async Task Bill(string[] members, DateOnly from)
     {
-        var refusal = Rulebook.Overtaken;
-        for (var attempt = 0; attempt < Attempts && refusal == Rulebook.Overtaken; attempt++)
+        var refusal = CommonRefusals.Overtaken;
+        for (var attempt = 0; attempt < Attempts && refusal == CommonRefusals.Overtaken; attempt++)
         {
             var now = clock.Now();
             var (changes, changed, reminded) = (new Changes(), new List<DuesAccount>(), new List<string>());

@@ -21,7 +21,7 @@ public sealed class CallbackRoutes : IRoutes
         var address = Throttle.AddressOf(context);
         if (!throttle.Allows(address))
         {
-            return Answers.Refused(Rulebook.TooMany);
+            return Answers.Refused(CommonRefusals.TooMany);
         }
 
         using var body = new MemoryStream();
@@ -36,7 +36,7 @@ public sealed class CallbackRoutes : IRoutes
         }
 
         // The body cannot be read twice, so it is the provider that tries again.
-        return refusal is not null ? Answers.Refused(refusal == Rulebook.Overtaken ? Rulebook.Busy : refusal)
+        return refusal is not null ? Answers.Refused(refusal == CommonRefusals.Overtaken ? CommonRefusals.Busy : refusal)
             : channel == PayChannel.Alipay ? Results.Text("success")
             : Results.NoContent();
     }

@@ -118,7 +118,7 @@ public sealed class Checkouts(
                     : Insert(account, order with { Payer = way!.Fingerprint(order.Id) }),
                 member
             );
-            if (refusal != Rulebook.Overtaken)
+            if (refusal != CommonRefusals.Overtaken)
             {
                 return refusal is not null ? (refusal, null)
                     : order.Fen == 0 ? (null, new Checkout(order.Id, null))
@@ -126,7 +126,7 @@ public sealed class Checkouts(
             }
         }
 
-        return (Rulebook.Overtaken, null);
+        return (CommonRefusals.Overtaken, null);
     }
 
     private static Refusal RefusalOf(ProviderError? error) =>

@@ -131,7 +131,7 @@ public sealed class DuesRequests(
                 || kind is DuesRequestKind.Case or DuesRequestKind.Identity or DuesRequestKind.OwnBase
             )
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             if (await IdentityLock.IsOn(database, actor.Member))
@@ -149,7 +149,7 @@ public sealed class DuesRequests(
 
             if (kind == DuesRequestKind.OwnCash && !(await directory.RightsOf(actor)).Serves(home.Id))
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             var (refusal, request) = await Complete(
@@ -258,7 +258,7 @@ public sealed class DuesRequests(
         var needsAnswer = input.Grant == false || request.Kind is DuesRequestKind.Case or DuesRequestKind.Dispute;
         var answer = Texts.Read(() => input.Answer, required: needsAnswer);
         var refusal =
-            input.Grant is null ? Rulebook.Invalid
+            input.Grant is null ? CommonRefusals.Invalid
             : request.DecidedAt is not null ? FundsRefusals.State
             : answer is null ? DuesRefusals.Note
             : null;
@@ -483,7 +483,7 @@ public sealed class DuesRequests(
                     );
             case DuesRequestKind.Dispute:
                 return await receipts.Find(request.Receipt) is not { } receipt || receipt.Member != it.Member
-                    ? (Rulebook.NotFound, it)
+                    ? (CommonRefusals.NotFound, it)
                     : (
                         receipt.DisputeUntil >= it.At ? null : DuesRefusals.Dispute,
                         it with

@@ -118,7 +118,7 @@ public sealed class DuesRoutes : IRoutes
         Enum.TryParse<PayerFilter>(only ?? nameof(PayerFilter.Arrears), ignoreCase: true, out var filter)
         && Enum.IsDefined(filter)
             ? Answers.Found(await desk.Payers(acting, id, filter, month, name, page ?? 0))
-            : Rulebook.Invalid;
+            : CommonRefusals.Invalid;
 
     private static string AddressOf(HttpContext context) => context.Connection.RemoteIpAddress?.ToString() ?? "";
 }

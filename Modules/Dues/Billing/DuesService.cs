@@ -171,7 +171,7 @@ public sealed class DuesService(
 
     /// <param name="origin">Where the member is signed in, which is where they have to come back to.</param>
     public async Task<(Refusal?, Checkout?)> Pay(Actor actor, PayDues request, string payerAddress, string origin = "") =>
-        request.Host is not null && !HostsOf(actor).Contains(request.Host) ? (Rulebook.NotFound, null)
+        request.Host is not null && !HostsOf(actor).Contains(request.Host) ? (CommonRefusals.NotFound, null)
         : await IsLocked(actor) ? (DuesRefusals.Locked, null)
         : await checkouts.Place(
             actor.Member,

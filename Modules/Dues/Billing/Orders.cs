@@ -205,8 +205,8 @@ public sealed class Orders(
 
     private async Task<Refusal?> Settle(Trade trade, DateTimeOffset? recheckAt = null)
     {
-        var refusal = Rulebook.Overtaken;
-        for (var attempt = 0; attempt < Attempts && refusal == Rulebook.Overtaken; attempt++)
+        var refusal = CommonRefusals.Overtaken;
+        for (var attempt = 0; attempt < Attempts && refusal == CommonRefusals.Overtaken; attempt++)
         {
             var order = (await Find(trade.Order))!;
             refusal = (trade.State, order.State) switch

@@ -44,7 +44,7 @@ public sealed class RefusedRequests(HubDatabase database, DuesAccounts accounts,
             || account.Requests.Exists(it => it.Kind == refused.Kind && it.DecidedAt is null)
         )
         {
-            return Rulebook.AppealUndo;
+            return CommonRefusals.AppealUndo;
         }
 
         var open = DuesRequests.Route(

@@ -45,7 +45,7 @@ public sealed class Statements(
 
     /// <summary>Fetches what is outstanding now, and today's lines so far from providers that offer them.</summary>
     public async Task<Refusal?> Fetch(Actor actor, string books) =>
-        !(await directory.RightsOf(actor)).Serves(books) ? Rulebook.NotFound
+        !(await directory.RightsOf(actor)).Serves(books) ? CommonRefusals.NotFound
         : await CatchUp($"books = {books}", includingToday: true) ? null
         : DuesRefusals.StatementLate;
 

@@ -61,7 +61,7 @@ public sealed class CollectionRoutes : IRoutes
                         write == true ? new BookTransfers(requestId, fen) : null
                     )
                 ),
-            Rulebook.TooLarge
+            CommonRefusals.TooLarge
         );
 
     private static async Task<IResult> Register(

@@ -92,7 +92,7 @@ public sealed class DuesCollections(
                 || !(scope.Has(account.Payer.Node) || account.Months.Values.Any(month => scope.Has(month.Node)))
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (scope.IsOwn(account) && account.OwnPending(null) is not null)

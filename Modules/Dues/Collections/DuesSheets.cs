@@ -133,7 +133,7 @@ public sealed class DuesSheets(
         var month = (requested ?? calendar.DateOf(now)).FirstOfMonth();
         if (month.Year < FirstYear || month.Year > calendar.DateOf(now).Year + 1)
         {
-            return (Rulebook.Invalid, null);
+            return (CommonRefusals.Invalid, null);
         }
 
         var members = await scope.Members(database, month);

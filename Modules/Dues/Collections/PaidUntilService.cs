@@ -35,7 +35,7 @@ public sealed class PaidUntilService(
                 var loaded = await accounts.Load(request.Members!, now, default);
                 if (loaded.Count < request.Members!.Length || !loaded.TrueForAll(it => scope.Has(it.Payer.Node)))
                 {
-                    return Rulebook.NotFound;
+                    return CommonRefusals.NotFound;
                 }
 
                 var month = request.Month?.FirstOfMonth();

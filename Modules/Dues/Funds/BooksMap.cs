@@ -118,7 +118,7 @@ public sealed class FundRights(Actor actor, BooksMap map, ILookup<string, string
     public bool Locked => locked;
 
     /// <summary>The answer to a command that these rights do not allow.</summary>
-    public Refusal Denied => locked ? DuesRefusals.Locked : Rulebook.NotFound;
+    public Refusal Denied => locked ? DuesRefusals.Locked : CommonRefusals.NotFound;
 
     public BooksMap Map => map;
 

@@ -90,7 +90,7 @@ public sealed class Closing(
             }
 
             var books = await BooksState.ReadOwn(database, rights.Map, node);
-            return request is not { Month: { } day, Cash: { } cash } ? Rulebook.Invalid
+            return request is not { Month: { } day, Cash: { } cash } ? CommonRefusals.Invalid
                 : day >= books.FirstMonth && day < books.OpenMonth ? new Changes()
                 : day.FirstOfMonth() != books.OpenMonth ? FundsRefusals.Month
                 : await Obstacle(books, now) is { } obstacle ? obstacle

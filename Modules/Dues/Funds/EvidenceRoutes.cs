@@ -32,7 +32,7 @@ public sealed class EvidenceRoutes : IRoutes
     ) =>
         await evidence.Document(acting, id) is { } upload
             ? await MediaRoutes.Serve(upload, context, media, context.RequestAborted)
-            : Answers.Refused(Rulebook.NotFound);
+            : Answers.Refused(CommonRefusals.NotFound);
 
     private static async Task<Answer<FundDocumentView>> Upload(
         string id,
@@ -48,7 +48,7 @@ public sealed class EvidenceRoutes : IRoutes
     {
         if (!await evidence.MaySpend(acting, id))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)

@@ -26,7 +26,7 @@ public sealed class FundReversals(HubDatabase database, FundQueries queries, Ord
 
     /// <summary>Whether officers of this organisation may reverse the entry.</summary>
     internal static Refusal? Validate(FundEntry? wrong, string node) =>
-        wrong is null || (wrong.Node != node && wrong.Target != node) ? Rulebook.NotFound
+        wrong is null || (wrong.Node != node && wrong.Target != node) ? CommonRefusals.NotFound
         : IsFinal(wrong) ? FundsRefusals.Final
         : wrong.State == FundState.Reversed ? FundsRefusals.Twice
         : PlaceOf(wrong) == node ? null

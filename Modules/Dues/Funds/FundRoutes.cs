@@ -63,7 +63,7 @@ public sealed class FundRoutes : IRoutes
                             "党费账",
                             $"{month:yyyy-MM}"
                         )
-                    : Answers.Refused(Rulebook.NotFound)
+                    : Answers.Refused(CommonRefusals.NotFound)
             )
             .Produces<Stream>(contentType: JsonLines);
         api.MapLazyGet("/books/{id}/closed.xlsx", ExportMonth)
@@ -84,7 +84,7 @@ public sealed class FundRoutes : IRoutes
     {
         if (await closing.Read(acting, id, month ?? default) is not { } books)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         showing.LogAccessTo([""], $"{month:yyyy-MM}");
@@ -121,7 +121,7 @@ public sealed class FundRoutes : IRoutes
         var report = await funds.Report(acting, id, year);
         if (report is not { Reports.Length: > 0 })
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         showing.LogAccessTo([""], $"{report.Year}");

@@ -40,7 +40,7 @@ public sealed class FundService(
 
             if (request.Kind is not { } kind || await BooksState.Read(database, rights.Map, node) is not { } books)
             {
-                return request.Kind is null ? Rulebook.Invalid : FundsRefusals.NoBooks;
+                return request.Kind is null ? CommonRefusals.Invalid : FundsRefusals.NoBooks;
             }
 
             var needs =
@@ -126,7 +126,7 @@ public sealed class FundService(
             var mine = barred is null;
             Changes signed = (it.State, request.Agree) switch
             {
-                (_, null) => Rulebook.Invalid,
+                (_, null) => CommonRefusals.Invalid,
                 _ when request.From != it.State => FundsRefusals.State,
                 (FundState.Pending, false) when mine || it.MadeBy == actor.Member => new Changes().Must(
                     $"update fund_entry set state = 'Refused', once = null, signed_name = {actor.Name} where id = {id} and state = 'Pending'"
@@ -162,7 +162,7 @@ public sealed class FundService(
 
     /// <summary>Art. 19 lists what dues may pay for.</summary>
     private static Refusal? ValidatePurpose(FundEntry it) =>
-        it.Account is not (>= FundAccount.Training and < FundAccount.Remitted) ? Rulebook.Invalid
+        it.Account is not (>= FundAccount.Training and < FundAccount.Remitted) ? CommonRefusals.Invalid
         : it is { Source: FundSource.Dues, Account: >= FundAccount.Activities } ? FundsRefusals.Purpose
         : null;
 
@@ -219,7 +219,7 @@ public sealed class FundService(
                         ?? (
                             request.Account
                                 is not (FundAccount.FromAbove or (>= FundAccount.Interest and < FundAccount.Training))
-                                ? Rulebook.Invalid
+                                ? CommonRefusals.Invalid
                             : !isCommittee && it.Source == FundSource.Dues ? FundsRefusals.Level
                             : null
                         ),
@@ -349,23 +349,23 @@ public sealed class FundService(
             case FundKind.Void:
                 return await receipts.Find(request.Subject) is { } receipt && map.Branch(receipt.Node)?.Id == it.Node
                     ? (null, correction with { Fen = receipt.Fen, Document = $"{receipt.Year}-{receipt.Number:D6}" })
-                    : (Rulebook.NotFound, it);
+                    : (CommonRefusals.NotFound, it);
             case FundKind.Refund or FundKind.Keep:
                 // The money is either sent back or kept, so the two share a key.
                 return await orders.Find(request.Subject) is { } order && map.Branch(order.Books)?.Id == it.Node
                     ? (null, correction with { Fen = order.Paid, Once = $"{OrderState.Unmatched}/{order.Id}" })
-                    : (Rulebook.NotFound, it);
+                    : (CommonRefusals.NotFound, it);
             case FundKind.Repay:
                 return await refunds.Find(request.Subject) is { } refund && map.Branch(refund.Books)?.Id == it.Node
                     ? (null, correction with { Fen = refund.Fen })
-                    : (Rulebook.NotFound, it);
+                    : (CommonRefusals.NotFound, it);
             case FundKind.Adjust when request.Account == FundAccount.Surplus:
                 return OpeningBalances.Complete(books, it, request.Fen);
             case FundKind.Adjust:
                 return await queries.OpenLine(map, it.Node, request.Subject) is not { } line
-                    ? (Rulebook.NotFound, it)
+                    ? (CommonRefusals.NotFound, it)
                     : (
-                        request.Account is FundAccount.Bank or FundAccount.Fees ? null : Rulebook.Invalid,
+                        request.Account is FundAccount.Bank or FundAccount.Fees ? null : CommonRefusals.Invalid,
                         correction with
                         {
                             Fen = line.Booked - line.Fen,

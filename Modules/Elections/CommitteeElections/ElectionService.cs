@@ -30,7 +30,7 @@ public sealed class ElectionService(
         {
             if (await constituencies.Find(actor, node) is not { Sees: true } unit)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (ElectionRules.ValidateCall(unit, request, await queries.FullMembers(unit.Node)) is { } refusal)
@@ -237,7 +237,7 @@ public sealed class ElectionService(
         Decision decide
     ) => commands.Run(actor.Member, request, $"{step} {id}", async now => await store.Open(actor, id) switch
             {
-                null => Rulebook.NotFound,
+                null => CommonRefusals.NotFound,
                 var (election, unit) when ask(unit, election) is { } refusal => refusal,
                 var (election, _) when stage is not null && election.Stage != stage => ElectionRefusals.Stage,
                 var (election, unit) => await decide(election, unit, now),

@@ -42,13 +42,13 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
         {
             { Topic: Method, Passed: true } => election with
             {
-                Method = election.Method! with { AdoptedIn = meeting.Charter.Id },
+                Method = election.Method! with { AdoptedIn = meeting.Info.Id },
             },
             { Topic: Reduce, Passed: true } => election.With(race with { Seats = race.Elected.Length }, meeting.Now),
             _ => election.With(counted ?? race, meeting.Now),
         };
         return new Conclusion(
-            ElectionStore.Save(next).Then(await store.NotifyAbove(next, meeting.Charter.NodePath, meeting.Now))
+            ElectionStore.Save(next).Then(await store.NotifyAbove(next, meeting.Info.NodePath, meeting.Now))
         )
         {
             Elected = Ids(counted?.Elected.Except(race.Elected) ?? []),
@@ -57,8 +57,8 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
     }
 
     private async Task<Election?> Find(Meeting meeting) =>
-        meeting.Charter.Type == GatheringType.BranchMeeting
-        && await store.Running(meeting.Charter.Node) is { Stage: ElectionStage.Voting } election
+        meeting.Info.Type == GatheringType.BranchMeeting
+        && await store.Running(meeting.Info.Node) is { Stage: ElectionStage.Voting } election
             ? election
             : null;
 
@@ -69,7 +69,7 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
             return ElectionRefusals.Scrutineers;
         }
 
-        var adopted = method.AdoptedIn == meeting.Charter.Id;
+        var adopted = method.AdoptedIn == meeting.Info.Id;
         return topic switch
         {
             Method => adopted ? ElectionRefusals.Stage : Adoption(method),

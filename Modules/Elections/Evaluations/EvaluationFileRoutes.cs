@@ -34,7 +34,7 @@ public sealed class EvaluationFileRoutes : IRoutes
         var people = Array.FindAll(view?.People ?? [], it => member is null || it.Member == member);
         if (view is null || people.Length == 0)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         return await Send(view, showing, ("forms", "登记表"), file => EvaluationForms.Write(file, view, people));
@@ -43,7 +43,7 @@ public sealed class EvaluationFileRoutes : IRoutes
     private static async Task<IResult> Summary(string id, Acting acting, EvaluationQueries queries, Showing showing) =>
         await queries.Read(acting, id) switch
         {
-            null => Answers.Refused(Rulebook.NotFound),
+            null => Answers.Refused(CommonRefusals.NotFound),
             { Lines: [] } => Answers.Refused(ElectionRefusals.Committee),
             var view => await Send(view, showing, ("summary", "汇总表"), file =>
                 EvaluationSummary.WriteAlone(file, view)

@@ -29,7 +29,7 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
         {
             if (await queries.Open(actor, id) is not { } file || file.LineOf(request.Member) is not { } line)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (file.ValidateReviser(line) is { } refusal)
@@ -72,7 +72,7 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
         {
             if (await queries.Open(actor, id) is not { } file || await boxes.Find(id) is not { } box)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var refusal =

@@ -59,7 +59,7 @@ public sealed class EvaluationService(
         commands.RunFor(actor.Member, request.RequestId, $"evaluate {node} {request.Year}", async now =>
             await constituencies.Find(actor, node) switch
             {
-                null or { Sees: false } => Rulebook.NotFound,
+                null or { Sees: false } => CommonRefusals.NotFound,
                 { IsOnCommittee: false } => ElectionRefusals.Committee,
                 { IsBranch: false } => ElectionRefusals.Branch,
                 var branch when !(await queries.OpenYears(branch.Node)).Contains(request.Year) => EvaluationRefusals.Year,
@@ -71,7 +71,7 @@ public sealed class EvaluationService(
     {
         if (await queries.Open(actor, id) is not var (evaluation, branch, lines))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (evaluation.OnPaper)
@@ -157,7 +157,7 @@ public sealed class EvaluationService(
         {
             if (await queries.Open(actor, id) is not { } file || file.LineOf(request.Member) is not { } line)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var refusal = file.ValidateGrader(line);
@@ -216,7 +216,7 @@ public sealed class EvaluationService(
         {
             if (await queries.Open(actor, id) is not { } file || file.LineOf(actor.Member) is not { } line)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (file.Evaluation.ReviewEndsAt is not { } end || now >= end || line.Dispute is not null)
@@ -344,7 +344,7 @@ public sealed class EvaluationService(
         Func<EvaluationFile, DateTimeOffset, Task<Changes>> decide
     ) => commands.Run(actor.Member, request, $"{action} {id}", async now => await queries.Open(actor, id) switch
             {
-                null => Rulebook.NotFound,
+                null => CommonRefusals.NotFound,
                 { Branch.IsOnCommittee: false } => ElectionRefusals.Committee,
                 var file when !isAtStage(file.Evaluation) => ElectionRefusals.Stage,
                 var file => (await decide(file, now)).Audit(action, file.Evaluation.Node, id),

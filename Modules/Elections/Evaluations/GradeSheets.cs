@@ -28,7 +28,7 @@ public sealed class GradeSheets(CommandRunner commands, EvaluationQueries querie
         {
             if (await queries.Open(actor, id) is not { } file)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var hidden = await constituencies.Hidden(file.Branch, file.Lines.Select(static it => it.Member));

@@ -41,7 +41,7 @@ public sealed class PostElections(
         {
             if (await constituencies.Find(actor, node) is not { Sees: true } branch)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (PostRules.ValidateCall(branch, request) is { } refusal)
@@ -85,7 +85,7 @@ public sealed class PostElections(
         {
             if (await queries.Open(actor, id) is not var (election, branch))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if ((ValidateStage(election, PostStage.Nominating, now) ?? PostRules.ValidateStand(branch, election)) is { } refusal)
@@ -116,7 +116,7 @@ public sealed class PostElections(
     {
         if (await queries.Open(actor, id) is not var (election, _))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (request.Round != election.Round || ValidateStage(election, PostStage.Voting, clock.Now()) is not null)
@@ -128,7 +128,7 @@ public sealed class PostElections(
 
         var refusal =
             request.Choice < 0
-                ? Rulebook.Invalid
+                ? CommonRefusals.Invalid
                 : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(actor, request.RequestId, [request.Choice]);
         if (refusal is null)
         {
@@ -143,7 +143,7 @@ public sealed class PostElections(
         {
             if (await queries.Open(actor, id) is not var (election, branch))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (
@@ -189,7 +189,7 @@ public sealed class PostElections(
     public Task<Refusal?> Cancel(Actor actor, string id, GiveReason request) =>
         commands.Run(actor.Member, request.RequestId, $"cancel {id}", async now => await queries.Open(actor, id) switch
             {
-                null => Rulebook.NotFound,
+                null => CommonRefusals.NotFound,
                 (_, { Organises: false }) => ElectionRefusals.Committee,
                 var (election, _) when election.Stage > PostStage.Voting || election.EndsAt <= now =>
                     ElectionRefusals.Stage,

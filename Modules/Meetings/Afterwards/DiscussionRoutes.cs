@@ -37,7 +37,7 @@ public sealed class DiscussionRoutes : IRoutes
         Entrance? entrance,
         DiscussionReader reader,
         CancellationToken cancellation
-    ) => entrance is null ? Rulebook.NotFound : await reader.Read(entrance, cancellation);
+    ) => entrance is null ? CommonRefusals.NotFound : await reader.Read(entrance, cancellation);
 
     private static Task<IResult> Export(
         Entrance? entrance,
@@ -68,13 +68,13 @@ public sealed class DiscussionReader(
 {
     public async Task<DiscussionView> Read(Entrance entrance, CancellationToken cancellation)
     {
-        var charter = entrance.Gathering.Charter;
+        var info = entrance.Gathering.Info;
         var record = (await minutes.NewestSigned(entrance.Id))?.Body.Record;
         var readsUnits = UnitRoutes.Validate(entrance) is null && !entrance.Gathering.Terms.Voided;
         return new DiscussionView(
             (await access.Briefs([entrance], cancellation))[0],
             readsUnits ? [.. await turnouts.Of(entrance.Id, cancellation)] : [],
-            await discussions.Of(charter, entrance.Officer, record?.Discussion),
+            await discussions.Of(info, entrance.Officer, record?.Discussion),
             await minutes.Quotes(entrance.Id, record),
             await replies.Promises(entrance.Id, entrance.Officer),
             await discussions.IsErased(entrance.Id)

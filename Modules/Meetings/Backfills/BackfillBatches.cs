@@ -21,7 +21,7 @@ public sealed class BackfillBatches(
     public async Task<Refusal?> Sign(Actor actor, string id, bool? doubtful = null) =>
         await batches.Find(actor, id) switch
         {
-            null => Rulebook.NotFound,
+            null => CommonRefusals.NotFound,
             { State: not BackfillState.Entered } => BackfillRefusals.NotEntered,
             _ => await Each(id, static it => it.State == GatheringState.Closed, it => SignDraft(actor, it, doubtful)),
         };
@@ -31,7 +31,7 @@ public sealed class BackfillBatches(
     {
         if (await batches.Find(actor, id) is not { } batch)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (Texts.Required(() => request.Reason) is not { } reason)
@@ -45,7 +45,7 @@ public sealed class BackfillBatches(
                 Each(
                     id,
                     static it => !it.Voided,
-                    it => voids.Void(actor, it.Charter.Id, new VoidMeeting(Ids.New("r-"), reason))
+                    it => voids.Void(actor, it.Info.Id, new VoidMeeting(Ids.New("r-"), reason))
                 )
             );
     }
@@ -72,7 +72,7 @@ public sealed class BackfillBatches(
         Refusal? first = null;
         foreach (var meeting in (await batches.Meetings(batch)).Where(it => isDue(it.Terms)))
         {
-            var (refusal, topic) = (await act(meeting), meeting.Charter.Topic);
+            var (refusal, topic) = (await act(meeting), meeting.Info.Topic);
             first ??= refusal?.And($"“{topic}”没有办成。", $"This concerns “{topic}”.");
         }
 

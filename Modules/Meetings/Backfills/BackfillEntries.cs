@@ -44,7 +44,7 @@ public sealed class BackfillEntries(
         {
             if (await entries.Find(actor, node) is not { } host)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             return await Batch(actor, host, [new PastMeeting(host, request)], now);
@@ -67,7 +67,7 @@ public sealed class BackfillEntries(
         {
             if (await batches.Find(actor, id) is not { } batch)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var reason = Texts.Required(() => request.Reason);

@@ -116,7 +116,7 @@ public sealed class BackfillQueries(
             return null;
         }
 
-        var held = (await Meetings(id)).ToDictionary(static it => it.Charter.Id);
+        var held = (await Meetings(id)).ToDictionary(static it => it.Info.Id);
         var rows = await database.Query<MeetingRow>(
             $"""
             select f.gathering, f.type, f.topic, f.opens_at, f.entry, (select count(*) from minutes_field p
@@ -128,7 +128,7 @@ public sealed class BackfillQueries(
         foreach (var draft in held.Values.Where(static it => it.Terms.State == GatheringState.Closed))
         {
             var found = await check.Working(draft, null);
-            doubts[draft.Charter.Id] = found is [] ? null : [.. found.Select(static it => it.Kind).Distinct()];
+            doubts[draft.Info.Id] = found is [] ? null : [.. found.Select(static it => it.Kind).Distinct()];
         }
 
         var heads = await figures.Of([.. held.Keys]);
@@ -148,7 +148,7 @@ public sealed class BackfillQueries(
                 ),
             ],
             batch.Approval.Admits(actor),
-            held.Values.Any(it => it.Terms.State == GatheringState.Closed && PlanRules.MaySign(it.Charter, actor)),
+            held.Values.Any(it => it.Terms.State == GatheringState.Closed && PlanRules.MaySign(it.Info, actor)),
             batch.State == BackfillState.Waiting
                 ? !batch.Approval.Admits(actor)
                 : held.Values.Any(it => VoidRules.AuthorizeVoid(actor, it, hasResult: false) is null)
@@ -221,7 +221,7 @@ public sealed class BackfillQueries(
             ];
             return new BackfilledMeeting(
                 Gathering,
-                held?.Charter.Type ?? Type,
+                held?.Info.Type ?? Type,
                 Topic,
                 OpensAt,
                 held?.Terms.State,
@@ -231,7 +231,7 @@ public sealed class BackfillQueries(
             )
             {
                 ForYear = CountedYear.IfEarlier(
-                    held?.Charter.ForYear ?? typed?.ForYear,
+                    held?.Info.ForYear ?? typed?.ForYear,
                     HubCalendar.Usual.DateOf(OpensAt)
                 ),
             };

@@ -57,7 +57,7 @@ public sealed class Backfills(HubDatabase database) : IFeature
 
     /// <summary>Costs nothing unless one of them was entered later.</summary>
     public Task<Dictionary<string, BackfillNote>> Among(IEnumerable<GatheringSummary> meetings) =>
-        Of([.. meetings.Where(static it => it.IsEnteredLate).Select(static it => it.Charter.Id)]);
+        Of([.. meetings.Where(static it => it.IsEnteredLate).Select(static it => it.Info.Id)]);
 
     /// <summary>A condition on a gathering's id.</summary>
     internal static Sql Has(Sql gathering) => $"exists (select 1 from backfill bf where bf.gathering = {gathering})";

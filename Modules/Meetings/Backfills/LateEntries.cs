@@ -59,7 +59,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         {
             if (await Find(actor, node) is not { } place)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var id = RoomId.New(RoomKind.Meeting);
@@ -113,11 +113,11 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
                 : null
         )
         ?? ValidateTime(request, isBackfill, now)
-        ?? YearlyMeetings.CheckYear(Charter(actor, place, request), AgendaItem.Checked(request.Agenda ?? [])!)
+        ?? YearlyMeetings.CheckYear(BuildInfo(actor, place, request), AgendaItem.Checked(request.Agenda ?? [])!)
         ?? ValidateFields(request);
 
     internal async Task<IReadOnlyList<RosterLine>> Roster(Actor actor, NodeRow place, EnterLate request) =>
-        await database.Query<RosterLine>(await summoning.PastRoster(Charter(actor, place, request)));
+        await database.Query<RosterLine>(await summoning.PastRoster(BuildInfo(actor, place, request)));
 
     /// <summary>What stores the meeting under this id.</summary>
     /// <param name="isBackfill">It may be older than 7 days, and nobody is told.</param>
@@ -138,8 +138,8 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         }
 
         var caller = (await Caller(actor, place))!;
-        var (charter, roster) = (
-            Charter(caller, place, request) with
+        var (info, roster) = (
+            BuildInfo(caller, place, request) with
             {
                 Id = id,
                 SummonedAt = now,
@@ -156,7 +156,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             select t.summoner_name from gathering t
             where t.node_path = {place.Path} and t.node = {place.Id} and t.type = {request.Type} and t.state in ('Closed', 'Signed')
                 and ({isBackfill} = 1 or exists (select 1 from late_entry l where l.gathering = t.id))
-                and t.opens_at < {charter.OpensAt.AddMinutes(request.Minutes)} and t.closed_at > {charter.OpensAt}
+                and t.opens_at < {info.OpensAt.AddMinutes(request.Minutes)} and t.closed_at > {info.OpensAt}
             """;
         if (await database.First<string>(twin) is { } first)
         {
@@ -164,9 +164,9 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         }
 
         var roles = Proceedings.None;
-        if (RosterScope.AuthorizeCall(charter, Rights.WithoutClerk(AsOfficer(caller, place))) is not null)
+        if (RosterScope.AuthorizeCall(info, Rights.WithoutClerk(AsOfficer(caller, place))) is not null)
         {
-            if (await summoning.UsualChair(charter) is not { } chair)
+            if (await summoning.UsualChair(info) is not { } chair)
             {
                 return AgendaRefusals.NoChair;
             }
@@ -175,7 +175,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         }
 
         string[] present = [.. (request.Present ?? []).Distinct()];
-        var room = Closed(charter, request, roles, roster, present);
+        var room = Closed(info, request, roles, roster, present);
         Excuse[] excuses =
         [
             .. (request.Excused ?? [])
@@ -189,7 +189,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             .Must($"update node set name = name where id = {place.Id} and not exists ({twin})")
             .Then(Store(room, roster, present, writes, request.Ledger?.Counted))
             .Then(StoreLedger(id, request, roster))
-            .Then(Notify(isBackfill ? [] : present.Where(it => it != actor.Member), charter))
+            .Then(Notify(isBackfill ? [] : present.Where(it => it != actor.Member), info))
             .Audit(VoteActions.EnterLate, id);
         // Whoever types a record need not have chaired the meeting.
         return FieldsOf(request)
@@ -253,9 +253,9 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             ? reason
             : Excuse.NoReason;
 
-    private GatheringCharter Charter(Actor actor, NodeRow place, EnterLate request) =>
+    private GatheringInfo BuildInfo(Actor actor, NodeRow place, EnterLate request) =>
         (
-            summoning.Charter(actor, place, request.Type) with
+            summoning.BuildInfo(actor, place, request.Type) with
             {
                 Subtree = true,
                 Topic = PlainText.Clean(request.Topic),
@@ -306,9 +306,9 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             cancellation
         );
 
-    private static Changes Notify(IEnumerable<string> members, GatheringCharter charter) =>
-        members.Aggregate(new Changes().NotifyWorklist(charter.Node), (changes, member) =>
-            changes.May(new Notification(member, Urgency.Soon, charter.SummonedAt).Line).Push(member, NoticeKinds.Life, member)
+    private static Changes Notify(IEnumerable<string> members, GatheringInfo info) =>
+        members.Aggregate(new Changes().NotifyWorklist(info.Node), (changes, member) =>
+            changes.May(new Notification(member, Urgency.Soon, info.SummonedAt).Line).Push(member, NoticeKinds.Life, member)
         );
 
     private static Refusal? Check(EnterLate request) =>
@@ -327,7 +327,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         : null;
 
     private static Room Closed(
-        GatheringCharter charter,
+        GatheringInfo info,
         EnterLate request,
         Proceedings roles,
         IReadOnlyList<RosterLine> roster,
@@ -335,22 +335,22 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
     )
     {
         var (end, agenda) = (
-            charter.OpensAt.AddMinutes(request.Minutes),
+            info.OpensAt.AddMinutes(request.Minutes),
             AgendaItem.Checked(request.Agenda ?? request.Type.OfferedAgenda())!
         );
-        var terms = new GatheringTerms(GatheringState.Closed, charter.OpensAt, end, end, SlowSeconds: 0)
+        var terms = new GatheringTerms(GatheringState.Closed, info.OpensAt, end, end, SlowSeconds: 0)
         {
             Proceedings = roles with { Agenda = agenda, Current = agenda.Length },
             Chaired = true,
         };
         var epoch = Guid.NewGuid().ToString("N")[..8];
         var room = new Room(
-            new GatheringRow(charter, terms, epoch, Head: 0, Fence: 0, end, IsEnteredLate: true),
+            new GatheringRow(info, terms, epoch, Head: 0, Fence: 0, end, IsEnteredLate: true),
             new RoomOptions()
         );
         room.Attendance.Load(roster);
         Array.ForEach(present, member =>
-            room.Attendance.Apply(new AttendanceMark(member, Inside: true, charter.OpensAt))
+            room.Attendance.Apply(new AttendanceMark(member, Inside: true, info.OpensAt))
         );
         foreach (var (nth, text) in (request.Decisions ?? []).Index())
         {
@@ -359,8 +359,8 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
                     nth + 1,
                     EntryKind.Decision,
                     end,
-                    charter.Summoner,
-                    charter.SummonerName,
+                    info.Summoner,
+                    info.SummonerName,
                     Value: request.Ledger?.DecisionItems?.ElementAtOrDefault(nth) is > 0 and var item ? item : null,
                     Text: PlainText.Clean(text)
                 )
@@ -392,7 +392,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
 
         IRoomWrite[] writes = [room.Terms, .. further, draft, new GatheringTouched()];
         var changes = new Changes()
-            .Must(GatheringStore.Insert(room.Charter, room.Terms, room.Log.Epoch))
+            .Must(GatheringStore.Insert(room.Info, room.Terms, room.Log.Epoch))
             .Must($"update gathering set frozen = 1, head = {room.Log.Head} where id = {room.Id}")
             .Insert($"message (gathering, seq, kind, at, author, body)", room.Decisions, it =>
                 $"{room.Id}, {it.Seq}, {it.Kind}, {it.At}, {it.Author}, {EntryBody.Write(it)}"

@@ -31,7 +31,7 @@ public sealed class MeetingSheet(
 
     /// <summary>What can be refused before the file is read.</summary>
     public async Task<(Refusal? Refusal, NodeRow? Place)> Open(Actor actor, string node) =>
-        await entries.Find(actor, node) is not { } place ? (Rulebook.NotFound, null)
+        await entries.Find(actor, node) is not { } place ? (CommonRefusals.NotFound, null)
         : LateEntries.Enters(actor, place) ? (null, place)
         : (RightRefusals.OfficerOnly, null);
 

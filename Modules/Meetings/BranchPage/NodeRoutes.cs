@@ -39,7 +39,7 @@ public sealed class NodeRoutes : IRoutes
     ) =>
         await access.OpenAsync(id, context.User.Member(), cancellation) is { } place
             ? await nodes.Read(place, cancellation)
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     private static async Task<Answer<OnlineView>> Online(
         string id,
@@ -52,7 +52,7 @@ public sealed class NodeRoutes : IRoutes
     {
         if (await access.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (!place.Officer)
@@ -84,7 +84,7 @@ public sealed class NodeRoutes : IRoutes
     {
         if (await organisation.Actor(context.User.Member(), cancellation) is not { } actor)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var ids = actor

@@ -16,7 +16,7 @@ public sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisationSt
     public bool Owns(MediaPlace place) => place.Gathering is { } id && RoomId.IsChat(id);
 
     public async Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
-        await chats.Since(place.Id, member, cancellation) is null ? Rulebook.NotFound
+        await chats.Since(place.Id, member, cancellation) is null ? CommonRefusals.NotFound
         : await log.IsMuted(place.Id, member, cancellation) ? PostRefusals.Muted
         : await chats.Bytes(place.Id, cancellation) >= UploadLimits.MaxChat ? MediaRefusals.ChatFull
         : null;

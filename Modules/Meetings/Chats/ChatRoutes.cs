@@ -44,7 +44,7 @@ public sealed class ChatRoutes : IRoutes
                 CancellationToken cancellation
             ) =>
                 (await chats.Above(acting, id, request.Seq, cancellation)).Length == 0
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                     : Answers.Done(
                         await grains.GetGrain<IChatGrain>(id).Judge(acting, request.Seq, request.Stands, request.Reason ?? "")
                     )
@@ -75,12 +75,12 @@ public sealed class ChatRoutes : IRoutes
     {
         if (after < 0 || count is < 1 or > MaxPage)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (await chats.Since(id, acting.Actor.Member, cancellation) is not { } since)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var head = await chats.Head(id, cancellation);
@@ -97,7 +97,7 @@ public sealed class ChatRoutes : IRoutes
         CancellationToken cancellation = default
     ) =>
         await chats.Since(id, acting.Actor.Member, cancellation) is null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : new ChatFilesView(
                 await chats.Files(
                     id,
@@ -118,7 +118,7 @@ public sealed class ChatRoutes : IRoutes
         ChatQueries chats,
         CancellationToken cancellation
     ) =>
-        await chats.Since(id, acting.Actor.Member, cancellation) is null ? Rulebook.NotFound
+        await chats.Since(id, acting.Actor.Member, cancellation) is null ? CommonRefusals.NotFound
         : !acting.Actor.Offices.Any(o => RoomId.OfChat(o.Node) == id && Rights.ModeratorRoles.Contains(o.Role))
             ? RightRefusals.OfficerOnly
         : new ChatFlagsView(await chats.Flags(id, cancellation));

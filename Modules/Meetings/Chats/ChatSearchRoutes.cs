@@ -41,7 +41,7 @@ public sealed class ChatSearchRoutes : IRoutes
     {
         if (!Shape.Id(request.Chat) || (request.Author is not null && !Shape.Id(request.Author)))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (PlainText.CodePoints(request.Words ?? "") > SearchWords.MaxCodePoints)
@@ -51,7 +51,7 @@ public sealed class ChatSearchRoutes : IRoutes
 
         if (await chats.Since(request.Chat, acting.Actor.Member, cancellation) is not { } since)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         // A date field passes through such years while it is being typed in.
@@ -81,7 +81,7 @@ public sealed class ChatSearchRoutes : IRoutes
     {
         if (await chats.Since(id, acting.Actor.Member, cancellation) is not { } since)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         return await search.Authors(id, since, cancellation);

@@ -18,14 +18,14 @@ public sealed class ExpectedPeople(HubDatabase database) : IFeature
 {
     public Task<IReadOnlyList<ExpectedLine>> Of(GatheringSummary meeting, int max, CancellationToken cancellation)
     {
-        var id = meeting.Charter.Id;
+        var id = meeting.Info.Id;
         Sql frozen = $"select member, name, unit, expected from roster_line where gathering = {id}";
         return database.Query<ExpectedLine>(
             $"""
             select l.member, l.name, l.unit, n.path,
                 case when exists (select 1 from excuse e where e.gathering = {id} and e.member = l.member) then 1
                     else 0 end as excused
-            from ({(meeting.Terms.HasRoster() ? frozen : Rosters.Lines(meeting.Charter))}) l
+            from ({(meeting.Terms.HasRoster() ? frozen : Rosters.Lines(meeting.Info))}) l
                 join member m on m.id = l.member join node n on n.id = m.node
             where l.expected = 1 limit {max}
             """,

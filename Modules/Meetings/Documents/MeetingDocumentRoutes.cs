@@ -26,7 +26,7 @@ public sealed class MeetingDocumentRoutes : IRoutes
 
     private static async Task<IResult> Notice(Entrance? entrance, HubCalendar calendar) =>
         entrance is null
-            ? Answers.Refused(Rulebook.NotFound)
+            ? Answers.Refused(CommonRefusals.NotFound)
             : Named(
                 new MemoryStream(await HeavyWork.Write(file => NoticePage.Write(file, entrance.Gathering, calendar))),
                 entrance,
@@ -42,7 +42,7 @@ public sealed class MeetingDocumentRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var refusal = entrance is null ? Rulebook.NotFound : SignInSheet.Validate(entrance);
+        var refusal = entrance is null ? CommonRefusals.NotFound : SignInSheet.Validate(entrance);
         return refusal is not null ? Answers.Refused(refusal)
             : await sheet.Write(entrance!, cancellation) is { } file
                 ? Named(new MemoryStream(file), entrance!, calendar, "sign-in", "签到表")
@@ -63,7 +63,7 @@ public sealed class MeetingDocumentRoutes : IRoutes
     {
         if (entrance is null)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         var view = await reader.Printed(entrance);
@@ -99,7 +99,7 @@ public sealed class MeetingDocumentRoutes : IRoutes
     )
     {
         if (
-            await forms.For(entrance.Gathering.Charter.NodePath) is not { } form
+            await forms.For(entrance.Gathering.Info.NodePath) is not { } form
             || await media.FindAsync(form.Media, cancellation) is not { } row
             || await media.OpenAsync(row, cancellation) is not { } stored
         )
@@ -117,13 +117,13 @@ public sealed class MeetingDocumentRoutes : IRoutes
 
     private static Download Named(Stream file, Entrance entrance, HubCalendar calendar, string plain, string what)
     {
-        var charter = entrance.Gathering.Charter;
+        var info = entrance.Gathering.Info;
         return new Download(
             TypedResults.File(file, WordWriter.ContentType),
-            $"{plain}-{charter.Id}.docx",
-            charter.NodeName,
-            calendar.DateOf(charter.OpensAt).InFigures(),
-            charter.Type.Word() + what
+            $"{plain}-{info.Id}.docx",
+            info.NodeName,
+            calendar.DateOf(info.OpensAt).InFigures(),
+            info.Type.Word() + what
         );
     }
 }

@@ -8,24 +8,24 @@ internal static class NoticePage
 {
     public static void Write(Stream file, GatheringSummary meeting, HubCalendar calendar)
     {
-        var (charter, terms) = (meeting.Charter, meeting.Terms);
-        var (kind, people) = (charter.Type.Word(), PeopleOf(charter));
-        var title = $"关于{(IsActivity(charter.Type) ? "开展" : "召开")}{kind}的通知";
+        var (info, terms) = (meeting.Info, meeting.Terms);
+        var (kind, people) = (info.Type.Word(), PeopleOf(info));
+        var title = $"关于{(IsActivity(info.Type) ? "开展" : "召开")}{kind}的通知";
         using var word = new WordWriter(file, WordLayout.Official, title, "");
-        word.Text(WordStyle.Letterhead, charter.NodeName);
+        word.Text(WordStyle.Letterhead, info.NodeName);
         word.Text(WordStyle.Title, title);
         word.Text(WordStyle.Mark, MarkOf(meeting, calendar));
         word.Text(WordStyle.Salutation, $"{people}：");
-        word.Text(WordStyle.BodyText, $"现将{kind}“{charter.Topic}”的有关事项通知如下。");
+        word.Text(WordStyle.BodyText, $"现将{kind}“{info.Topic}”的有关事项通知如下。");
         (string Heading, string Text)[] parts =
         [
-            ("时间", MeetingTime.Of(charter.OpensAt, terms.ClosesAt, calendar)),
-            ("地点", charter.Place),
-            ("参加人员", people + (charter.Activists ? "，入党积极分子列席" : "")),
+            ("时间", MeetingTime.Of(info.OpensAt, terms.ClosesAt, calendar)),
+            ("地点", info.Place),
+            ("参加人员", people + (info.Activists ? "，入党积极分子列席" : "")),
             ("议程", string.Join('\n', terms.Proceedings.Agenda.Select(static (it, at) => $"{at + 1}.{it.Title}"))),
             (
                 "有关要求",
-                $"请准时参加。因故不能参加的，请提前向{terms.Proceedings.Chair?.Name ?? charter.SummonerName}请假。"
+                $"请准时参加。因故不能参加的，请提前向{terms.Proceedings.Chair?.Name ?? info.SummonerName}请假。"
             ),
         ];
         foreach (var (at, (heading, text)) in parts.Where(static it => it.Text.Length > 0).Index())
@@ -34,22 +34,22 @@ internal static class NoticePage
             word.Text(WordStyle.BodyText, text);
         }
 
-        word.Text(WordStyle.Signature, $"\n{charter.NodeName}\n{WordText.Date(calendar.DateOf(charter.SummonedAt))}");
+        word.Text(WordStyle.Signature, $"\n{info.NodeName}\n{WordText.Date(calendar.DateOf(info.SummonedAt))}");
     }
 
     private static bool IsActivity(GatheringType type) =>
         type is GatheringType.Lesson or GatheringType.ThemeDay or GatheringType.JointActivity or GatheringType.Flash;
 
-    private static string PeopleOf(GatheringCharter charter) =>
-        charter.Type.IsCommittee() ? "各位委员"
-        : charter.Type == GatheringType.Secretaries ? "各位书记"
+    private static string PeopleOf(GatheringInfo info) =>
+        info.Type.IsCommittee() ? "各位委员"
+        : info.Type == GatheringType.Secretaries ? "各位书记"
         : "全体党员";
 
     // A notice for a meeting that was entered afterwards was never sent, and must not look as if it had been.
     private static string MarkOf(GatheringSummary meeting, HubCalendar calendar) =>
         meeting.Terms.Voided ? "本次会议已作废"
         : meeting.Terms.State is GatheringState.Cancelled or GatheringState.NotHeld ? "本次会议未召开"
-        : meeting.Charter.SummonedAt > meeting.Terms.ClosesAt
-            ? $"会后于{WordText.Date(calendar.DateOf(meeting.Charter.SummonedAt))}补录"
+        : meeting.Info.SummonedAt > meeting.Terms.ClosesAt
+            ? $"会后于{WordText.Date(calendar.DateOf(meeting.Info.SummonedAt))}补录"
         : "";
 }

@@ -27,15 +27,15 @@ public sealed class PrintedRecord(GatheringSummary meeting, MinutesListView view
     private readonly MinutesView _version = view.Versions[0];
     private readonly MinutesContent _content = view.Content!;
 
-    public string Organisation => meeting.Charter.NodeName;
+    public string Organisation => meeting.Info.NodeName;
 
     public string Kind =>
         string.Join(
             '暨',
-            (_content.Backfill?.Also ?? []).Prepend(meeting.Charter.Type).Distinct().Select(static it => it.Word())
+            (_content.Backfill?.Also ?? []).Prepend(meeting.Info.Type).Distinct().Select(static it => it.Word())
         );
 
-    public string Topic => meeting.Charter.Topic;
+    public string Topic => meeting.Info.Topic;
 
     public DateOnly Day => calendar.DateOf(_version.OpenedAt);
 

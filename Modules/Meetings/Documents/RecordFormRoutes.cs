@@ -31,7 +31,7 @@ public sealed class RecordFormRoutes : IRoutes
     ) =>
         await Kept(acting, id, organisation) is { } node
             ? new RecordFormView(await forms.For(node.Path), RecordFormFile.Placeholders)
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     private static async Task<IResult> Download(
         string id,
@@ -44,7 +44,7 @@ public sealed class RecordFormRoutes : IRoutes
     {
         if (await Kept(acting, id, organisation) is not { } node)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         return await forms.For(node.Path) is { } form && await media.FindAsync(form.Media) is { } row
@@ -76,7 +76,7 @@ public sealed class RecordFormRoutes : IRoutes
 
         if (await Kept(acting, id, organisation) is not { } node)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         using var turn = await allowance.ReserveAsync(
@@ -121,7 +121,7 @@ public sealed class RecordFormRoutes : IRoutes
         Acting acting,
         IOrganisationStore organisation,
         RecordForms forms
-    ) => Answers.Done(await Kept(acting, id, organisation) is { } node ? await forms.Remove(acting, node) : Rulebook.NotFound);
+    ) => Answers.Done(await Kept(acting, id, organisation) is { } node ? await forms.Remove(acting, node) : CommonRefusals.NotFound);
 
     private static async Task<NodeRow?> Kept(Actor actor, string id, IOrganisationStore organisation) =>
         await organisation.Node(id, default) is { } node && RecordForms.AuthorizeChange(actor, node) is null ? node : null;

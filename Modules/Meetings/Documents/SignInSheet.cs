@@ -33,9 +33,9 @@ public sealed class SignInSheet(
 
     /// <summary>For those who read the roster, and the 党务干事 who prepares the meeting.</summary>
     public static Refusal? Validate(Entrance entrance) =>
-        RosterScope.Prepares(entrance.Gathering.Charter, entrance.Actor)
+        RosterScope.Prepares(entrance.Gathering.Info, entrance.Actor)
             ? null
-            : RosterScope.AuthorizeRoster(entrance.Gathering.Charter, entrance.Actor);
+            : RosterScope.AuthorizeRoster(entrance.Gathering.Info, entrance.Actor);
 
     /// <summary>Null where there are too many people.</summary>
     public async Task<byte[]?> Write(Entrance entrance, CancellationToken cancellation)
@@ -71,15 +71,15 @@ public sealed class SignInSheet(
 
     private void Write(Stream file, GatheringSummary meeting, BackfillNote? note, int count, string[][] rows)
     {
-        var charter = meeting.Charter;
-        var title = $"{charter.NodeName}{charter.Type.Word()}签到表";
+        var info = meeting.Info;
+        var title = $"{info.NodeName}{info.Type.Word()}签到表";
         using var word = new WordWriter(file, WordLayout.Record, title, "");
         word.Text(WordStyle.Title, title);
-        word.Text(WordStyle.Subtitle, charter.Topic);
+        word.Text(WordStyle.Subtitle, info.Topic);
         word.Text(
             WordStyle.Note,
-            $"时间：{MeetingTime.Of(charter.OpensAt, meeting.Terms.ClosedAt ?? meeting.Terms.ClosesAt, calendar, note)}\n"
-                + $"地点：{charter.Place}　　应到{count}人　　实到＿＿＿人"
+            $"时间：{MeetingTime.Of(info.OpensAt, meeting.Terms.ClosedAt ?? meeting.Terms.ClosesAt, calendar, note)}\n"
+                + $"地点：{info.Place}　　应到{count}人　　实到＿＿＿人"
         );
         word.Table(Columns, rows.Select(static (cells, at) => (string[])[$"{at + 1}", .. cells]), RowHeight);
     }

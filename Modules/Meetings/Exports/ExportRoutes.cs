@@ -87,11 +87,11 @@ public sealed class GatheringExports(
     )
     {
         var refusal = entrance is null
-            ? Rulebook.NotFound
-            : RosterScope.AuthorizeRoster(entrance.Gathering.Charter, entrance.Actor);
+            ? CommonRefusals.NotFound
+            : RosterScope.AuthorizeRoster(entrance.Gathering.Info, entrance.Actor);
         if (refusal is not null || await table(entrance!) is not { } rows)
         {
-            return Answers.Refused(refusal ?? Rulebook.NotFound);
+            return Answers.Refused(refusal ?? CommonRefusals.NotFound);
         }
 
         // Spooled: a fault in the middle is then a refusal and never half a table.
@@ -101,16 +101,16 @@ public sealed class GatheringExports(
             await Write(rows, file, sheet, spool, cancellation);
             spool.Position = 0;
             context.Response.Headers.CacheControl = "private, no-store";
-            var charter = entrance!.Gathering.Charter;
+            var info = entrance!.Gathering.Info;
             return new Download(
                 Results.Stream(spool, file.ContentType),
-                $"{file.Name}-{charter.Id}.{file.Ending}",
-                charter.NodeName,
-                charter.Topic,
-                charter.Trial ? $"试开{sheet}"
+                $"{file.Name}-{info.Id}.{file.Ending}",
+                info.NodeName,
+                info.Topic,
+                info.Trial ? $"试开{sheet}"
                     : entrance.Gathering.Terms.Voided ? $"已作废{sheet}"
                     : sheet,
-                $"{calendar.DateOf(charter.OpensAt):yyyy-MM-dd}"
+                $"{calendar.DateOf(info.OpensAt):yyyy-MM-dd}"
             );
         }
         catch
@@ -126,7 +126,7 @@ public sealed class GatheringExports(
     )
     {
         yield return AttendanceTable.Header;
-        var branches = await groups.Of(entrance.Gathering.Charter, cancellation);
+        var branches = await groups.Of(entrance.Gathering.Info, cancellation);
         await foreach (var line in rosters.All(entrance, cancellation))
         {
             yield return AttendanceTable.Cells(line, calendar, branches.GetValueOrDefault(line.Line.Member));

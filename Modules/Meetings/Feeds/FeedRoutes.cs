@@ -49,13 +49,13 @@ public sealed class FeedRoutes : IRoutes
     }
 
     private static async Task<Answer<TrafficPlan>> Plan(StageCaller? caller, TrafficPlanner planner) =>
-        caller is null ? Rulebook.NotFound : await planner.Plan(caller);
+        caller is null ? CommonRefusals.NotFound : await planner.Plan(caller);
 
     private static async Task<Answer<FeedView>> Open(FeedRequest request, StageCaller? caller, ILiveRooms rooms)
     {
         if (caller is null || request.Kind is not { } kind || !Enum.IsDefined(kind))
         {
-            return caller is null ? Rulebook.NotFound : Rulebook.Invalid;
+            return caller is null ? CommonRefusals.NotFound : CommonRefusals.Invalid;
         }
 
         var open = new OpenFeed(caller.Actor, kind, request.ClientId ?? "", request.Resume, request.Sound)
@@ -68,7 +68,7 @@ public sealed class FeedRoutes : IRoutes
 
     private static async Task<Answer> Close(int feed, StageCaller? caller, ILiveRooms rooms) =>
         caller is null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : Answers.Done((await rooms.Submit(caller.Id, new CloseFeed(caller.Actor, feed))).Refusal);
 
     private static async Task<Answer<FeedStatus>> Show(
@@ -82,8 +82,8 @@ public sealed class FeedRoutes : IRoutes
         // The room limits an open feed. Here only what it refuses is counted.
         var counted = sender is null ? Throttle.AddressOf(context) : $"show {sender.Member}";
         var answer =
-            throttle.IsSpent(counted) ? new FeedAnswer(Rulebook.TooMany)
-            : sender is null ? new FeedAnswer(Rulebook.NotFound)
+            throttle.IsSpent(counted) ? new FeedAnswer(CommonRefusals.TooMany)
+            : sender is null ? new FeedAnswer(CommonRefusals.NotFound)
             : await grains
                 .GetGrain<IFeedGrain>(sender.Gathering)
                 .Show(sender.Member, feed, await ReadAsync(context, FeedLimits.MaxFrameBytes));
@@ -107,12 +107,12 @@ public sealed class FeedRoutes : IRoutes
     {
         if (!throttle.Allows(sender is null ? Throttle.AddressOf(context) : $"show sound {sender.Member}"))
         {
-            return Rulebook.TooMany;
+            return CommonRefusals.TooMany;
         }
 
         if (sender is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var packets = await ReadAsync(context, SoundPackets.MaxBytes);
@@ -162,7 +162,7 @@ public sealed record FeedSender(string Gathering, string Member)
         // Their page is in the background while they share, and this keeps their seat.
         return
             await GuestCaller.BindAsync(context) is { } guest
-            && (await guest.Submit(static actor => new GuestHere(actor))).Refusal?.Rule != Rulebook.NotFound.Rule
+            && (await guest.Submit(static actor => new GuestHere(actor))).Refusal?.Rule != CommonRefusals.NotFound.Rule
             ? new FeedSender(guest.Gathering, guest.Actor.Member)
             : null;
     }

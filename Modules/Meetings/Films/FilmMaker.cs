@@ -45,7 +45,7 @@ public sealed class FilmMaker(
         ?? (
             id is { Length: IdLength } && id.StartsWith(Prefix, StringComparison.Ordinal) && Shape.Id(id)
                 ? null
-                : Rulebook.Invalid
+                : CommonRefusals.Invalid
         );
 
     public async Task<(Refusal?, FilmView?)> Begin(
@@ -69,7 +69,7 @@ public sealed class FilmMaker(
             return (refusal, null);
         }
 
-        return await access.Find(caller, id) is { } film ? (null, access.ViewOf(caller, film)) : (Rulebook.Conflict, null);
+        return await access.Find(caller, id) is { } film ? (null, access.ViewOf(caller, film)) : (CommonRefusals.Conflict, null);
     }
 
     private async Task<Refusal?> Take(

@@ -34,7 +34,7 @@ public sealed class FilmRoutes : IRoutes
     }
 
     private static async Task<Answer<FilmsView>> Read(StageCaller? caller, FilmAccess access) =>
-        caller is null ? Rulebook.NotFound : await access.Read(caller);
+        caller is null ? CommonRefusals.NotFound : await access.Read(caller);
 
     private static async Task<Answer<FilmView>> Upload(
         string? film,
@@ -51,7 +51,7 @@ public sealed class FilmRoutes : IRoutes
         }
 
         var title = Path.GetFileNameWithoutExtension(PlainText.Clean(name).Replace('\\', '/'));
-        return caller is null ? Rulebook.NotFound
+        return caller is null ? CommonRefusals.NotFound
             : await maker.Validate(caller, film) is { } refusal ? refusal
             : context.Request.ContentLength > FilmLimits.MaxFileBytes ? FilmRefusals.Size
             : Answers.Either(await maker.Begin(caller, film!, title, context.Request.Body, context.RequestAborted));
@@ -66,10 +66,10 @@ public sealed class FilmRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var refusal = caller is null ? Rulebook.NotFound : await maker.Validate(caller, source.Id);
+        var refusal = caller is null ? CommonRefusals.NotFound : await maker.Validate(caller, source.Id);
         if (refusal is not null || !Shape.Id(source.Lesson))
         {
-            return refusal ?? Rulebook.Invalid;
+            return refusal ?? CommonRefusals.Invalid;
         }
 
         if (
@@ -77,7 +77,7 @@ public sealed class FilmRoutes : IRoutes
             || await media.FindAsync(recording, cancellation) is not { } row
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         await using var file = await media.OpenAsync(row, cancellation);
@@ -94,7 +94,7 @@ public sealed class FilmRoutes : IRoutes
     {
         if (caller is null || await access.Find(caller, film) is not { } found)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (!FilmAccess.MayRemove(caller, found))
@@ -125,7 +125,7 @@ public sealed class FilmRoutes : IRoutes
         var film = caller is not null && Shape.Id(request.Film) ? await access.Find(caller, request.Film!) : null;
         if (caller is null || (film is null && request.Film is not null))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (film is not null && (film.Media is null || request.Position < 0 || request.Position > film.Length))

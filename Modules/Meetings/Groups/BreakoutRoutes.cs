@@ -68,7 +68,7 @@ public sealed class BreakoutRoutes : IRoutes
     }
 
     private static async Task<Answer<GroupRoundsView>> Rounds(Entrance? entrance, Breakouts breakouts) =>
-        entrance is null ? Rulebook.NotFound
+        entrance is null ? CommonRefusals.NotFound
         : !entrance.Officer ? RightRefusals.OfficerOnly
         : new GroupRoundsView(await breakouts.Rounds(entrance.Id));
 
@@ -81,7 +81,7 @@ public sealed class BreakoutRoutes : IRoutes
     {
         if (entrance is not { Officer: true })
         {
-            return entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
+            return entrance is null ? CommonRefusals.NotFound : RightRefusals.OfficerOnly;
         }
 
         var answer = await grains.GetGrain<IGatheringGrain>(entrance.Id).Split(entrance.Actor, request, preview);
@@ -116,7 +116,7 @@ public sealed class BreakoutRoutes : IRoutes
 
     private static async Task<Answer<FormerGroupsView>> Own(Entrance? entrance, Breakouts breakouts) =>
         entrance is null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : new FormerGroupsView(await breakouts.Former(entrance.Id, entrance.Actor.Member));
 
     private static async Task<Answer> Call(string id, GroupCallRequest request, Acting acting, GroupCommands groups) =>
@@ -140,13 +140,13 @@ public sealed class BreakoutRoutes : IRoutes
     {
         if (after < 0 || count is < 1 or > LogPage)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var member = acting.Actor.Member;
         if (!GroupCommands.IsGroup(id) || await grains.GetGrain<IBreakoutGrain>(id).From(member) is not { } from)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (acting.Actor.CheckOwner() is { } reset && await breakouts.IsOfLifeMeeting(id))
@@ -159,8 +159,8 @@ public sealed class BreakoutRoutes : IRoutes
     }
 
     private static Refusal? AuthorizeChair(Entrance? entrance) =>
-        entrance is null ? Rulebook.NotFound
+        entrance is null ? CommonRefusals.NotFound
         : !entrance.Officer ? RightRefusals.OfficerOnly
-        : !RosterScope.MayChair(entrance.Gathering.Charter, entrance.Actor) ? AgendaRefusals.ChairOnly
+        : !RosterScope.MayChair(entrance.Gathering.Info, entrance.Actor) ? AgendaRefusals.ChairOnly
         : null;
 }

@@ -9,8 +9,8 @@ public sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrainF
     public static bool IsGroup(string id) => Shape.Id(id) && RoomId.IsGroup(id);
 
     public async Task<Refusal?> Call(string group, Actor actor, GroupCallRequest request) =>
-        !IsGroup(group) ? Rulebook.NotFound
-        : request.On is not { } on ? Rulebook.Invalid
+        !IsGroup(group) ? CommonRefusals.NotFound
+        : request.On is not { } on ? CommonRefusals.Invalid
         : (await rooms.Submit(group, new CallChair(actor, on))).Refusal;
 
     /// <summary>The group takes it while it is out, and the hall afterwards.</summary>
@@ -18,12 +18,12 @@ public sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrainF
     {
         if (!IsGroup(group))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (request.Step is not { } step || !Enum.IsDefined(step))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var hall = await breakouts.HallIfBack(group);
@@ -47,7 +47,7 @@ public sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrainF
     {
         if (!Shape.Id(request.Member) || !Shape.Id(request.Group))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var moved = await rooms.Submit(hall, new MoveToGroup(actor, request.Member, request.Group));

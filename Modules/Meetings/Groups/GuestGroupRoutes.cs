@@ -25,11 +25,11 @@ public sealed record GuestGroup(
     bool Calling
 )
 {
-    public static GuestGroup Of(GatheringCharter charter, RoomState state, string guest)
+    public static GuestGroup Of(GatheringInfo info, RoomState state, string guest)
     {
         var group = state.Proceedings.Group!;
         return new GuestGroup(
-            charter.Topic,
+            info.Topic,
             Array.ConvertAll(group.People, static it => it.Name),
             Array.FindIndex(group.People, it => it.Member == guest) is >= 0 and var own ? own : null,
             Array.ConvertAll(state.Proceedings.Observers, static it => it.Name),
@@ -98,7 +98,7 @@ public sealed class GuestGroupRoutes : IRoutes
         }
 
         if (
-            await rooms.Read(guest!.Group) is not var (charter, state)
+            await rooms.Read(guest!.Group) is not var (info, state)
             || await rooms.Read(guest.Guest.Gathering) is not var (_, hall)
         )
         {
@@ -110,7 +110,7 @@ public sealed class GuestGroupRoutes : IRoutes
         var isKnown = request.Head > 0 && request.Head == state.Head;
         return new GuestGroupView(
             state.Head,
-            isKnown ? null : GuestGroup.Of(charter, state, guest.Actor.Member),
+            isKnown ? null : GuestGroup.Of(info, state, guest.Actor.Member),
             notice is null ? null : GuestLine.Of(notice.Entry, null)
         );
     }
@@ -119,14 +119,14 @@ public sealed class GuestGroupRoutes : IRoutes
         await Done(guest, actor => new Post(actor, request.ClientId ?? "", Shape.Short(request.Text), null, null));
 
     private static async Task<Answer> Call(GroupCallRequest request, GuestInGroup? guest, GroupCommands groups) =>
-        guest is null ? Rulebook.NotFound : Answers.Done(await groups.Call(guest.Group, guest.Actor, request));
+        guest is null ? CommonRefusals.NotFound : Answers.Done(await groups.Call(guest.Group, guest.Actor, request));
 
     private static async Task<Answer> Summarise(
         string group,
         SummaryRequest request,
         GuestCaller? guest,
         GroupCommands groups
-    ) => guest is null ? Rulebook.NotFound : Answers.Done(await groups.Summarise(group, guest.Actor, request));
+    ) => guest is null ? CommonRefusals.NotFound : Answers.Done(await groups.Summarise(group, guest.Actor, request));
 
     private static Task<Answer<SoundView>> Hear(
         GuestInGroup? guest,
@@ -150,7 +150,7 @@ public sealed class GuestGroupRoutes : IRoutes
     {
         if (guest is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var opened = await guest.Submit(actor => new OpenMicrophone(actor, "", request.ClientId ?? "", request.Resume));
@@ -161,11 +161,11 @@ public sealed class GuestGroupRoutes : IRoutes
         Done(guest, actor => new CloseMicrophone(actor, number));
 
     private static async Task<Answer> Done(GuestInGroup? guest, Func<Actor, RoomCommand> command) =>
-        guest is null ? Rulebook.NotFound : Answers.Done((await guest.Submit(command)).Noted().Refusal);
+        guest is null ? CommonRefusals.NotFound : Answers.Done((await guest.Submit(command)).Noted().Refusal);
 
     // Counted by guest, because a whole hall may share one address.
     private static Refusal? AuthorizeOften(Actor? guest, HttpContext context, Throttle throttle) =>
-        !throttle.Allows(guest is null ? Throttle.AddressOf(context) : $"group {guest.Member}") ? Rulebook.TooMany
-        : guest is null ? Rulebook.NotFound
+        !throttle.Allows(guest is null ? Throttle.AddressOf(context) : $"group {guest.Member}") ? CommonRefusals.TooMany
+        : guest is null ? CommonRefusals.NotFound
         : null;
 }

@@ -175,20 +175,20 @@ public sealed class HallReader(
     /// <param name="officer">Null for a paired screen.</param>
     public async Task<HallView> Read(GatheringSummary meeting, string? officer)
     {
-        var (charter, terms) = (meeting.Charter, meeting.Terms);
+        var (info, terms) = (meeting.Info, meeting.Terms);
         var isOpen = terms.State == GatheringState.Open;
         var counts = isOpen
-            ? (await grains.GetGrain<IGatheringGrain>(charter.Id).Roster(0, 1, null)).Counts
-            : (await figures.Of(charter.Id)).Counts();
-        var speaker = isOpen && await rooms.Read(charter.Id) is { } live ? live.State.Floor.Speaker : null;
+            ? (await grains.GetGrain<IGatheringGrain>(info.Id).Roster(0, 1, null)).Counts
+            : (await figures.Of(info.Id)).Counts();
+        var speaker = isOpen && await rooms.Read(info.Id) is { } live ? live.State.Floor.Speaker : null;
         var (poll, vote) = await Question(meeting);
         return new HallView(
-            charter.Id,
-            charter.NodeName,
-            charter.Type,
-            charter.Topic,
+            info.Id,
+            info.NodeName,
+            info.Type,
+            info.Topic,
             terms.State,
-            charter.OpensAt,
+            info.OpensAt,
             terms.ClosesAt,
             clock.GetUtcNow(),
             [.. terms.Proceedings.Agenda.Select(static item => item.Title)],
@@ -198,11 +198,11 @@ public sealed class HallReader(
             HallSpeaker.Of(speaker),
             HallPoll.Of(poll),
             vote is null ? null : HallVote.Of(vote, counts.Voting?.Ballots ?? 0),
-            isOpen ? await screens.Pinned(charter.Id, officer) : null,
-            isOpen ? await codes.Current(charter.Id) : null
+            isOpen ? await screens.Pinned(info.Id, officer) : null,
+            isOpen ? await codes.Current(info.Id) : null
         )
         {
-            Trial = charter.Trial ? true : null,
+            Trial = info.Trial ? true : null,
             Voice = terms.Proceedings.Voice,
             Slide = isOpen ? HallSlide.Of(terms.Proceedings.Stage) : null,
             Show = HallShow.Of(terms.Proceedings, reader: null),
@@ -216,8 +216,8 @@ public sealed class HallReader(
     /// </summary>
     private async Task<(PollState? Poll, VoteRecord? Vote)> Question(GatheringSummary meeting)
     {
-        var poll = (await log.Polls(meeting.Charter.Id)).MaxBy(static it => (!it.Closed, it.Opened.Seq));
-        var vote = (await votes.Of(meeting.Charter.Id)).MaxBy(static it => it.Version);
+        var poll = (await log.Polls(meeting.Info.Id)).MaxBy(static it => (!it.Closed, it.Opened.Seq));
+        var vote = (await votes.Of(meeting.Info.Id)).MaxBy(static it => it.Version);
         if (vote is null || (vote.State != VoteState.Open && poll?.Opened.Seq > vote.Version))
         {
             return (poll, null);
@@ -233,7 +233,7 @@ public sealed class HallReader(
 
     private static HallQuorum? GateToBegin(GatheringSummary meeting, Counts counts) =>
         meeting.Terms is { State: GatheringState.Open, Proceedings.Current: 0 }
-        && meeting.Charter.Type.NeededToBegin(counts.Expected) is > 0 and var needed
+        && meeting.Info.Type.NeededToBegin(counts.Expected) is > 0 and var needed
             ? new HallQuorum(counts.Inside, needed)
             : null;
 

@@ -77,7 +77,7 @@ public sealed class HallRoutes : IRoutes
     private static async Task<Answer<T>> ForOfficer<T>(Entrance? entrance, Func<Entrance, Task<T>> read) =>
         entrance switch
         {
-            null => Rulebook.NotFound,
+            null => CommonRefusals.NotFound,
             { Officer: false } => RightRefusals.OfficerOnly,
             _ => await read(entrance),
         };

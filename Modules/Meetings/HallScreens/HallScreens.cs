@@ -58,20 +58,20 @@ public sealed class HallScreens(
         database.First<int>($"select count(*) from hall_screen where gathering = {gathering} and {IsPaired}");
 
     public Task<Refusal?> Pair(Actor actor, GatheringSummary meeting, PairScreen request) =>
-        commands.Run(actor.Member, request.RequestId, $"pair {meeting.Charter.Id}", async now =>
+        commands.Run(actor.Member, request.RequestId, $"pair {meeting.Info.Id}", async now =>
         {
             if (meeting.Terms.State is not (GatheringState.Planned or GatheringState.Open))
             {
                 return GatheringRefusals.NotOpen;
             }
 
-            if (RosterScope.CheckOwner(meeting.Charter, actor) is { } reset)
+            if (RosterScope.CheckOwner(meeting.Info, actor) is { } reset)
             {
                 return reset;
             }
 
             // A screen shows pinned messages, so in a 生活会 only its caller or somebody inside may add one.
-            if (actor.Member != meeting.Charter.Summoner && await logs.Authorize(meeting.Charter.Id, actor.Member) is { } outside)
+            if (actor.Member != meeting.Info.Summoner && await logs.Authorize(meeting.Info.Id, actor.Member) is { } outside)
             {
                 return outside;
             }
@@ -85,9 +85,9 @@ public sealed class HallScreens(
                 )
                     is { } screen
                 ? new Changes()
-                    .Audit(HallActions.Pair, meeting.Charter.Id)
+                    .Audit(HallActions.Pair, meeting.Info.Id)
                     .Must(
-                        $"update hall_screen set code = null, gathering = {meeting.Charter.Id} where id = {screen} and code = {code}"
+                        $"update hall_screen set code = null, gathering = {meeting.Info.Id} where id = {screen} and code = {code}"
                     )
                 : HallRefusals.Pairing;
         });

@@ -38,7 +38,7 @@ public sealed class LifecycleRoutes : IRoutes
     {
         if (entrance is not { Officer: true, Gathering: var meeting })
         {
-            return entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
+            return entrance is null ? CommonRefusals.NotFound : RightRefusals.OfficerOnly;
         }
 
         if (meeting.Terms is not { State: GatheringState.Open, OpenedAt: { } openedAt })
@@ -54,7 +54,7 @@ public sealed class LifecycleRoutes : IRoutes
             heads.Present,
             heads.Expected,
             await duties.IfEnded(entrance.Id, now),
-            meeting.Charter.Type.EarnsPoints() && !meeting.Charter.InvitesByList() && earnsNothing
+            meeting.Info.Type.EarnsPoints() && !meeting.Info.InvitesByList() && earnsNothing
         );
     }
 
@@ -67,11 +67,11 @@ public sealed class LifecycleRoutes : IRoutes
     {
         if (entrance is not { Actor: var actor, Gathering: var meeting })
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var standing = await voids.Standing(actor, meeting);
-        var mayReopen = ReopenRules.Validate(actor, meeting.Charter, meeting.Terms, meeting.IsEnteredLate, clock.Now()) is null;
+        var mayReopen = ReopenRules.Validate(actor, meeting.Info, meeting.Terms, meeting.IsEnteredLate, clock.Now()) is null;
         return new RemediesView(
             mayReopen ? ReopenRules.Until(meeting.Terms) : null,
             standing.Note,

@@ -26,7 +26,7 @@ public sealed class MeetingRoutes : IRoutes
     {
         if (before is not null && !Shape.Id(before))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var (items, next) = await access.Past(acting, before, cancellation);
@@ -58,14 +58,14 @@ public sealed class MeetingRoutes : IRoutes
         {
             if (await search.Passage(entrance.Gathering, words) is { } passage)
             {
-                var charter = entrance.Gathering.Charter;
+                var info = entrance.Gathering.Info;
                 found.Add(
                     new FoundMinutes(
-                        charter.Id,
-                        charter.Topic,
-                        charter.Type,
-                        charter.NodeName,
-                        charter.OpensAt,
+                        info.Id,
+                        info.Topic,
+                        info.Type,
+                        info.NodeName,
+                        info.OpensAt,
                         passage
                     )
                 );

@@ -103,17 +103,17 @@ public sealed class CatchUps(
         }
     }
 
-    public async Task<Refusal?> Finish(Actor actor, GatheringCharter charter, CatchUpRequest request)
+    public async Task<Refusal?> Finish(Actor actor, GatheringInfo info, CatchUpRequest request)
     {
-        var refusal = await commands.Run(actor.Member, request.RequestId, $"catch up {charter.Id}", async now =>
+        var refusal = await commands.Run(actor.Member, request.RequestId, $"catch up {info.Id}", async now =>
         {
-            if (await Pending(charter.Id, actor.Member) is not { } task)
+            if (await Pending(info.Id, actor.Member) is not { } task)
             {
                 return MinutesRefusals.CatchUpClosed;
             }
 
             if (
-                !(await OpenedBy(charter.Id, actor.Member)).Contains(TheMinutes)
+                !(await OpenedBy(info.Id, actor.Member)).Contains(TheMinutes)
                 || task.Replayed == false
                 || task.Materials.Any(static it => !it.Opened)
             )
@@ -122,12 +122,12 @@ public sealed class CatchUps(
             }
 
             var text = PlainText.Clean(request.Text, lines: true);
-            return IsEnough(text) ? await Record(charter, actor.Member, text, now) : MinutesRefusals.CatchUpText;
+            return IsEnough(text) ? await Record(info, actor.Member, text, now) : MinutesRefusals.CatchUpText;
         });
         if (refusal is null)
         {
             // Pays the points now. If this call is lost, the clock finds them due.
-            grains.GetGrain<IGatheringGrain>(charter.Id).Tick().Ignore();
+            grains.GetGrain<IGatheringGrain>(info.Id).Tick().Ignore();
         }
 
         return refusal;
@@ -157,22 +157,22 @@ public sealed class CatchUps(
             """
         );
 
-    internal async Task<Changes> Record(GatheringCharter charter, string member, string text, DateTimeOffset now)
+    internal async Task<Changes> Record(GatheringInfo info, string member, string text, DateTimeOffset now)
     {
         var changes = new Changes()
-            .Must($"insert into catch_up (gathering, member, text, at) values ({charter.Id}, {member}, {text}, {now})")
-            .May($"delete from catch_up_opened where gathering = {charter.Id} and member = {member}")
-            .TouchGathering(charter.Id);
+            .Must($"insert into catch_up (gathering, member, text, at) values ({info.Id}, {member}, {text}, {now})")
+            .May($"delete from catch_up_opened where gathering = {info.Id} and member = {member}")
+            .TouchGathering(info.Id);
         var isBackfill = await database.First<bool>(
-            $"select case when {Backfills.Has($"{charter.Id}")} then 1 else 0 end"
+            $"select case when {Backfills.Has($"{info.Id}")} then 1 else 0 end"
         );
-        return charter.Type.EarnsPoints() && !isBackfill
+        return info.Type.EarnsPoints() && !isBackfill
             ? changes.Write(
                 new MeetingAward(
                     new Award(
                         member,
                         PointRules.CaughtUp,
-                        await MeetingPoints.NextSource(database, charter.Id, member, PointRules.CaughtUp),
+                        await MeetingPoints.NextSource(database, info.Id, member, PointRules.CaughtUp),
                         now
                     )
                 )

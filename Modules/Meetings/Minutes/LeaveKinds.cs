@@ -13,19 +13,19 @@ public sealed class LeaveKinds(HubDatabase database, UnconfirmedAccounts account
     private static readonly string[] Kinds = ["病假", "事假", "公假", "出差", "值班"];
 
     /// <summary>By member, where the reason names a kind. Empty for any other reader, and for an account that somebody has reset.</summary>
-    public async Task<Dictionary<string, string>> For(Actor reader, GatheringCharter charter)
+    public async Task<Dictionary<string, string>> For(Actor reader, GatheringInfo info)
     {
-        if (!RosterScope.ReadsReasons(charter, reader) || await accounts.Find(reader.Member) is { IsReset: true })
+        if (!RosterScope.ReadsReasons(info, reader) || await accounts.Find(reader.Member) is { IsReset: true })
         {
             return [];
         }
 
         // Signed minutes still print a leave that a correction has struck since.
         var struck = await database.Query<(string Member, string Reason)>(
-            $"select member, leave_kind from attendance_struck where gathering = {charter.Id} and leave_kind is not null"
+            $"select member, leave_kind from attendance_struck where gathering = {info.Id} and leave_kind is not null"
         );
         var excuses = await database.Query<(string Member, string Reason)>(
-            $"select member, reason from excuse where gathering = {charter.Id}"
+            $"select member, reason from excuse where gathering = {info.Id}"
         );
         return excuses
             .Concat(struck)

@@ -156,7 +156,7 @@ public sealed class MinutesReader(
     private const int AnnexPage = 1_000;
 
     public static bool NamesAbsent(Entrance entrance) =>
-        entrance.Collects || RosterScope.AuthorizeRoster(entrance.Gathering.Charter, entrance.Actor) is null;
+        entrance.Collects || RosterScope.AuthorizeRoster(entrance.Gathering.Info, entrance.Actor) is null;
 
     /// <summary>For a Word file: as the reader is shown it, with each discussion also in words, the voters and the kinds of 请假.</summary>
     public async Task<MinutesListView> Printed(Entrance entrance)
@@ -168,7 +168,7 @@ public sealed class MinutesReader(
             return view;
         }
 
-        var why = newest.Counts.Excused > 0 ? await leaveKinds.For(entrance.Actor, entrance.Gathering.Charter) : [];
+        var why = newest.Counts.Excused > 0 ? await leaveKinds.For(entrance.Actor, entrance.Gathering.Info) : [];
         var printed = view.Versions[0] with
         {
             PrintedDiscussion = newest.Discussion is null
@@ -218,7 +218,7 @@ public sealed class MinutesReader(
 
         var (own, firstSigned) = (await Own(meeting), Array.FindLast(versions, static it => it.SignedBy is not null));
         var (newest, current) = (await ContentOf(versions[0]), Current(meeting));
-        var canSign = PlanRules.MaySign(meeting.Charter, entrance.Actor) && !meeting.Terms.Voided;
+        var canSign = PlanRules.MaySign(meeting.Info, entrance.Actor) && !meeting.Terms.Voided;
         var doubts =
             canSign && !withAnnex && meeting.Terms is { State: GatheringState.Closed or GatheringState.Signed }
                 ? await check.Working(
@@ -275,9 +275,9 @@ public sealed class MinutesReader(
     )
     {
         var (body, record) = (version.Body, await RecordOf(entrance.Gathering, version, current));
-        var charter = entrance.Gathering.Charter;
+        var info = entrance.Gathering.Info;
         var discussion = version.SignedBy is null
-            ? await discussions.Of(charter, isOfficer: true, signed: null)
+            ? await discussions.Of(info, isOfficer: true, signed: null)
             : await discussions.StillShown(entrance.Id, record.Discussion);
         var people = Named(entrance, record);
         int? annex = withAnnex || people.Length <= MaxNamesInText ? null : people.Length;
@@ -310,7 +310,7 @@ public sealed class MinutesReader(
             CountsOnly = record.CountsOnly,
             Discussion = discussion,
             ForYear = (
-                version.SignedBy is null ? charter : charter with { ForYear = record.Served?.ForYear }
+                version.SignedBy is null ? info : info with { ForYear = record.Served?.ForYear }
             ).EarlierYear(),
         };
     }
@@ -324,7 +324,7 @@ public sealed class MinutesReader(
         ?? (
             version.SignedBy is null
                 ? await current.Value
-                : MinutesService.AsSigned(version, await current.Value, await disputes.FirstMarks(meeting.Charter.Id))
+                : MinutesService.AsSigned(version, await current.Value, await disputes.FirstMarks(meeting.Info.Id))
         );
 
     private async Task<bool> IsCorrected(GatheringSummary meeting, MinutesVersion latest, Lazy<Task<MinutesRecord>> now)
@@ -345,7 +345,7 @@ public sealed class MinutesReader(
             return true;
         }
 
-        var isTimed = await roll.IsTimed(meeting.Charter.Id);
+        var isTimed = await roll.IsTimed(meeting.Info.Id);
         return !signed.Select(Comparable).SequenceEqual(current.Select(Comparable));
 
         MinutesPerson Comparable(MinutesPerson it) => isTimed ? it : it with { Late = false, LeftEarly = false };
@@ -360,7 +360,7 @@ public sealed class MinutesReader(
     {
         var meeting = entrance.Gathering;
         var readsDraft =
-            entrance.Collects || RosterScope.Records(meeting.Charter, meeting.Terms.Proceedings, entrance.Actor);
+            entrance.Collects || RosterScope.Records(meeting.Info, meeting.Terms.Proceedings, entrance.Actor);
         var versions = await minutes.Versions(entrance.Id);
         // A draft ends as what was first signed, so it does not follow later corrections.
         var firstSigned = Array.FindLast(versions, static it => it.SignedBy is not null)?.Body.Record;
@@ -411,33 +411,33 @@ public sealed class MinutesReader(
     /// <summary>What the meeting itself holds, without the fields of its record.</summary>
     public async Task<MinutesContent> Own(GatheringSummary meeting)
     {
-        var (charter, proceedings) = (meeting.Charter, meeting.Terms.Proceedings);
+        var (info, proceedings) = (meeting.Info, meeting.Terms.Proceedings);
         var (year, number) = await minutes.Number(meeting);
         string[] chairs =
         [
             .. proceedings
                 .FormerChairs.Select(static it => it.Name)
-                .Union([proceedings.Chair?.Name ?? charter.SummonerName]),
+                .Union([proceedings.Chair?.Name ?? info.SummonerName]),
         ];
         return new MinutesContent(
             year,
             number,
-            charter.Place,
+            info.Place,
             chairs,
             proceedings.Recorder?.Name,
-            await votes.IsLate(charter.Id),
+            await votes.IsLate(info.Id),
             await minutes.Items(meeting),
-            [.. (await log.Polls(charter.Id)).Select(PollView.Of)],
-            await papers.Latest(charter.Id),
-            [.. (await published.Of(charter.Id)).Select(static it => it.Decision)]
+            [.. (await log.Polls(info.Id)).Select(PollView.Of)],
+            await papers.Latest(info.Id),
+            [.. (await published.Of(info.Id)).Select(static it => it.Decision)]
         )
         {
-            Amendments = await amendments.Of(charter.Id),
-            Backfill = (await backfills.Among([meeting])).GetValueOrDefault(charter.Id),
+            Amendments = await amendments.Of(info.Id),
+            Backfill = (await backfills.Among([meeting])).GetValueOrDefault(info.Id),
             Lecturer = proceedings.Lecturer?.Name,
             RecorderId = proceedings.Recorder?.Member,
             LecturerId = proceedings.Lecturer?.Member,
-            Groups = await breakouts.Rounds(charter.Id) is { Length: > 0 } rounds
+            Groups = await breakouts.Rounds(info.Id) is { Length: > 0 } rounds
                 ? Array.ConvertAll(rounds, static round =>
                     round with
                     {

@@ -29,7 +29,7 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
     /// <param name="members">A condition on the column <c>member</c>.</param>
     internal async Task<MinutesPerson[]> Of(GatheringSummary meeting, Sql members)
     {
-        var (id, terms) = (meeting.Charter.Id, meeting.Terms);
+        var (id, terms) = (meeting.Info.Id, meeting.Terms);
         Sql which = $"gathering = {id} and {members}";
         var stays = (
             await database.Query<StayRow>(
@@ -42,7 +42,7 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
             $"""
             select member, name, category, expected, 1 as listed, ticked, waited_ms from roster_line where {which}
             union all
-            select m.id, m.name, m.category, 0, case when m.id = {meeting.Charter.Summoner} then 1 else 0 end, 0, 0
+            select m.id, m.name, m.category, 0, case when m.id = {meeting.Info.Summoner} then 1 else 0 end, 0, 0
                 from member m
             where m.id in (select member from attendance_mark where {which}) and not exists (select 1 from roster_line r
                 where r.gathering = {id} and r.member = m.id)

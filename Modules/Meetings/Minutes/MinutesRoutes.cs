@@ -28,7 +28,7 @@ public sealed class MinutesRoutes : IRoutes
         );
         api.MapLazyGet("/decisions", Decisions);
         api.MapLazyPost("/gatherings/{id}/catch-up", (CatchUpRequest request, Entrance? entrance, CatchUps catchUps) =>
-            entrance.Run(it => catchUps.Finish(it.Actor, it.Gathering.Charter, request))
+            entrance.Run(it => catchUps.Finish(it.Actor, it.Gathering.Info, request))
         );
         api.MapLazyPost(
             "/gatherings/{id}/decisions/withdraw",
@@ -48,7 +48,7 @@ public sealed class MinutesRoutes : IRoutes
     {
         if (entrance is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var view = await reader.Read(entrance);
@@ -71,12 +71,12 @@ public sealed class MinutesRoutes : IRoutes
     {
         if (after < 0)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         return entrance is not null && await reader.Annex(entrance, version, after) is { } page
             ? showing.WithAccessLog(page, MinutesReader.NamesAbsent(entrance) ? entrance.Id : null)
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
     }
 
     private static async Task<Answer<MinutesView>> Sign(
@@ -88,13 +88,13 @@ public sealed class MinutesRoutes : IRoutes
     {
         if (entrance is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var answer = await minutes.Sign(entrance.Actor, entrance.Gathering, request);
         return answer is { Refusal: null, Minutes: { } signed }
             ? await reader.View(entrance, signed)
-            : answer.Refusal ?? Rulebook.Unavailable;
+            : answer.Refusal ?? CommonRefusals.Unavailable;
     }
 
     private static async Task<Answer<CommitteeMeetingsView>> Decisions(
@@ -105,7 +105,7 @@ public sealed class MinutesRoutes : IRoutes
     {
         if (after < 0)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var meetings = await decisions.For(acting, after);

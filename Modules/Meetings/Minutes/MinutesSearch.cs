@@ -50,7 +50,7 @@ public sealed class MinutesSearch(
     /// <summary>The first line with one of the words; empty if only the topic has them; null if a word is missing.</summary>
     public async Task<string?> Passage(GatheringSummary meeting, string[] words)
     {
-        var signed = Array.Find(await minutes.Versions(meeting.Charter.Id), static it => it.SignedBy is not null);
+        var signed = Array.Find(await minutes.Versions(meeting.Info.Id), static it => it.SignedBy is not null);
         if (signed is null)
         {
             return null;
@@ -58,11 +58,11 @@ public sealed class MinutesSearch(
 
         var text = await records.Signed(meeting, signed);
         string[] gists = [.. text.All(RecordKeys.Text), .. text.All(RecordKeys.Speech), .. text.All(RecordKeys.Title)];
-        var motions = (await votes.Of(meeting.Charter.Id)).Select(static vote => vote.HallTitle);
+        var motions = (await votes.Of(meeting.Info.Id)).Select(static vote => vote.HallTitle);
         string[] lines = [.. motions, .. signed.Body.Decisions, .. gists, signed.Body.Remarks];
         return words.All(word =>
-            Names(word, meeting.Charter.Topic, meeting.Charter.OpensAt)
-            || lines.Append(meeting.Charter.Topic).Any(line => Has(line, word))
+            Names(word, meeting.Info.Topic, meeting.Info.OpensAt)
+            || lines.Append(meeting.Info.Topic).Any(line => Has(line, word))
         )
             ? Array.Find(lines, line => words.Any(word => Has(line, word))) ?? ""
             : null;

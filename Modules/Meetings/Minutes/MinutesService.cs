@@ -68,7 +68,7 @@ public sealed class MinutesService(
 
     public async Task<SignAnswer> Sign(Actor actor, GatheringSummary meeting, SignMinutes request)
     {
-        if (!PlanRules.MaySign(meeting.Charter, actor))
+        if (!PlanRules.MaySign(meeting.Info, actor))
         {
             return new SignAnswer(RightRefusals.OfficerOnly, null);
         }
@@ -78,13 +78,13 @@ public sealed class MinutesService(
             return new SignAnswer(VoidRefusals.IsVoid, null);
         }
 
-        if (await Versions(meeting.Charter.Id) is not [var latest, ..] || meeting.Terms.ClosedAt is null)
+        if (await Versions(meeting.Info.Id) is not [var latest, ..] || meeting.Terms.ClosedAt is null)
         {
             return new SignAnswer(MinutesRefusals.NotClosed, null);
         }
 
-        var (refusal, served) = await proofs.Confirm(actor, meeting.Charter, request.Type, request.Duties, request.ForYear);
-        var quotes = await Pick(meeting.Charter, latest, request.Messages);
+        var (refusal, served) = await proofs.Confirm(actor, meeting.Info, request.Type, request.Duties, request.ForYear);
+        var quotes = await Pick(meeting.Info, latest, request.Messages);
         if (refusal is not null || quotes is null)
         {
             return new SignAnswer(refusal ?? MinutesRefusals.Quotes, null);
@@ -97,7 +97,7 @@ public sealed class MinutesService(
         }
 
         // The marks go first. If the signature then fails, the page asks for it as after an accepted 有误.
-        var (id, reason) = (meeting.Charter.Id, PlainText.Clean(request.Reason));
+        var (id, reason) = (meeting.Info.Id, PlainText.Clean(request.Reason));
         if (
             latest.SignedBy is not null
             && Signing.ValidateSign(latest, request.Version, PlainText.Clean(request.Remarks, lines: true), reason) is null
@@ -120,7 +120,7 @@ public sealed class MinutesService(
             Number = new MeetingNumber(year, number),
             Voters = await past.Voters(meeting, current),
             Quotes = quotes,
-            Discussion = await discussions.Of(meeting.Charter, isOfficer: true, latest.Body.Record?.Discussion),
+            Discussion = await discussions.Of(meeting.Info, isOfficer: true, latest.Body.Record?.Discussion),
             Served = served,
             SeenDoubts = doubts is [] ? null : Array.ConvertAll(doubts, static it => it.Key),
             Fields = Array.FindAll(working.Wording, static it => it.Key != RecordKeys.Remarks),
@@ -135,13 +135,13 @@ public sealed class MinutesService(
 
     /// <summary>What is in doubt in the newest signed version, or else in the draft.</summary>
     public async Task<RecordDoubt[]> StandingDoubts(GatheringSummary meeting) =>
-        await NewestSigned(meeting.Charter.Id) is { } signed
+        await NewestSigned(meeting.Info.Id) is { } signed
             ? await check.Signed(meeting, signed)
             : await check.Working(meeting, null);
 
     /// <summary>What a signature would fix now.</summary>
     public async Task<MinutesRecord> Current(GatheringSummary meeting) =>
-        new((await figures.Of(meeting.Charter.Id)).Counts(), await roll.Of(meeting), [])
+        new((await figures.Of(meeting.Info.Id)).Counts(), await roll.Of(meeting), [])
         {
             SaysNotActivated = true,
             CountsOnly = meeting.IsCounted ? true : null,
@@ -195,7 +195,7 @@ public sealed class MinutesService(
 
     public async Task<MinutesItem[]> Items(GatheringSummary meeting)
     {
-        var id = meeting.Charter.Id;
+        var id = meeting.Info.Id;
         var gists = (
             await database.Query<(int Item, string Text)>($"select item, text from agenda_gist where gathering = {id}")
         ).ToDictionary();
@@ -234,23 +234,23 @@ public sealed class MinutesService(
     /// </summary>
     public async Task<(int Year, int Number)> Number(GatheringSummary meeting)
     {
-        var charter = meeting.Charter;
+        var info = meeting.Info;
         // A 党员大会 with last year's 述职 is still one of this year's 党员大会.
         var year = Period.Of(
             Cycle.Year,
-            CountedYear.Day(charter.Type.IsLife() ? charter.ForYear : null, calendar.DateOf(charter.OpensAt))
+            CountedYear.Day(info.Type.IsLife() ? info.ForYear : null, calendar.DateOf(info.OpensAt))
         );
-        Sql forYear = $"case when {charter.Type.IsLife()} = 1 then for_year end";
+        Sql forYear = $"case when {info.Type.IsLife()} = 1 then for_year end";
         var held = await database.Query<string>(
             $"""
             select id from gathering
-            where node_path = {charter.NodePath} and node = {charter.Node} and type = {charter.Type}
+            where node_path = {info.NodePath} and node = {info.Node} and type = {info.Type}
                 and (state in ('Closed', 'Signed') or voided = 1)
                 and {CountedYear.Is(year, $"opens_at", forYear, calendar)}
             order by case when summoned_at > closed_at then summoned_at else closed_at end, opens_at, id
             """
         );
-        return (year.First.Year, held.TakeWhile(id => id != charter.Id).Count() + 1);
+        return (year.First.Year, held.TakeWhile(id => id != info.Id).Count() + 1);
     }
 
     private async Task<SignAnswer> Shown(string gathering, SignAnswer answer) =>
@@ -259,22 +259,22 @@ public sealed class MinutesService(
     /// <summary>
     /// Null if the choice is not allowed. Earlier quotes keep their text, because the log may be erased by now.
     /// </summary>
-    private async Task<MinutesQuote[]?> Pick(GatheringCharter charter, MinutesVersion latest, long[]? messages)
+    private async Task<MinutesQuote[]?> Pick(GatheringInfo info, MinutesVersion latest, long[]? messages)
     {
-        var earlier = await Quotes(charter.Id, latest.Body.Record);
+        var earlier = await Quotes(info.Id, latest.Body.Record);
         if (messages is null)
         {
             return earlier;
         }
 
-        if (messages.Length > (charter.Type.IsLife() ? 0 : MaxQuotes))
+        if (messages.Length > (info.Type.IsLife() ? 0 : MaxQuotes))
         {
             return null;
         }
 
         MinutesQuote[] quotes =
         [
-            .. (await log.Visible(charter.Id, messages))
+            .. (await log.Visible(info.Id, messages))
                 .Select(it =>
                     Array.Find(earlier, quote => quote.Seq == it.Seq)
                     ?? new MinutesQuote(it.Seq, it.AuthorName ?? "", it.Text ?? "")

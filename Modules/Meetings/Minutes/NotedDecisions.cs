@@ -17,8 +17,8 @@ public sealed class NotedDecisions(CommandRunner commands, GatheringQueries gath
 {
     public Task<Refusal?> Withdraw(Actor actor, string id, WithdrawNotedDecision request) =>
         commands.Run(actor.Member, request.RequestId, $"withdraw-decision {id} {request.Decision}", async now =>
-            await gatherings.One(id) is not { } meeting ? Rulebook.NotFound
-            : !PlanRules.MaySign(meeting.Charter, actor) ? RightRefusals.OfficerOnly
+            await gatherings.One(id) is not { } meeting ? CommonRefusals.NotFound
+            : !PlanRules.MaySign(meeting.Info, actor) ? RightRefusals.OfficerOnly
             : meeting.Terms.Voided ? VoidRefusals.IsVoid
             : meeting.Terms.State == GatheringState.Signed ? MinutesRefusals.DecisionSigned
             : meeting.Terms.State != GatheringState.Closed ? MinutesRefusals.NotClosed

@@ -26,7 +26,7 @@ public sealed class OwnMarks(
             return null;
         }
 
-        return person.Presence != Presence.Present && await catchUps.Notes(meeting.Charter.Id, member) is [_]
+        return person.Presence != Presence.Present && await catchUps.Notes(meeting.Info.Id, member) is [_]
             ? MeetingMark.CaughtUp
             : Of(person);
     }
@@ -59,7 +59,7 @@ public sealed class OwnMarks(
 
     /// <summary>The stored name of the mark that was asked for; null if it is not a choice.</summary>
     public async Task<string?> Wanted(string gathering, string? requested) =>
-        Choices((await gatherings.One(gathering))!.Charter.Type)
+        Choices((await gatherings.One(gathering))!.Info.Type)
             .Select(static it => it.ToString())
             .FirstOrDefault(name => name.Equals(requested, StringComparison.OrdinalIgnoreCase));
 
@@ -128,7 +128,7 @@ public sealed class OwnMarks(
                     values ({gathering}, {member}, {Excuse.NoReason}, {actor.Member}, {now}) on conflict do nothing
                 """
             ),
-            MeetingMark.CaughtUp => changes.Then(await catchUps.Record(meeting.Charter, member, "", now)),
+            MeetingMark.CaughtUp => changes.Then(await catchUps.Record(meeting.Info, member, "", now)),
             _ => changes
                 .Then(Strike($"excuse", $"'Excused'"))
                 .May(
@@ -151,7 +151,7 @@ public sealed class OwnMarks(
         var struck = await database.Query<(string Correction, string Entry, DateTimeOffset At)>(
             $"""
             select correction, entry, at from attendance_struck
-            where gathering = {meeting.Charter.Id} and member = {member} and entry in ('In', 'Out') order by at, entry
+            where gathering = {meeting.Info.Id} and member = {member} and entry in ('In', 'Out') order by at, entry
             """
         );
         return struck

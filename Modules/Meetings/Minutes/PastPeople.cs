@@ -12,8 +12,8 @@ internal sealed record UnnamedPeople(Presence Mark, int? StatedExpected);
 public sealed class PastPeople(HubDatabase database, Summoning summoning, ConfirmedYears confirmed) : IFeature
 {
     /// <summary>The lines that a meeting would get if it were entered now.</summary>
-    internal async Task<List<RosterLine>> Expected(GatheringCharter charter) =>
-        [.. (await database.Query<RosterLine>(await summoning.PastRoster(charter))).Where(static it => it.Expected)];
+    internal async Task<List<RosterLine>> Expected(GatheringInfo info) =>
+        [.. (await database.Query<RosterLine>(await summoning.PastRoster(info))).Where(static it => it.Expected)];
 
     /// <summary>
     /// Those of a record's members whom its day does not expect. A meeting that was held in Hub keeps the roster that it froze,
@@ -27,27 +27,27 @@ public sealed class PastPeople(HubDatabase database, Summoning summoning, Confir
     {
         if (meeting.IsEnteredLate)
         {
-            return [.. members.Except((expected ?? await Expected(meeting.Charter)).Select(static it => it.Member))];
+            return [.. members.Except((expected ?? await Expected(meeting.Info)).Select(static it => it.Member))];
         }
 
         Sql gone = $"""
             select r.member from roster_line r join member m on m.id = r.member
-            where r.gathering = {meeting.Charter.Id} and r.expected = 1 and m.node = {OutsideFounded.Node}
+            where r.gathering = {meeting.Info.Id} and r.expected = 1 and m.node = {OutsideFounded.Node}
             """;
         var wrong = await database.Query<string>(
-            $"{gone} except select p.id from ({RosterAsItWas.People(gone, meeting.Terms.OpenedAt ?? meeting.Charter.OpensAt)}) p"
+            $"{gone} except select p.id from ({RosterAsItWas.People(gone, meeting.Terms.OpenedAt ?? meeting.Info.OpensAt)}) p"
         );
         return [.. wrong.Intersect(members)];
     }
 
     /// <summary>Everybody whom the meeting's branch has had, and whether they were in it on that day.</summary>
     internal async Task<IReadOnlyList<(string Member, string Name, bool WasThere)>> OfBranch(
-        GatheringCharter charter,
+        GatheringInfo info,
         string names
     )
     {
         var branch = await database.First<string>(
-            $"select case when kind = 'Group' then parent else id end from node where id = {charter.Node}"
+            $"select case when kind = 'Group' then parent else id end from node where id = {info.Node}"
         );
         var parts = TreeAsItWas.Parts(branch!);
         Sql named = $"""
@@ -59,7 +59,7 @@ public sealed class PastPeople(HubDatabase database, Summoning summoning, Confir
         return await database.Query<(string, string, bool)>(
             $"""
             select m.id, m.name, case when p.node in ({parts}) then 1 else 0 end
-            from member m left join ({RosterAsItWas.People(named, charter.OpensAt)}) p on p.id = m.id
+            from member m left join ({RosterAsItWas.People(named, info.OpensAt)}) p on p.id = m.id
             where m.id in ({named}) order by m.id
             """
         );
@@ -69,20 +69,20 @@ public sealed class PastPeople(HubDatabase database, Summoning summoning, Confir
     internal async Task<UnnamedPeople?> Unnamed(GatheringSummary meeting) =>
         meeting.IsCounted
         && await database.First<(string? Mark, int? Stated)>(
-            $"select others, stated_expected from late_entry where gathering = {meeting.Charter.Id}"
+            $"select others, stated_expected from late_entry where gathering = {meeting.Info.Id}"
         )
             is ({ } mark, var stated)
             ? new UnnamedPeople(Enum.Parse<Presence>(mark), stated)
             : null;
 
     internal Task<bool> AreInferred(GatheringSummary meeting) =>
-        confirmed.AreInferred(meeting.Charter.Node, meeting.Charter.OpensAt);
+        confirmed.AreInferred(meeting.Info.Node, meeting.Info.OpensAt);
 
     /// <summary>Gives everybody of that day who has no mark the one that the table gives to those it does not name.</summary>
     /// <param name="except">They get a mark of their own in the same commit.</param>
     internal async Task<Changes> NameOthers(GatheringSummary meeting, IEnumerable<string> except)
     {
-        var (id, expected) = (meeting.Charter.Id, await Expected(meeting.Charter));
+        var (id, expected) = (meeting.Info.Id, await Expected(meeting.Info));
         if (
             await Unnamed(meeting) is not { } unnamed
             || await AreInferred(meeting)
@@ -122,7 +122,7 @@ public sealed class PastPeople(HubDatabase database, Summoning summoning, Confir
     /// <summary>Nothing where the record expects them already.</summary>
     internal async Task<Changes> Add(GatheringSummary meeting, string member)
     {
-        Sql own = $"gathering = {meeting.Charter.Id} and member = {member}";
+        Sql own = $"gathering = {meeting.Info.Id} and member = {member}";
         if (
             !meeting.IsEnteredLate
             || await database.First<string>($"select member from roster_line where {own} and 1 in (expected, unmarked)")
@@ -132,8 +132,8 @@ public sealed class PastPeople(HubDatabase database, Summoning summoning, Confir
             return new Changes();
         }
 
-        return (await Expected(meeting.Charter)).Find(it => it.Member == member) is { } line
-            ? new Changes().May($"delete from roster_line where {own}").Then(Insert(meeting.Charter.Id, [line]))
+        return (await Expected(meeting.Info)).Find(it => it.Member == member) is { } line
+            ? new Changes().May($"delete from roster_line where {own}").Then(Insert(meeting.Info.Id, [line]))
             : RecordRefusals.Mark;
     }
 
@@ -157,18 +157,18 @@ public sealed class PastPeople(HubDatabase database, Summoning summoning, Confir
 
     internal async Task<HashSet<string>> Voters(GatheringSummary meeting) =>
         meeting.IsEnteredLate
-            ? [.. (await Expected(meeting.Charter)).Where(static it => it.Eligible).Select(static it => it.Member)]
+            ? [.. (await Expected(meeting.Info)).Where(static it => it.Eligible).Select(static it => it.Member)]
             : await KeptVoters(meeting);
 
     private async Task<HashSet<string>> KeptVoters(GatheringSummary meeting) =>
         [
             .. await database.Query<string>(
-                $"select member from roster_line where gathering = {meeting.Charter.Id} and eligible = 1"
+                $"select member from roster_line where gathering = {meeting.Info.Id} and eligible = 1"
             ),
         ];
 
     private static bool HasVoters(GatheringSummary meeting, MinutesRecord record) =>
-        meeting.Charter.Type == GatheringType.BranchMeeting && record.CountsOnly != true;
+        meeting.Info.Type == GatheringType.BranchMeeting && record.CountsOnly != true;
 
     private static VoterCount Count(HashSet<string> voters, MinutesRecord record) =>
         new(voters.Count, record.People.Count(it => it.Presence == Presence.Present && voters.Contains(it.Member)));

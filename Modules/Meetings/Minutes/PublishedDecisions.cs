@@ -37,16 +37,16 @@ public sealed class PublishedDecisions(CommandRunner commands, HubDatabase datab
     ];
 
     public static bool AppliesTo(GatheringSummary meeting) =>
-        meeting.Charter.Type.IsCommittee() && meeting.Terms.State == GatheringState.Signed;
+        meeting.Info.Type.IsCommittee() && meeting.Terms.State == GatheringState.Signed;
 
     public Task<Refusal?> Set(Actor actor, GatheringSummary meeting, PublishDecision request) =>
         commands.Run(
             actor.Member,
             request.RequestId,
-            $"publish {meeting.Charter.Id} {request.Decision} {request.Published}",
+            $"publish {meeting.Info.Id} {request.Decision} {request.Published}",
             async now =>
             {
-                var id = meeting.Charter.Id;
+                var id = meeting.Info.Id;
                 if (
                     !AppliesTo(meeting)
                     || (await Publishable(meeting)).FirstOrDefault(it => it.Decision == request.Decision)
@@ -96,10 +96,10 @@ public sealed class PublishedDecisions(CommandRunner commands, HubDatabase datab
 
     private async Task<IEnumerable<PublishedDecision>> Publishable(GatheringSummary meeting) =>
         (await minutes.Items(meeting)).SelectMany(item =>
-            item.Decisions.Select(it => new PublishedDecision(meeting.Charter.Id, it.Id, it.Text, null))
+            item.Decisions.Select(it => new PublishedDecision(meeting.Info.Id, it.Id, it.Text, null))
                 .Concat(
                     item.Votes.Where(static it => it.Result is not null)
-                        .Select(it => new PublishedDecision(meeting.Charter.Id, it.Id, it.Title, it.Passed))
+                        .Select(it => new PublishedDecision(meeting.Info.Id, it.Id, it.Title, it.Passed))
                 )
         );
 }

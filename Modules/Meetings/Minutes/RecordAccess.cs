@@ -46,7 +46,7 @@ public sealed class RecordAccess(
         string[] others = [.. ids.Where(it => found.GetValueOrDefault(it) is not { Officer: true })];
         foreach (var meeting in others is [] ? [] : await gatherings.Some(others, cancellation))
         {
-            if (await Widen(actor, meeting, found.GetValueOrDefault(meeting.Charter.Id), cancellation) is { } entrance)
+            if (await Widen(actor, meeting, found.GetValueOrDefault(meeting.Info.Id), cancellation) is { } entrance)
             {
                 found[entrance.Id] = entrance;
             }
@@ -74,8 +74,8 @@ public sealed class RecordAccess(
         CancellationToken cancellation
     ) =>
         meeting.Terms.State is GatheringState.Closed or GatheringState.Signed
-        && await archive.Open(actor, meeting.Charter.Node, cancellation) is { } place
-        && Collects(place, meeting.Charter.Type)
+        && await archive.Open(actor, meeting.Info.Node, cancellation) is { } place
+        && Collects(place, meeting.Info.Type)
             ? (usual ?? new Entrance(meeting, actor, Officer: false, Place: null)) with
             {
                 Collects = true,

@@ -126,12 +126,12 @@ public sealed class RecordCheck(
             isCounted
         );
         doubts.AddRange((await OfUnnamed(meeting)).Where(static it => it.Kind != RecordDoubtKind.Unconfirmed));
-        if (await orders.IsWrong(meeting.Charter.Id, signed))
+        if (await orders.IsWrong(meeting.Info.Id, signed))
         {
             doubts.Insert(0, Doubt(RecordDoubtKind.RoundOrder, meeting));
         }
 
-        var now = (await figures.Of(meeting.Charter.Id)).Counts();
+        var now = (await figures.Of(meeting.Info.Id)).Counts();
         if (
             record is not null
             && (
@@ -155,7 +155,7 @@ public sealed class RecordCheck(
         new(
             kind,
             Convert.ToHexStringLower(
-                SHA256.HashData(Encoding.UTF8.GetBytes($"{meeting.Charter.Id} {kind} {about}")),
+                SHA256.HashData(Encoding.UTF8.GetBytes($"{meeting.Info.Id} {kind} {about}")),
                 0,
                 KeyBytes
             )
@@ -176,7 +176,7 @@ public sealed class RecordCheck(
         bool isCounted
     )
     {
-        var expected = meeting.IsEnteredLate ? await past.Expected(meeting.Charter) : [];
+        var expected = meeting.IsEnteredLate ? await past.Expected(meeting.Info) : [];
         var members = Array.FindAll(people, static it => it.Capacity == Capacity.Member);
         var wrong = await past.NotExpected(meeting, Array.ConvertAll(members, static it => it.Member), expected);
         var unlisted = expected.ExceptBy(people.Select(static it => it.Member), static it => it.Member).ToList();
@@ -200,10 +200,10 @@ public sealed class RecordCheck(
         List<RosterLine> unlisted
     )
     {
-        var (plan, charter) = (meeting.Terms.Proceedings, meeting.Charter);
+        var (plan, info) = (meeting.Terms.Proceedings, meeting.Info);
         (string Part, string? Written, NamedPerson? InRoom)[] parts =
         [
-            (RecordKeys.Chair, text.Chair, plan.Chair ?? new NamedPerson(charter.Summoner, charter.SummonerName)),
+            (RecordKeys.Chair, text.Chair, plan.Chair ?? new NamedPerson(info.Summoner, info.SummonerName)),
             (RecordKeys.Recorder, text.Recorder, plan.Recorder),
             (RecordKeys.Lecturer, text.Lecturer.Length > 0 ? text.Lecturer : null, plan.Lecturer),
         ];
@@ -226,7 +226,7 @@ public sealed class RecordCheck(
     /// <summary>A vote is never recounted, so the marks have to agree with it.</summary>
     private async Task<IEnumerable<RecordDoubt>> OfVotes(GatheringSummary meeting, MinutesPerson[] people)
     {
-        var counted = (await votes.Of(meeting.Charter.Id)).Where(static it => it.State == VoteState.Closed).ToList();
+        var counted = (await votes.Of(meeting.Info.Id)).Where(static it => it.State == VoteState.Closed).ToList();
         if (counted.Count == 0)
         {
             return [];
@@ -271,7 +271,7 @@ public sealed class RecordCheck(
         List<RosterLine> unlisted
     )
     {
-        var ofBranch = await past.OfBranch(meeting.Charter, TableNames.Key(written));
+        var ofBranch = await past.OfBranch(meeting.Info, TableNames.Key(written));
         var known = new TableNames([
             .. people.Select(static it => it.Name),
             .. unlisted.Select(static it => it.Name),
@@ -291,7 +291,7 @@ public sealed class RecordCheck(
         }
 
         // Anybody of the branch may record or lecture as an observer, and an officer may chair a group's meeting.
-        var takesObservers = part != RecordKeys.Chair || !meeting.Charter.Type.IsCommittee();
+        var takesObservers = part != RecordKeys.Chair || !meeting.Info.Type.IsCommittee();
         var doubts = new List<RecordDoubt>();
         foreach (var name in names.Except(unlisted.Select(static it => TableNames.Bare(it.Name))))
         {
@@ -322,7 +322,7 @@ public sealed class RecordCheck(
         if (await past.AreInferred(meeting))
         {
             // A table names its people itself, but a typed record began with the inferred list.
-            var isFromTable = (await backfills.Of([meeting.Charter.Id])).Values.Any(static it => it.FromTable == true);
+            var isFromTable = (await backfills.Of([meeting.Info.Id])).Values.Any(static it => it.FromTable == true);
             return unnamed is null && isFromTable ? [] : [Doubt(RecordDoubtKind.Unconfirmed, meeting)];
         }
 
@@ -331,7 +331,7 @@ public sealed class RecordCheck(
             return [];
         }
 
-        var people = await past.Expected(meeting.Charter);
+        var people = await past.Expected(meeting.Info);
         var expected = people.Count;
         var kind = (unnamed.StatedExpected ?? expected) == expected ? RecordDoubtKind.Unnamed : RecordDoubtKind.Counts;
         return

@@ -29,11 +29,11 @@ public sealed class RecordEditing(
     public static Refusal? Validate(Actor actor, GatheringSummary meeting) =>
         meeting.Terms switch
         {
-            _ when RosterScope.CheckOwner(meeting.Charter, actor) is { } reset => reset,
-            _ when !RosterScope.Records(meeting.Charter, meeting.Terms.Proceedings, actor) => AgendaRefusals.RecorderOnly,
+            _ when RosterScope.CheckOwner(meeting.Info, actor) is { } reset => reset,
+            _ when !RosterScope.Records(meeting.Info, meeting.Terms.Proceedings, actor) => AgendaRefusals.RecorderOnly,
             { Voided: true } => VoidRefusals.IsVoid,
             { State: GatheringState.Open or GatheringState.Closed } => null,
-            { State: GatheringState.Signed } => PlanRules.MaySign(meeting.Charter, actor) ? null : RecordRefusals.Signed,
+            { State: GatheringState.Signed } => PlanRules.MaySign(meeting.Info, actor) ? null : RecordRefusals.Signed,
             _ => RecordRefusals.NotBegun,
         };
 
@@ -81,7 +81,7 @@ public sealed class RecordEditing(
         {
             if (await gatherings.One(id) is not { } meeting)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             return Validate(actor, meeting) is { } refusal
@@ -95,14 +95,14 @@ public sealed class RecordEditing(
     private async Task<Refusal?> ValidateBegun(GatheringSummary meeting, RecordField field) =>
         meeting.Terms is { State: GatheringState.Open, Proceedings.Current: 0 }
         && (field.Is(RecordKeys.Text) || field.Is(RecordKeys.Speech))
-        && await figures.Of(meeting.Charter.Id) is var heads
-        && heads.Present < meeting.Charter.Type.NeededToBegin(heads.Expected)
+        && await figures.Of(meeting.Info.Id) is var heads
+        && heads.Present < meeting.Info.Type.NeededToBegin(heads.Expected)
             ? GatheringRefusals.TwoThirds
             : null;
 
     private async Task<Changes> Write(Actor actor, GatheringSummary meeting, RecordField field, string was)
     {
-        var (id, isSigned) = (meeting.Charter.Id, meeting.Terms.State == GatheringState.Signed);
+        var (id, isSigned) = (meeting.Info.Id, meeting.Terms.State == GatheringState.Signed);
         var working = await records.Working(meeting, await minutes.NewestSigned(id));
         var removesPhoto = field.Is(RecordKeys.Photo) && field.Text.Length == 0;
         var refusal = removesPhoto
@@ -130,7 +130,7 @@ public sealed class RecordEditing(
 
         var changes = new Changes().Must(RecordQueries.Write(id, field, was, isSigned));
         var plan = meeting.Terms.Proceedings;
-        string?[] keepers = [plan.Recorder?.Member, plan.Chair?.Member ?? meeting.Charter.Summoner];
+        string?[] keepers = [plan.Recorder?.Member, plan.Chair?.Member ?? meeting.Info.Summoner];
         foreach (var member in keepers.OfType<string>().Except([actor.Member]))
         {
             changes.Push(member, NoticeKinds.Gist, id);

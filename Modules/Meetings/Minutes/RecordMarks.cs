@@ -41,8 +41,8 @@ public sealed class RecordMarks(
     public static Refusal? Validate(Actor actor, GatheringSummary meeting) =>
         RecordEditing.Validate(actor, meeting)
         ?? (
-            !PlanRules.MayArrange(meeting.Charter, actor) ? RightRefusals.OfficerOnly
-            : RosterScope.AuthorizeRoster(meeting.Charter, actor) is { } hidden && !RosterScope.Prepares(meeting.Charter, actor)
+            !PlanRules.MayArrange(meeting.Info, actor) ? RightRefusals.OfficerOnly
+            : RosterScope.AuthorizeRoster(meeting.Info, actor) is { } hidden && !RosterScope.Prepares(meeting.Info, actor)
                 ? hidden
             : meeting.Terms.State == GatheringState.Open ? RecordRefusals.MarksLive
             : null
@@ -58,7 +58,7 @@ public sealed class RecordMarks(
 
         Task<string?> IdAt(long offset) =>
             database.First<string>(
-                $"select member from roster_line where gathering = {meeting.Charter.Id} order by member limit 1 offset {offset}"
+                $"select member from roster_line where gathering = {meeting.Info.Id} order by member limit 1 offset {offset}"
             );
     }
 
@@ -66,10 +66,10 @@ public sealed class RecordMarks(
     /// <param name="members">A condition on the column <c>member</c>.</param>
     private async Task<RecordLine[]> Lines(GatheringSummary meeting, Sql members)
     {
-        var typed = new RecordText([.. await records.Typed(meeting.Charter.Id)]);
+        var typed = new RecordText([.. await records.Typed(meeting.Info.Id)]);
         var unmarked = meeting.IsCounted
             ? await database.Query<(string Member, string Name)>(
-                $"select member, name from roster_line where gathering = {meeting.Charter.Id} and unmarked = 1 and {members} order by name, member"
+                $"select member, name from roster_line where gathering = {meeting.Info.Id} and unmarked = 1 and {members} order by name, member"
             )
             : [];
         string[] waitingFor = [.. typed.WaitingMarks.Select(static it => it.Member)];
@@ -78,7 +78,7 @@ public sealed class RecordMarks(
             : await database.Query<(string Member, string Name)>(
                 $"""
                 select member, name from (select id as member, name from member where id in {waitingFor}) m where {members} and not exists (
-                    select 1 from roster_line r where r.gathering = {meeting.Charter.Id} and r.member = m.member and 1 in (r.expected, r.unmarked))
+                    select 1 from roster_line r where r.gathering = {meeting.Info.Id} and r.member = m.member and 1 in (r.expected, r.unmarked))
                 order by name, member
                 """
             );
@@ -106,7 +106,7 @@ public sealed class RecordMarks(
         DateTimeOffset now
     )
     {
-        var (id, member) = (meeting.Charter.Id, field.Key[RecordKeys.Mark.Length..]);
+        var (id, member) = (meeting.Info.Id, field.Key[RecordKeys.Mark.Length..]);
         if (Validate(actor, meeting) is { } refusal)
         {
             return refusal;
@@ -147,7 +147,7 @@ public sealed class RecordMarks(
     /// <summary>Makes the waiting marks count. True if there were any.</summary>
     internal async Task<(Refusal? Refusal, bool Changed)> Apply(Actor actor, GatheringSummary meeting, string reason)
     {
-        var id = meeting.Charter.Id;
+        var id = meeting.Info.Id;
         if (!(await records.Typed(id)).Any(static it => it.Is(RecordKeys.Mark)))
         {
             return (null, false);
@@ -210,7 +210,7 @@ public sealed class RecordMarks(
         DateTimeOffset now
     )
     {
-        var (id, member) = (meeting.Charter.Id, field.Key[RecordKeys.Mark.Length..]);
+        var (id, member) = (meeting.Info.Id, field.Key[RecordKeys.Mark.Length..]);
         if (member == Others)
         {
             return new Changes()
@@ -239,7 +239,7 @@ public sealed class RecordMarks(
             changes.May($"delete from roster_line where gathering = {id} and member = {member}");
         }
 
-        var note = new DecisionRecord(AmendmentKind.Attendance, $"{id}/marks", meeting.Charter.Topic)
+        var note = new DecisionRecord(AmendmentKind.Attendance, $"{id}/marks", meeting.Info.Topic)
         {
             Word = $"{was}",
             Members = [member],

@@ -32,7 +32,7 @@ public sealed class RecordPhotoRoutes : IRoutes
     ) =>
         entrance is not null && await photos.Find(entrance.Actor, entrance.Gathering, file) is { } upload
             ? await MediaRoutes.Serve(upload, context, media, context.RequestAborted)
-            : Answers.Refused(Rulebook.NotFound);
+            : Answers.Refused(CommonRefusals.NotFound);
 
     private static async Task<Answer> Upload(
         string? requestId,
@@ -51,7 +51,7 @@ public sealed class RecordPhotoRoutes : IRoutes
         }
 
         if (
-            (entrance is null ? Rulebook.NotFound : RecordEditing.Validate(entrance.Actor, entrance.Gathering)) is
+            (entrance is null ? CommonRefusals.NotFound : RecordEditing.Validate(entrance.Actor, entrance.Gathering)) is
             { } refusal
         )
         {

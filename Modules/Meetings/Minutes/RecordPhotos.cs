@@ -58,8 +58,8 @@ public sealed class RecordPhotos(
     /// <summary>For whoever keeps the minutes; for other readers once a signed version shows it.</summary>
     public async Task<MediaRow?> Find(Actor reader, GatheringSummary meeting, string file)
     {
-        var id = meeting.Charter.Id;
-        var isShown = RosterScope.Records(meeting.Charter, meeting.Terms.Proceedings, reader)
+        var id = meeting.Info.Id;
+        var isShown = RosterScope.Records(meeting.Info, meeting.Terms.Proceedings, reader)
             ? await database.First<long>(
                 $"select count(*) from minutes_photo where media = {file} and gathering = {id}"
             ) > 0

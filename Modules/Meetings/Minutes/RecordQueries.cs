@@ -15,7 +15,7 @@ public sealed class RecordQueries(HubDatabase database, ProceedingsQueries proce
             .. signed?.Body.Record?.Fields ?? [],
             .. RemarksOf(signed),
             .. await Own(meeting, withSpeakers: signed is null),
-            .. await Typed(meeting.Charter.Id),
+            .. await Typed(meeting.Info.Id),
         ];
         foreach (var (key, text) in layers)
         {
@@ -61,23 +61,23 @@ public sealed class RecordQueries(HubDatabase database, ProceedingsQueries proce
 
     private async Task<List<RecordField>> Own(GatheringSummary meeting, bool withSpeakers)
     {
-        var (charter, plan) = (meeting.Charter, meeting.Terms.Proceedings);
+        var (info, plan) = (meeting.Info, meeting.Terms.Proceedings);
         return
         [
-            new(RecordKeys.Place, charter.Place),
+            new(RecordKeys.Place, info.Place),
             new(RecordKeys.Recorder, plan.Recorder?.Name ?? ""),
             .. meeting.IsEnteredLate
-                ? [new RecordField(RecordKeys.Chair, plan.Chair?.Name ?? charter.SummonerName)]
+                ? [new RecordField(RecordKeys.Chair, plan.Chair?.Name ?? info.SummonerName)]
                 : Array.Empty<RecordField>(),
             .. plan.Agenda.Select(
                 static (item, index) => new RecordField($"{RecordKeys.Title}{index + 1}", item.Title)
             ),
-            .. (await proceedings.Gists(charter.Id)).Select(static it => new RecordField(
+            .. (await proceedings.Gists(info.Id)).Select(static it => new RecordField(
                 $"{RecordKeys.Text}{it.Item}",
                 it.Text
             )),
             // Only those who attended a 生活会 may read its log.
-            .. withSpeakers && !charter.Type.IsLife() ? await Speakers(charter.Id) : [],
+            .. withSpeakers && !info.Type.IsLife() ? await Speakers(info.Id) : [],
         ];
     }
 

@@ -33,7 +33,7 @@ public sealed class RecordRoutes : IRoutes
     {
         if (entrance is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var meeting = entrance.Gathering;
@@ -56,16 +56,16 @@ public sealed class RecordRoutes : IRoutes
     }
 
     private static async Task<Answer<RecordField>> Edit(EditRecord request, Entrance? entrance, RecordEditing editing) =>
-        entrance is null ? Rulebook.NotFound : Answers.Either(await editing.Edit(entrance.Actor, entrance.Id, request));
+        entrance is null ? CommonRefusals.NotFound : Answers.Either(await editing.Edit(entrance.Actor, entrance.Id, request));
 
     private static async Task<Answer<RecordLinesView>> Marks(Entrance? entrance, RecordMarks marks, int after = 0)
     {
         if (entrance is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
-        if ((after < 0 ? Rulebook.Invalid : RecordMarks.Validate(entrance.Actor, entrance.Gathering)) is { } refusal)
+        if ((after < 0 ? CommonRefusals.Invalid : RecordMarks.Validate(entrance.Actor, entrance.Gathering)) is { } refusal)
         {
             return refusal;
         }

@@ -55,7 +55,7 @@ public sealed class AttendanceRoutes : IRoutes
         {
             if (!Enum.GetNames<GatheringType>().Contains(type, StringComparer.OrdinalIgnoreCase))
             {
-                return Answers.Refused(Rulebook.Invalid);
+                return Answers.Refused(CommonRefusals.Invalid);
             }
 
             var wanted = Enum.Parse<GatheringType>(type, ignoreCase: true);
@@ -147,12 +147,12 @@ public sealed class AttendanceSheets(NodeAccess access, YearAttendance attendanc
             || DataRights.AuthorizeRolls(actor, node.Path) is not null
         )
         {
-            return (Rulebook.NotFound, null);
+            return (CommonRefusals.NotFound, null);
         }
 
         if (attendance.Year(askedYear) is not { } year || (after is not null && !Shape.Id(after)))
         {
-            return (Rulebook.Invalid, null);
+            return (CommonRefusals.Invalid, null);
         }
 
         var people = await attendance.People(node, year, after, cancellation);

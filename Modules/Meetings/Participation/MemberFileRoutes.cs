@@ -75,12 +75,12 @@ public sealed class MemberFiles(
             || (!isOwn && !await Keeps(actor, profile))
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (attendance.Year(askedYear) is not { } year)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         showing.LogAccessTo(isOwn ? [] : [id]);

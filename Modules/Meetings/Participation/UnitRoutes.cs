@@ -33,7 +33,7 @@ public sealed class UnitRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if ((Validate(entrance) ?? (Shape.Id(request.Node) ? null : Rulebook.Invalid)) is { } refusal)
+        if ((Validate(entrance) ?? (Shape.Id(request.Node) ? null : CommonRefusals.Invalid)) is { } refusal)
         {
             return refusal;
         }
@@ -52,9 +52,9 @@ public sealed class UnitRoutes : IRoutes
 
     /// <summary>Where members of a virtual branch are registered is not for its leader to know.</summary>
     internal static Refusal? Validate(Entrance? entrance) =>
-        entrance is not { Gathering.Charter: var charter } || OutsideTree.IsOutside(charter.NodePath)
-            ? Rulebook.NotFound
-            : RosterScope.AuthorizeRoster(charter, entrance.Actor);
+        entrance is not { Gathering.Info: var info } || OutsideTree.IsOutside(info.NodePath)
+            ? CommonRefusals.NotFound
+            : RosterScope.AuthorizeRoster(info, entrance.Actor);
 }
 
 /// <summary>Calls the absent of one branch once more.</summary>

@@ -41,10 +41,10 @@ public sealed class AgendaProposals(
 ) : IFeature, IWorklistSource
 {
     public Task<Refusal?> Propose(Actor actor, GatheringSummary meeting, ProposeItem request) =>
-        commands.Run(actor.Member, request.RequestId, $"propose {meeting.Charter.Id}", async now =>
+        commands.Run(actor.Member, request.RequestId, $"propose {meeting.Info.Id}", async now =>
         {
-            var id = meeting.Charter.Id;
-            if (!meeting.Charter.IsAhead(meeting.Terms, now))
+            var id = meeting.Info.Id;
+            if (!meeting.Info.IsAhead(meeting.Terms, now))
             {
                 return PlanRefusals.Over;
             }
@@ -68,21 +68,21 @@ public sealed class AgendaProposals(
                 where ({waiting}) < {PlanRules.MaxOpenProposals}
                 """
             );
-            return (await plans.Organisers(meeting.Charter)).Aggregate(changes, (all, officer) =>
+            return (await plans.Organisers(meeting.Info)).Aggregate(changes, (all, officer) =>
                 all.Push(officer, PlanRules.Changed, id)
             );
         });
 
-    public async Task<Refusal?> Decide(Actor actor, GatheringCharter charter, string id, DecideProposal request)
+    public async Task<Refusal?> Decide(Actor actor, GatheringInfo info, string id, DecideProposal request)
     {
-        if (!PlanRules.MayArrange(charter, actor))
+        if (!PlanRules.MayArrange(info, actor))
         {
             return RightRefusals.OfficerOnly;
         }
 
-        if (await Read($"p.gathering = {charter.Id} and p.id = {id}") is not [var proposal])
+        if (await Read($"p.gathering = {info.Id} and p.id = {id}") is not [var proposal])
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (proposal.State != ProposalState.Open)
@@ -95,21 +95,21 @@ public sealed class AgendaProposals(
         var refusal = await (
             request.Accept
                 ? commands.Around(actor.Member, request.RequestId, $"accept {id}", () =>
-                    service.Submit(charter.Id, new AcceptProposal(actor, id, proposal.Title))
+                    service.Submit(info.Id, new AcceptProposal(actor, id, proposal.Title))
                 )
                 : Decline(actor, proposal, request)
         );
         if (refusal is null)
         {
-            grains.Notify(proposal.Member, new Notice(PlanRules.Changed, charter.Id));
+            grains.Notify(proposal.Member, new Notice(PlanRules.Changed, info.Id));
         }
 
         return refusal;
     }
 
-    public Task<IReadOnlyList<AgendaProposal>> Of(GatheringCharter charter, Actor reader) =>
+    public Task<IReadOnlyList<AgendaProposal>> Of(GatheringInfo info, Actor reader) =>
         Read(
-            $"p.gathering = {charter.Id} and (p.member = {reader.Member} or {PlanRules.MayArrange(charter, reader)} = 1)"
+            $"p.gathering = {info.Id} and (p.member = {reader.Member} or {PlanRules.MayArrange(info, reader)} = 1)"
         );
 
     public Task<IReadOnlyList<AgendaProposal>> Answered(string member, DateTimeOffset since) =>
@@ -124,12 +124,12 @@ public sealed class AgendaProposals(
         foreach (var proposal in open.DistinctBy(static it => it.Gathering))
         {
             if (
-                await gatherings.One(proposal.Gathering, cancellation) is { Charter: var charter }
-                && PlanRules.MayArrange(charter, officer)
+                await gatherings.One(proposal.Gathering, cancellation) is { Info: var info }
+                && PlanRules.MayArrange(info, officer)
             )
             {
                 items.Add(
-                    new WorkItem(WorkItemKind.Proposal, charter.Id, charter.Topic, proposal.At, charter.OpensAt)
+                    new WorkItem(WorkItemKind.Proposal, info.Id, info.Topic, proposal.At, info.OpensAt)
                     {
                         Name = new WorkItemName(proposal.Name, proposal.Member, proposal.Title),
                     }

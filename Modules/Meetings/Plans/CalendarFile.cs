@@ -62,17 +62,17 @@ internal static class CalendarFile
         DateTimeOffset now
     )
     {
-        var charter = meeting.Charter;
-        var link = new Uri(hub, $"/meeting/{charter.Id}");
+        var info = meeting.Info;
+        var link = new Uri(hub, $"/meeting/{info.Id}");
         var entry = new CalendarEvent
         {
-            Uid = charter.Id,
+            Uid = info.Id,
             Sequence = revision,
             DtStamp = new CalDateTime(now.UtcDateTime),
-            Start = new CalDateTime(charter.OpensAt.UtcDateTime),
+            Start = new CalDateTime(info.OpensAt.UtcDateTime),
             End = new CalDateTime(meeting.Terms.ClosesAt.UtcDateTime),
-            Summary = fullTitle ? $"{charter.NodeName} {charter.Type.Word()}：{charter.Topic}" : Name,
-            Location = fullTitle ? charter.Place : null,
+            Summary = fullTitle ? $"{info.NodeName} {info.Type.Word()}：{info.Topic}" : Name,
+            Location = fullTitle ? info.Place : null,
             Url = link,
             // Many phones do not show the URL field.
             Description = link.AbsoluteUri,

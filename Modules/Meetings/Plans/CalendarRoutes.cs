@@ -43,7 +43,7 @@ public sealed class CalendarRoutes : IRoutes
         bool full = false
     ) =>
         entrance is null
-            ? Answers.Refused(Rulebook.NotFound)
+            ? Answers.Refused(CommonRefusals.NotFound)
             : await File([entrance.Gathering], full, plans, hub.Value.Url, clock.Now());
 
     // What was called off is left out, and calendar apps drop it at their next look.
@@ -59,7 +59,7 @@ public sealed class CalendarRoutes : IRoutes
     {
         if (await addresses.Find(secret, cancellation) is not { Member: var member, Until: var until })
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         GatheringSummary[] meetings =
@@ -69,7 +69,7 @@ public sealed class CalendarRoutes : IRoutes
             .. await gatherings.OfMember(member, GatheringScope.Recent, cancellation: cancellation),
         ];
         return await File(
-            meetings.DistinctBy(static it => it.Charter.Id),
+            meetings.DistinctBy(static it => it.Info.Id),
             fullTitle: false,
             plans,
             hub.Value.Url,
@@ -90,7 +90,7 @@ public sealed class CalendarRoutes : IRoutes
         var revised = new List<(GatheringSummary, int)>();
         foreach (var meeting in meetings)
         {
-            revised.Add((meeting, (await plans.Status(meeting.Charter.Id)).Revision));
+            revised.Add((meeting, (await plans.Status(meeting.Info.Id)).Revision));
         }
 
         return Results.File(

@@ -20,11 +20,11 @@ public sealed class EnteredExcuses(
 ) : IFeature
 {
     /// <param name="actor">An officer of the meeting.</param>
-    public async Task<Refusal?> Withdraw(Actor actor, GatheringCharter charter, WithdrawEnteredExcuse request)
+    public async Task<Refusal?> Withdraw(Actor actor, GatheringInfo info, WithdrawEnteredExcuse request)
     {
-        var (id, member) = (charter.Id, request.Member ?? "");
+        var (id, member) = (info.Id, request.Member ?? "");
         Sql entered = $"select excused_by from excuse where gathering = {id} and member = {member}";
-        var note = new DecisionRecord(AmendmentKind.Excuse, $"{id}/{member}", charter.Topic)
+        var note = new DecisionRecord(AmendmentKind.Excuse, $"{id}/{member}", info.Topic)
         {
             Members = [member],
             Page = id,
@@ -39,6 +39,6 @@ public sealed class EnteredExcuses(
         // Sent again, it leaves alone an excuse that the member has given since.
         return refusal is not null || await database.First<string>(entered) == member
             ? refusal
-            : await plans.Reply(charter, new WithdrawExcuse(actor, member));
+            : await plans.Reply(info, new WithdrawExcuse(actor, member));
     }
 }

@@ -27,7 +27,7 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
 
     public static Refusal? AuthorizeChange(GatheringSummary meeting, Actor actor)
     {
-        if (!PlanRules.MayArrange(meeting.Charter, actor))
+        if (!PlanRules.MayArrange(meeting.Info, actor))
         {
             return RightRefusals.OfficerOnly;
         }
@@ -54,7 +54,7 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
             var previous = Array.Find(papers, it => paper is null ? it.Name == name : it.Paper == paper);
             if (paper is not null && previous is null)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (
@@ -89,7 +89,7 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
     /// <summary>For a file that was added by mistake: all its versions go.</summary>
     public async Task<Refusal?> Remove(Actor actor, GatheringSummary meeting, string paper)
     {
-        var id = meeting.Charter.Id;
+        var id = meeting.Info.Id;
         Sql versions = $"from meeting_paper where gathering = {id} and paper = {paper}";
         return AuthorizeChange(meeting, actor)
             ?? await commands.Run(

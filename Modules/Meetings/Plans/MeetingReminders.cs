@@ -26,20 +26,20 @@ public sealed class MeetingReminders(HubDatabase database) : IFeature, IJob
         );
         _told.IntersectWith(near.Select(static row => (row.Id, row.OpensAt)));
         await JobTurn.Each(
-            near.Where(row => !_told.Contains((row.Id, row.OpensAt))).Select(static row => row.Charter),
-            async charter =>
+            near.Where(row => !_told.Contains((row.Id, row.OpensAt))).Select(static row => row.Info),
+            async info =>
             {
-                var at = charter.OpensAt - Ahead is var due && due > charter.SummonedAt ? due : charter.SummonedAt;
-                var line = $"{charter.Id}/{at.ToUnixTimeMilliseconds()}";
+                var at = info.OpensAt - Ahead is var due && due > info.SummonedAt ? due : info.SummonedAt;
+                var line = $"{info.Id}/{at.ToUnixTimeMilliseconds()}";
                 Sql members = $"""
-                    select distinct w.member from ({Rosters.Invited(charter)}) w
-                    where not exists (select 1 from excuse e where e.gathering = {charter.Id} and e.member = w.member
+                    select distinct w.member from ({Rosters.Invited(info)}) w
+                    where not exists (select 1 from excuse e where e.gathering = {info.Id} and e.member = w.member
                         and e.reason <> '')
-                        and not exists (select 1 from inbox i where i.member = w.member and i.place = {charter.Id}
+                        and not exists (select 1 from inbox i where i.member = w.member and i.place = {info.Id}
                             and i.urgency = {Urgency.Meeting} and i.at > {at})
                     """;
-                await database.Execute(InboxLines.Add(members, line, Urgency.Meeting, charter.Id, at), cancellation);
-                _told.Add((charter.Id, charter.OpensAt));
+                await database.Execute(InboxLines.Add(members, line, Urgency.Meeting, info.Id, at), cancellation);
+                _told.Add((info.Id, info.OpensAt));
             }
         );
     }

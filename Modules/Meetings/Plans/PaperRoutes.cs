@@ -15,7 +15,7 @@ public sealed class PaperRoutes : IRoutes
             "/gatherings/{id}/papers",
             async Task<Answer<MeetingPapersView>> (Entrance? entrance, MeetingPapers papers) =>
                 entrance is null
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                     : new MeetingPapersView(
                         await papers.Of(entrance.Id),
                         MeetingPapers.AuthorizeChange(entrance.Gathering, entrance.Actor) is null
@@ -28,7 +28,7 @@ public sealed class PaperRoutes : IRoutes
             "/gatherings/{id}/papers/{file}",
             async (string file, Entrance? entrance, MeetingPapers papers) =>
                 Answers.Done(
-                    entrance is null ? Rulebook.NotFound : await papers.Remove(entrance.Actor, entrance.Gathering, file)
+                    entrance is null ? CommonRefusals.NotFound : await papers.Remove(entrance.Actor, entrance.Gathering, file)
                 )
         );
     }
@@ -46,7 +46,7 @@ public sealed class PaperRoutes : IRoutes
         PaperReceiver.AllowSize(context);
         return Answers.Done(
             entrance is null
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : MeetingPapers.AuthorizeChange(entrance.Gathering, entrance.Actor)
                     ?? await receiver.Receive(context, entrance.Actor, name, (title, file) =>
                         papers.Add(entrance.Actor, entrance.Id, requestId, paper, title, file)
@@ -69,7 +69,7 @@ public sealed class PaperRoutes : IRoutes
             || await media.FindAsync(file) is not { } row
         )
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         await catchUps.Opened(entrance.Id, entrance.Actor.Member, file);

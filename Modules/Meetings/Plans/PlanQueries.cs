@@ -49,17 +49,17 @@ public sealed class PlanQueries(HubDatabase database) : IFeature
     public Task<MeetingReply?> ReplyOf(string id, string member) =>
         database.First<MeetingReply>($"select m.name, e.reason, m.id as member {Answered(id)} where m.id = {member}");
 
-    public async Task<MeetingReplies> Replies(GatheringCharter charter, Actor officer)
+    public async Task<MeetingReplies> Replies(GatheringInfo info, Actor officer)
     {
         var (all, excused) = await database.First<(int, int)>(
-            $"select count(*), count(e.reason) {Answered(charter.Id)}"
+            $"select count(*), count(e.reason) {Answered(info.Id)}"
         );
         return new MeetingReplies(
             all - excused,
             excused,
-            RosterScope.ReadsReasons(charter, officer)
+            RosterScope.ReadsReasons(info, officer)
                 ? await database.Query<MeetingReply>(
-                    $"select m.name, e.reason, m.id as member {Answered(charter.Id)} order by e.reason is null, m.name, m.id limit {MaxNames}"
+                    $"select m.name, e.reason, m.id as member {Answered(info.Id)} order by e.reason is null, m.name, m.id limit {MaxNames}"
                 )
                 : []
         );
@@ -93,10 +93,10 @@ public sealed class PlanQueries(HubDatabase database) : IFeature
         ).DistinctBy(static it => (it.Series, it.CancelReason));
 
     /// <summary>The caller of the meeting and the officers of its node.</summary>
-    internal async Task<IEnumerable<string>> Organisers(GatheringCharter charter) =>
+    internal async Task<IEnumerable<string>> Organisers(GatheringInfo info) =>
         (
-            await database.Query<string>($"select member from office where node = {charter.Node} and ended_at is null")
-        ).Union([charter.Summoner]);
+            await database.Query<string>($"select member from office where node = {info.Node} and ended_at is null")
+        ).Union([info.Summoner]);
 
     private static Sql Answered(string id) =>
         $"""

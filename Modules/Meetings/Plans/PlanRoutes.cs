@@ -44,10 +44,10 @@ public sealed class PlanRoutes : IRoutes
             )
         );
         api.MapLazyPost("/gatherings/{id}/cancel", (CancelRequest request, Entrance? entrance, PlanService plans) =>
-            entrance.Run(it => plans.Cancel(it.Actor, it.Gathering.Charter, request.Reason ?? "", request.Following))
+            entrance.Run(it => plans.Cancel(it.Actor, it.Gathering.Info, request.Reason ?? "", request.Following))
         );
         api.MapLazyPost("/gatherings/{id}/series", (RepeatMeeting request, Entrance? entrance, PlanService plans) =>
-            entrance.Run(it => plans.Repeat(it.Actor, it.Gathering.Charter, request))
+            entrance.Run(it => plans.Repeat(it.Actor, it.Gathering.Info, request))
         );
         api.MapLazyPost(
             "/gatherings/{id}/proposals",
@@ -61,14 +61,14 @@ public sealed class PlanRoutes : IRoutes
         api.MapLazyPost(
             "/gatherings/{id}/proposals/{proposal}",
             (string proposal, DecideProposal request, Entrance? entrance, AgendaProposals proposals) =>
-                entrance.Run(it => proposals.Decide(it.Actor, it.Gathering.Charter, proposal, request))
+                entrance.Run(it => proposals.Decide(it.Actor, it.Gathering.Info, proposal, request))
         );
         api.MapLazyPost(
             "/gatherings/{id}/excuse/withdraw",
             (WithdrawEnteredExcuse request, Entrance? entrance, EnteredExcuses excuses) =>
                 entrance.Run(async it =>
                     it.Officer
-                        ? await excuses.Withdraw(it.Actor, it.Gathering.Charter, request)
+                        ? await excuses.Withdraw(it.Actor, it.Gathering.Info, request)
                         : RightRefusals.OfficerOnly
                 )
         );
@@ -84,22 +84,22 @@ public sealed class PlanRoutes : IRoutes
     {
         if (entrance is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
-        var (charter, actor) = (entrance.Gathering.Charter, entrance.Actor);
+        var (info, actor) = (entrance.Gathering.Info, entrance.Actor);
         return new MeetingPlanView(
             (await access.Briefs([entrance], cancellation))[0],
-            charter.Place,
+            info.Place,
             entrance.Gathering.Terms.Proceedings.Agenda,
-            (await plans.Status(charter.Id)).CancelReason,
-            await plans.Series(charter.Id),
-            await proposals.Of(charter, actor),
+            (await plans.Status(info.Id)).CancelReason,
+            await plans.Series(info.Id),
+            await proposals.Of(info, actor),
             Invited: entrance.Place is not null,
             MayPropose(entrance),
-            PlanRules.MayArrange(charter, actor),
-            await plans.ReplyOf(charter.Id, actor.Member),
-            entrance.Officer ? await plans.Replies(charter, actor) : null
+            PlanRules.MayArrange(info, actor),
+            await plans.ReplyOf(info.Id, actor.Member),
+            entrance.Officer ? await plans.Replies(info, actor) : null
         );
     }
 
@@ -115,7 +115,7 @@ public sealed class PlanRoutes : IRoutes
     {
         if (entrance is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var rule = week is null && weekday is null ? null : new WeekdayRule(week ?? 0, weekday ?? 0);
@@ -126,10 +126,10 @@ public sealed class PlanRoutes : IRoutes
             rule,
             workingDays
         );
-        var refusal = PlanRules.MayArrange(entrance.Gathering.Charter, entrance.Actor)
+        var refusal = PlanRules.MayArrange(entrance.Gathering.Info, entrance.Actor)
             ? SeriesDates.Check(request)
             : RightRefusals.OfficerOnly;
-        return refusal is null ? dates.After(entrance.Gathering.Charter, request) : refusal;
+        return refusal is null ? dates.After(entrance.Gathering.Info, request) : refusal;
     }
 
     private static bool MayPropose(Entrance entrance) =>
@@ -139,7 +139,7 @@ public sealed class PlanRoutes : IRoutes
         entrance.Run(async it =>
             it.Place is null
                 ? GatheringRefusals.ExcuseNotExpected
-                : await plans.Reply(it.Gathering.Charter, reply(it.Actor))
+                : await plans.Reply(it.Gathering.Info, reply(it.Actor))
         );
 }
 

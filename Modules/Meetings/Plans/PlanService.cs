@@ -29,30 +29,30 @@ public sealed class PlanService(
 ) : IFeature
 {
     /// <summary>Records 参加 or 请假 and reloads the officers' list.</summary>
-    public async Task<Refusal?> Reply(GatheringCharter charter, RoomCommand reply)
+    public async Task<Refusal?> Reply(GatheringInfo info, RoomCommand reply)
     {
-        if (await Submit(charter.Id, reply) is { } refusal)
+        if (await Submit(info.Id, reply) is { } refusal)
         {
             return refusal;
         }
 
-        foreach (var member in (await plans.Organisers(charter)).Union([reply.Actor.Member]))
+        foreach (var member in (await plans.Organisers(info)).Union([reply.Actor.Member]))
         {
-            grains.Notify(member, new Notice(PlanRules.Changed, charter.Id));
+            grains.Notify(member, new Notice(PlanRules.Changed, info.Id));
         }
 
         return null;
     }
 
     /// <param name="following">Also cancels the later meetings of its series.</param>
-    public async Task<Refusal?> Cancel(Actor actor, GatheringCharter charter, string reason, bool following)
+    public async Task<Refusal?> Cancel(Actor actor, GatheringInfo info, string reason, bool following)
     {
-        var later = following ? await plans.Series(charter.Id) : [];
+        var later = following ? await plans.Series(info.Id) : [];
         foreach (
             var id in later
-                .Where(it => it.State == GatheringState.Planned && it.OpensAt > charter.OpensAt)
+                .Where(it => it.State == GatheringState.Planned && it.OpensAt > info.OpensAt)
                 .Select(static it => it.Id)
-                .Prepend(charter.Id)
+                .Prepend(info.Id)
         )
         {
             if (await Submit(id, new CancelMeeting(actor, reason)) is { } refusal)
@@ -64,15 +64,15 @@ public sealed class PlanService(
         return null;
     }
 
-    public async Task<Refusal?> Repeat(Actor actor, GatheringCharter charter, RepeatMeeting request)
+    public async Task<Refusal?> Repeat(Actor actor, GatheringInfo info, RepeatMeeting request)
     {
-        var refusal = PlanRules.MayArrange(charter, actor)
-            ? Rights.AuthorizeSigned(actor, charter.NodePath)
+        var refusal = PlanRules.MayArrange(info, actor)
+            ? Rights.AuthorizeSigned(actor, info.NodePath)
             : RightRefusals.OfficerOnly;
-        refusal ??= await commands.Run(actor.Member, request.RequestId, $"repeat {charter.Id}", now =>
-            DecideRepeat(charter.Id, request, now)
+        refusal ??= await commands.Run(actor.Member, request.RequestId, $"repeat {info.Id}", now =>
+            DecideRepeat(info.Id, request, now)
         );
-        await Announce(refusal is null ? (await plans.Series(charter.Id)).Select(static it => it.Id) : []);
+        await Announce(refusal is null ? (await plans.Series(info.Id)).Select(static it => it.Id) : []);
         return refusal;
     }
 
@@ -85,7 +85,7 @@ public sealed class PlanService(
             var counts = (await figures.Of(id)).Counts();
             await grains
                 .GetGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
-                .Announce(new GatheringNews("planned", new GatheringBrief(it.Charter, it.Terms, counts), null));
+                .Announce(new GatheringNews("planned", new GatheringBrief(it.Info, it.Terms, counts), null));
         }
     }
 
@@ -109,15 +109,15 @@ public sealed class PlanService(
             return PlanRefusals.Repeated;
         }
 
-        var start = first.Charter.OpensAt;
+        var start = first.Info.OpensAt;
         var changes = new Changes()
             .Audit(PlanActions.Repeat, id)
             .Must(
                 $"update gathering set series = id where id = {id} and series is null and state = 'Planned' and opens_at = {start}"
             );
-        foreach (var later in dates.After(first.Charter, request).Meetings)
+        foreach (var later in dates.After(first.Info, request).Meetings)
         {
-            var charter = first.Charter with
+            var info = first.Info with
             {
                 Id = RoomId.New(RoomKind.Meeting),
                 OpensAt = later.OpensAt,
@@ -126,12 +126,12 @@ public sealed class PlanService(
                 SummonedAt = now,
                 Emergency = null,
             };
-            var terms = first.Terms with { ClosesAt = charter.OpensAt + (first.Terms.ClosesAt - start) };
+            var terms = first.Terms with { ClosesAt = info.OpensAt + (first.Terms.ClosesAt - start) };
             changes
-                .Must(GatheringStore.Insert(charter, terms, first.Epoch))
-                .Must($"update gathering set series = {id} where id = {charter.Id}")
+                .Must(GatheringStore.Insert(info, terms, first.Epoch))
+                .Must($"update gathering set series = {id} where id = {info.Id}")
                 .May(
-                    $"insert into gathering_unit (gathering, node, gap) select {charter.Id}, node, gap from gathering_unit where gathering = {id}"
+                    $"insert into gathering_unit (gathering, node, gap) select {info.Id}, node, gap from gathering_unit where gathering = {id}"
                 );
         }
 

@@ -54,7 +54,7 @@ public sealed class SeriesDates(WorkingDays days, HubCalendar calendar) : IFeatu
             : null;
     }
 
-    public SeriesPreview After(GatheringCharter first, RepeatMeeting request)
+    public SeriesPreview After(GatheringInfo first, RepeatMeeting request)
     {
         SeriesDate[] meetings = [.. Enumerable.Range(1, request.Times - 1).Select(nth => Nth(first, request, nth))];
         return new SeriesPreview(
@@ -83,7 +83,7 @@ public sealed class SeriesDates(WorkingDays days, HubCalendar calendar) : IFeatu
         return PlainText.Line(renamed, RoomLimits.TopicCodePoints) ?? topic;
     }
 
-    private SeriesDate Nth(GatheringCharter first, RepeatMeeting request, int nth)
+    private SeriesDate Nth(GatheringInfo first, RepeatMeeting request, int nth)
     {
         var at = PlanRules.Occurrence(first.OpensAt, request.Every, nth, calendar);
         var month = Period.Of(Cycle.Month, calendar.DateOf(at));

@@ -39,7 +39,7 @@ public sealed class YearMeetings(HubDatabase database, Summoning summoning, Plan
         foreach (var alike in drafts.OrderBy(static it => it.OpensAt).GroupBy(static it => (it.Host, it.Type)))
         {
             var (host, type) = alike.Key;
-            var blank = (summoning.Charter(actor, host, type) with { Subtree = true, SummonedAt = now }).ByKind();
+            var blank = (summoning.BuildInfo(actor, host, type) with { Subtree = true, SummonedAt = now }).ByKind();
             var (noChair, roles) = await summoning.WithChair(actor, blank, Proceedings.None);
             if ((await summoning.Validate(actor, host, type) ?? noChair) is { } refusal)
             {
@@ -50,7 +50,7 @@ public sealed class YearMeetings(HubDatabase database, Summoning summoning, Plan
             allSeries.Add(series);
             foreach (var (nth, draft) in alike.Index())
             {
-                var charter = blank with
+                var info = blank with
                 {
                     Id = nth == 0 ? series : RoomId.New(RoomKind.Meeting),
                     Topic = draft.Topic,
@@ -69,8 +69,8 @@ public sealed class YearMeetings(HubDatabase database, Summoning summoning, Plan
                     Proceedings = roles with { Agenda = draft.Agenda },
                 };
                 changes
-                    .Must(GatheringStore.Insert(charter, terms, Guid.NewGuid().ToString("N")[..8]))
-                    .Must($"update gathering set series = {series}, in_year_plan = 1 where id = {charter.Id}");
+                    .Must(GatheringStore.Insert(info, terms, Guid.NewGuid().ToString("N")[..8]))
+                    .Must($"update gathering set series = {series}, in_year_plan = 1 where id = {info.Id}");
             }
         }
 
@@ -78,7 +78,7 @@ public sealed class YearMeetings(HubDatabase database, Summoning summoning, Plan
     }
 
     /// <summary>Each is its own commit, so asking again finishes the rest. Only the first and the near ones send a notice.</summary>
-    public async Task<Refusal?> Cancel(Actor actor, IEnumerable<GatheringCharter> meetings, string reason)
+    public async Task<Refusal?> Cancel(Actor actor, IEnumerable<GatheringInfo> meetings, string reason)
     {
         foreach (var (nth, meeting) in meetings.OrderBy(static it => it.OpensAt).Index())
         {

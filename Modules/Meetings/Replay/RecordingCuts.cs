@@ -28,7 +28,7 @@ public sealed class RecordingCuts(
             }
 
             var refusal = changes is null ? null : await commands.Run(changes, actorId);
-            if (refusal != Rulebook.Overtaken || attempt == Attempts)
+            if (refusal != CommonRefusals.Overtaken || attempt == Attempts)
             {
                 return refusal;
             }

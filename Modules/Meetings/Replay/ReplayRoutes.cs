@@ -85,7 +85,7 @@ public sealed class ReplayRoutes : IRoutes
         entrance.RunAsOfficer(async officer =>
             request.On is { } on
                 ? (await rooms.Submit(officer.Id, new SetRecording(officer.Actor, on))).Refusal
-                : Rulebook.Invalid
+                : CommonRefusals.Invalid
         );
 
     private static async Task<Answer<ReplayView>> Read(
@@ -135,7 +135,7 @@ public sealed class ReplayRoutes : IRoutes
         CancellationToken cancellation = default
     )
     {
-        var (refusal, timeline) = from < 0 ? (Rulebook.Invalid, null) : await access.Open(entrance);
+        var (refusal, timeline) = from < 0 ? (CommonRefusals.Invalid, null) : await access.Open(entrance);
         if (timeline is null)
         {
             return refusal!;
@@ -168,7 +168,7 @@ public sealed class ReplayRoutes : IRoutes
     )
     {
         var (refusal, _) = at is < 0 or > long.MaxValue - ScreenWindow
-            ? (Rulebook.Invalid, null)
+            ? (CommonRefusals.Invalid, null)
             : await access.Open(entrance);
         return refusal is not null
             ? Answers.Refused(refusal)
@@ -206,16 +206,16 @@ public sealed class ReplayRoutes : IRoutes
         Answers.Done(AuthorizeCut(entrance) ?? await recordings.Delete(entrance!.Id, entrance.Actor.Member));
 
     private static Refusal? AuthorizeCut(Entrance? entrance) =>
-        entrance is null ? Rulebook.NotFound
-        : !RosterScope.MayChair(entrance.Gathering.Charter, entrance.Actor) ? RecordingRefusals.ChairOnly
+        entrance is null ? CommonRefusals.NotFound
+        : !RosterScope.MayChair(entrance.Gathering.Info, entrance.Actor) ? RecordingRefusals.ChairOnly
         : entrance.Gathering.Terms.State is GatheringState.Planned or GatheringState.Open ? RecordingRefusals.NotOver
         : null;
 
     // Before the end, the room still holds a few seconds that would be stored afterwards.
     private static async Task<Answer> Withdraw(GatheringSummary? gathering, Actor? speaker, Recordings recordings) =>
-        gathering is null || speaker is null ? Rulebook.NotFound
+        gathering is null || speaker is null ? CommonRefusals.NotFound
         : gathering.Terms.State is GatheringState.Planned or GatheringState.Open ? RecordingRefusals.NotOver
-        : Answers.Done(await recordings.Withdraw(gathering.Charter.Id, speaker.Member));
+        : Answers.Done(await recordings.Withdraw(gathering.Info.Id, speaker.Member));
 }
 
 /// <summary>A replay is for those who may read the log, once the gathering is over.</summary>
@@ -223,13 +223,13 @@ public sealed class ReplayAccess(Recordings recordings, RecordingCuts cuts, Meet
 {
     /// <summary>Where no lecturer was named, the chair gave the talk.</summary>
     public static bool IsLecturer(Entrance entrance) =>
-        entrance.Gathering is { Terms.Proceedings: var proceedings, Charter.Summoner: var summoner }
+        entrance.Gathering is { Terms.Proceedings: var proceedings, Info.Summoner: var summoner }
         && entrance.Actor.Member == (proceedings.Lecturer?.Member ?? proceedings.Chair?.Member ?? summoner);
 
     public async Task<(Refusal? Refusal, ReplayTimeline? Timeline)> Open(Entrance? entrance)
     {
         var refusal =
-            entrance is null ? Rulebook.NotFound
+            entrance is null ? CommonRefusals.NotFound
             : entrance.Gathering.Terms.State is GatheringState.Planned or GatheringState.Open
                 ? RecordingRefusals.NotOver
             : await logs.Authorize(entrance.Id, entrance.Actor.Member);

@@ -46,7 +46,7 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
         {
             return (await unusual.Read()).Any(it => it.Kind == request.Kind) ? RetentionRefusals.Amount
                 : Kinds.Contains(request.Kind) || await unusual.IsAllowed(request.Kind) ? null
-                : Rulebook.Invalid;
+                : CommonRefusals.Invalid;
         }
 
         return held.Count != request.Count

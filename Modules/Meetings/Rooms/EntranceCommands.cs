@@ -6,7 +6,7 @@ namespace Modules.Meetings;
 public static class EntranceCommands
 {
     public static async Task<Answer> Run(this Entrance? entrance, Func<Entrance, Task<Refusal?>> command) =>
-        Answers.Done(entrance is null ? Rulebook.NotFound : await command(entrance));
+        Answers.Done(entrance is null ? CommonRefusals.NotFound : await command(entrance));
 
     public static Task<Answer> RunAsOfficer(this Entrance? entrance, Func<Entrance, Task<Refusal?>> command) =>
         entrance.Run(async it => it.Officer ? await command(it) : RightRefusals.OfficerOnly);

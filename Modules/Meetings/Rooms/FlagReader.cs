@@ -25,7 +25,7 @@ public sealed class FlagReader(LogQueries log, MeetingLogs logs, Showing showing
     {
         if (officer is not true)
         {
-            return Answers.Refused(officer is null ? Rulebook.NotFound : RightRefusals.OfficerOnly);
+            return Answers.Refused(officer is null ? CommonRefusals.NotFound : RightRefusals.OfficerOnly);
         }
 
         var view = new FlagsView(

@@ -17,7 +17,7 @@ namespace Modules.Meetings;
 /// </param>
 public sealed record Entrance(GatheringSummary Gathering, Actor Actor, bool Officer, OwnPlace? Place) : IReadsPeople
 {
-    public string Id => Gathering.Charter.Id;
+    public string Id => Gathering.Info.Id;
 
     /// <summary>They read the officers' copy of its record, and nothing else. See <see cref="RecordAccess"/>.</summary>
     public bool Collects { get; init; }
@@ -25,7 +25,7 @@ public sealed record Entrance(GatheringSummary Gathering, Actor Actor, bool Offi
     ListReader IReadsPeople.Reader => Reader;
 
     public ListReader Reader =>
-        RosterScope.ReaderOf(Gathering.Charter, Actor) with
+        RosterScope.ReaderOf(Gathering.Info, Actor) with
         {
             WasInRoom = !Officer && !Collects,
         };
@@ -101,7 +101,7 @@ public sealed class GatheringAccess(
         var found = await Find(actor, GatheringScope.Recent, Paging.Default, before, cancellation);
         return (
             await Briefs(await Open(actor, found, cancellation), cancellation),
-            found.Length == Paging.Default ? found[^1].Charter.Id : null
+            found.Length == Paging.Default ? found[^1].Info.Id : null
         );
     }
 
@@ -135,12 +135,12 @@ public sealed class GatheringAccess(
             found.AddRange(await gatherings.OfSubtree(path, scope, count, before, cancellation));
         }
 
-        var each = found.DistinctBy(static g => g.Charter.Id);
+        var each = found.DistinctBy(static g => g.Info.Id);
         var ordered =
             scope == GatheringScope.Planned
-                ? each.OrderBy(static g => g.Charter.OpensAt)
-                : each.OrderByDescending(static g => g.Charter.OpensAt);
-        return [.. ordered.ThenBy(static g => g.Charter.Id, StringComparer.Ordinal).Take(Paging.Clamp(count))];
+                ? each.OrderBy(static g => g.Info.OpensAt)
+                : each.OrderByDescending(static g => g.Info.OpensAt);
+        return [.. ordered.ThenBy(static g => g.Info.Id, StringComparer.Ordinal).Take(Paging.Clamp(count))];
     }
 
     /// <summary>Those summoned for the node at <paramref name="path"/> or below that the member may see.</summary>
@@ -165,12 +165,12 @@ public sealed class GatheringAccess(
     {
         var reading = gatherings.OfSubtree(path, scope, cancellation: cancellation);
         var (own, ofNode) = (await Find(actor, scope, null, null, cancellation), await reading);
-        var entrances = await Open(actor, [.. own.UnionBy(ofNode, static it => it.Charter.Id)], cancellation);
+        var entrances = await Open(actor, [.. own.UnionBy(ofNode, static it => it.Info.Id)], cancellation);
         var briefs = (await Briefs(entrances, cancellation)).ToDictionary(static it => it.Id);
         return (Visible(own), Visible(ofNode));
 
         BriefView[] Visible(IEnumerable<GatheringSummary> found) =>
-            [.. found.Select(it => briefs.GetValueOrDefault(it.Charter.Id)).OfType<BriefView>()];
+            [.. found.Select(it => briefs.GetValueOrDefault(it.Info.Id)).OfType<BriefView>()];
     }
 
     /// <summary>
@@ -186,7 +186,7 @@ public sealed class GatheringAccess(
         return await Task.WhenAll(
             entrances.Select(async entrance =>
                 BriefView.Of(
-                    entrance.Gathering.Charter,
+                    entrance.Gathering.Info,
                     entrance.Gathering.Terms,
                     IsLive(entrance)
                         ? (await grains.GetGrain<IGatheringGrain>(entrance.Id).Roster(0, 1, null)).Counts
@@ -202,16 +202,16 @@ public sealed class GatheringAccess(
     }
 
     /// <summary>The place of the person who has just called the gathering.</summary>
-    public async Task<Mine> OfCaller(GatheringCharter charter, Actor caller)
+    public async Task<Mine> OfCaller(GatheringInfo info, Actor caller)
     {
-        var invited = charter.InvitesByList() ? await gatherings.Invited(charter.Id, [caller.Member]) : [];
+        var invited = info.InvitesByList() ? await gatherings.Invited(info.Id, [caller.Member]) : [];
         var expected = invited.TryGetValue(caller.Member, out var counts)
             ? counts
-            : RosterScope.Covers(charter, caller);
+            : RosterScope.Covers(info, caller);
         return new Mine(
             expected == true,
             expected is null ? null : Presence.Absent,
-            RosterScope.IsOfficer(charter, caller)
+            RosterScope.IsOfficer(info, caller)
         );
     }
 
@@ -225,41 +225,41 @@ public sealed class GatheringAccess(
     )
     {
         var places = (
-            await gatherings.Places(actor.Member, [.. summaries.Select(static s => s.Charter.Id)], cancellation)
+            await gatherings.Places(actor.Member, [.. summaries.Select(static s => s.Info.Id)], cancellation)
         ).ToDictionary(static row => row.Gathering, StringComparer.Ordinal);
-        foreach (var (charter, terms) in summaries.Select(static s => (s.Charter, s.Terms)))
+        foreach (var (info, terms) in summaries.Select(static s => (s.Info, s.Terms)))
         {
             if (
-                charter.InvitesByList()
+                info.InvitesByList()
                 && (terms.State == GatheringState.Open || !terms.HasRoster())
-                && (await gatherings.Invited(charter.Id, [actor.Member], cancellation)).TryGetValue(
+                && (await gatherings.Invited(info.Id, [actor.Member], cancellation)).TryGetValue(
                     actor.Member,
                     out var expected
                 )
             )
             {
-                places[charter.Id] = places[charter.Id] with { Expected = expected };
+                places[info.Id] = places[info.Id] with { Expected = expected };
             }
         }
 
         return
         [
             .. summaries
-                .Select(summary => EntranceOf(summary, actor, places.GetValueOrDefault(summary.Charter.Id)))
+                .Select(summary => EntranceOf(summary, actor, places.GetValueOrDefault(summary.Info.Id)))
                 .OfType<Entrance>(),
         ];
     }
 
     private static Entrance? EntranceOf(GatheringSummary summary, Actor actor, RosterPlace? row)
     {
-        var officer = RosterScope.IsOfficer(summary.Charter, actor);
-        var expected = row?.Expected ?? (summary.Terms.HasRoster() ? null : RosterScope.Covers(summary.Charter, actor));
-        var hasLapsed = row is { MayLapse: true } && RosterScope.HasLapsed(summary.Charter, actor, expected == true);
+        var officer = RosterScope.IsOfficer(summary.Info, actor);
+        var expected = row?.Expected ?? (summary.Terms.HasRoster() ? null : RosterScope.Covers(summary.Info, actor));
+        var hasLapsed = row is { MayLapse: true } && RosterScope.HasLapsed(summary.Info, actor, expected == true);
         return
             (expected is not null && !hasLapsed)
             || actor.Member == summary.Terms.Proceedings.Recorder?.Member
-            || (!summary.Terms.HasRoster() && RosterScope.Prepares(summary.Charter, actor))
-            || RosterScope.IsOpenTo(summary.Charter.Type, summary.Charter.NodePath, summary.Charter.Summoner, actor)
+            || (!summary.Terms.HasRoster() && RosterScope.Prepares(summary.Info, actor))
+            || RosterScope.IsOpenTo(summary.Info.Type, summary.Info.NodePath, summary.Info.Summoner, actor)
             ? new Entrance(
                 summary,
                 actor,

@@ -90,7 +90,7 @@ public sealed class GatheringRosterReader(
         }
 
         page = await shown.To(entrance.Reader, page);
-        var readsReasons = RosterScope.ReadsReasons(entrance.Gathering.Charter, entrance.Actor);
+        var readsReasons = RosterScope.ReadsReasons(entrance.Gathering.Info, entrance.Actor);
         string[] absent =
         [
             .. page.Lines.Where(static it => it.Presence == Presence.Absent).Select(static it => it.Line.Member),

@@ -44,7 +44,7 @@ public sealed class GatheringRoutes : IRoutes
     {
         if (entrance is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var brief = (await access.Briefs([entrance], cancellation))[0] with
@@ -76,12 +76,12 @@ public sealed class GatheringRoutes : IRoutes
     {
         if (after < 0 || count is < 1 or > MaxLogPage)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (entrance is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (await logs.Authorize(entrance.Id, entrance.Actor.Member) is { } refusal)
@@ -109,7 +109,7 @@ public sealed class GatheringRoutes : IRoutes
             || await log.One(entrance.Id, seq, cancellation) is not { Kind: EntryKind.Message } message
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (!entrance.Officer && message.Author != entrance.Actor.Member)
@@ -119,7 +119,7 @@ public sealed class GatheringRoutes : IRoutes
 
         var (hidden, edits) = await log.Edits(entrance.Id, seq, cancellation);
         return hidden || await logs.Authorize(entrance.Id, entrance.Actor.Member) is not null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : new VersionsView([.. edits.Prepend(message).Select(static e => new VersionView(e.Text ?? "", e.At))]);
     }
 
@@ -142,9 +142,9 @@ public sealed class GatheringRoutes : IRoutes
             _ => null,
         };
         var refusal =
-            (wanted is null && !string.IsNullOrEmpty(only)) || after < 0 ? Rulebook.Invalid
-            : entrance is null ? Rulebook.NotFound
-            : RosterScope.AuthorizeRoster(entrance.Gathering.Charter, entrance.Actor);
+            (wanted is null && !string.IsNullOrEmpty(only)) || after < 0 ? CommonRefusals.Invalid
+            : entrance is null ? CommonRefusals.NotFound
+            : RosterScope.AuthorizeRoster(entrance.Gathering.Info, entrance.Actor);
         if (refusal is not null)
         {
             return refusal;
@@ -163,10 +163,10 @@ public sealed class GatheringRoutes : IRoutes
         AttendanceQueries attendance,
         CancellationToken cancellation
     ) =>
-        entrance is null ? Rulebook.NotFound
+        entrance is null ? CommonRefusals.NotFound
         : !entrance.Officer ? RightRefusals.OfficerOnly
         : await attendance.Timeline(entrance.Id, cancellation) is { } timeline ? timeline
-        : Rulebook.NotFound;
+        : CommonRefusals.NotFound;
 
     private static async Task<IResult> Flags(
         string id,
@@ -183,7 +183,7 @@ public sealed class GatheringRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         entrance is null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : new PollsView(
                 entrance.Officer ? await log.Prepared(entrance.Id, cancellation) : [],
                 [.. (await log.Polls(entrance.Id, cancellation)).Select(PollView.Of)]
@@ -200,7 +200,7 @@ public sealed class GatheringRoutes : IRoutes
     {
         if (entrance is not { Officer: true })
         {
-            return entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
+            return entrance is null ? CommonRefusals.NotFound : RightRefusals.OfficerOnly;
         }
 
         if (
@@ -208,7 +208,7 @@ public sealed class GatheringRoutes : IRoutes
             is not { } opened
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         // A poll's result stays with the minutes, but who chose what belongs to the log.

@@ -78,17 +78,17 @@ public sealed record BriefView(
     [SaidInRoom]
     public Proceedings? Proceedings { get; init; }
 
-    public static BriefView Of(GatheringCharter charter, GatheringTerms terms, Counts counts, Mine mine) =>
+    public static BriefView Of(GatheringInfo info, GatheringTerms terms, Counts counts, Mine mine) =>
         new(
-            charter.Id,
-            charter.Node,
-            charter.NodeName,
-            charter.Subtree,
-            charter.Type,
-            charter.Topic,
+            info.Id,
+            info.Node,
+            info.NodeName,
+            info.Subtree,
+            info.Type,
+            info.Topic,
             terms.State,
-            charter.SummonerName,
-            charter.OpensAt,
+            info.SummonerName,
+            info.OpensAt,
             terms.OpenedAt,
             terms.ClosesAt,
             terms.ClosedAt,
@@ -96,12 +96,12 @@ public sealed record BriefView(
             terms.Voided ? mine with { Presence = null } : mine
         )
         {
-            Place = charter.Place.Length > 0 ? charter.Place : null,
-            Guests = charter.Guests ? true : null,
-            ForYear = charter.ForYear,
-            Trial = charter.Trial ? true : null,
+            Place = info.Place.Length > 0 ? info.Place : null,
+            Guests = info.Guests ? true : null,
+            ForYear = info.ForYear,
+            Trial = info.Trial ? true : null,
             Voided = terms.Voided ? true : null,
-            RepliesClosed = charter.RepliesClosed(terms) ? true : null,
+            RepliesClosed = info.RepliesClosed(terms) ? true : null,
         };
 }
 

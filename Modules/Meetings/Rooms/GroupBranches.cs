@@ -8,9 +8,9 @@ namespace Modules.Meetings;
 public sealed class GroupBranches(HubDatabase database) : IFeature
 {
     /// <summary>By member, for those who were in a 党小组 at the opening: the name of its branch.</summary>
-    public async Task<Dictionary<string, string>> Of(GatheringCharter charter, CancellationToken cancellation)
+    public async Task<Dictionary<string, string>> Of(GatheringInfo info, CancellationToken cancellation)
     {
-        var at = charter.OpensAt;
+        var at = info.OpensAt;
         var rows = await database.Query<(string Member, string Branch)>(
             $"""
             select r.member, b.name from roster_line r
@@ -20,7 +20,7 @@ public sealed class GroupBranches(HubDatabase database) : IFeature
                 $"{at}"
             )} and home.kind = 'Group' and home.name = r.unit
             join node b on b.id = {TreeAsItWas.ParentOf($"home", $"{at}")}
-            where r.gathering = {charter.Id}
+            where r.gathering = {info.Id}
             """,
             cancellation
         );

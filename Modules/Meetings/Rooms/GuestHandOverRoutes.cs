@@ -23,7 +23,7 @@ public sealed class GuestHandOverRoutes : IRoutes
     ) =>
         guest is not null && !request.IsHttps && request.ReadCookie(GuestCaller.Cookie) is { } token
             ? new HandOverView(await handOvers.Offer(token, guest.Gathering))
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     private static async Task<Answer> Take(string id, HandOverRequest request, HttpContext context, HandOvers handOvers)
     {

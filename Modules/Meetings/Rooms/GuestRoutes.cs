@@ -76,11 +76,11 @@ public sealed record GuestRoom(
     /// <summary>Absent while there is no screen, camera or film.</summary>
     public HallShow? Show { get; init; }
 
-    public static GuestRoom Of(GatheringCharter charter, RoomState state, Actor guest, EntranceView seat) =>
+    public static GuestRoom Of(GatheringInfo info, RoomState state, Actor guest, EntranceView seat) =>
         new(
-            charter.Topic,
-            charter.NodeName,
-            charter.Type,
+            info.Topic,
+            info.NodeName,
+            info.Type,
             state.Proceedings.Agenda.ElementAtOrDefault(state.Proceedings.Current - 1)?.Title,
             [.. state.Proceedings.Observers.Select(static it => it.Name)],
             state.Floor.Speaker?.Name,
@@ -160,7 +160,7 @@ public sealed class GuestRoutes : IRoutes
         api.MapLazyPost("/guest/{id}/say", Say).AllowAnonymous();
         api.MapLazyPost("/guest/{id}/hand", async Task<Answer> (GuestHand request, GuestCaller? guest) =>
                 guest is null
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                     : Answers.Done(
                         (
                             await guest.Submit(actor => request.Up ? new RaiseHand(actor, Order: false) : new LowerHand(actor, ""))
@@ -173,9 +173,9 @@ public sealed class GuestRoutes : IRoutes
     private static async Task<Answer<GuestLinkView>> Link(GuestLinkRequest request, Entrance? entrance, Guests guests) =>
         entrance switch
         {
-            null => Rulebook.NotFound,
+            null => CommonRefusals.NotFound,
             { Officer: false } => RightRefusals.OfficerOnly,
-            { Gathering.Charter.Guests: false } => GatheringRefusals.NoGuests,
+            { Gathering.Info.Guests: false } => GatheringRefusals.NoGuests,
             _ => new GuestLinkView(await guests.Link(entrance.Id, request.Renew)),
         };
 
@@ -205,7 +205,7 @@ public sealed class GuestRoutes : IRoutes
         if ((await rooms.Submit(id, new AdmitGuest(guest))).Refusal is { } refusal)
         {
             // A room that isn't open hides from people it doesn't know, but this one has shown an invitation.
-            return refusal.Rule == Rulebook.NotFound.Rule ? GatheringRefusals.NotOpen : refusal;
+            return refusal.Rule == CommonRefusals.NotFound.Rule ? GatheringRefusals.NotOpen : refusal;
         }
 
         GuestCaller.Remember(context, id, token);
@@ -222,23 +222,23 @@ public sealed class GuestRoutes : IRoutes
         // Counted by guest, because a whole hall may share one address.
         if (!throttle.Allows(guest?.Actor.Member ?? Throttle.AddressOf(context)))
         {
-            return Rulebook.TooMany;
+            return CommonRefusals.TooMany;
         }
 
         if (guest is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var here = await guest.Submit(static actor => new GuestHere(actor));
-        if (here.Entrance is not { } seat || await guest.Rooms.Read(guest.Gathering) is not var (charter, state))
+        if (here.Entrance is not { } seat || await guest.Rooms.Read(guest.Gathering) is not var (info, state))
         {
             return here.Refusal ?? GatheringRefusals.NotOpen;
         }
 
         return new GuestView(
             state.Head,
-            state.Head == request.Head ? null : GuestRoom.Of(charter, state, guest.Actor, seat),
+            state.Head == request.Head ? null : GuestRoom.Of(info, state, guest.Actor, seat),
             state.Proceedings.Split is null ? null : (await guest.Submit(static actor => new FindGroup(actor))).Group
         );
     }
@@ -247,7 +247,7 @@ public sealed class GuestRoutes : IRoutes
     {
         if (guest is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         await guest.Submit(static actor => new GuestHere(actor));

@@ -9,7 +9,7 @@ public interface ILiveRooms
     Task<RoomAnswer> Submit(string gathering, RoomCommand command);
 
     /// <summary>Null if the room is not live.</summary>
-    Task<(GatheringCharter Charter, RoomState State)?> Read(string gathering);
+    Task<(GatheringInfo Charter, RoomState State)?> Read(string gathering);
 
     /// <summary>The room's proceedings if the member sits in it on this node; otherwise null.</summary>
     Proceedings? SeatedIn(string gathering, string member);

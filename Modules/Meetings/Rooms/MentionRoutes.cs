@@ -28,7 +28,7 @@ public sealed class MentionRoutes : IRoutes
     {
         if (await chats.Since(id, acting.Actor.Member, cancellation) is not { } since)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var online = await grains.GetGrain<IBranchGrain>(RoomId.NodeOfChat(id)).Online();
@@ -41,7 +41,7 @@ public sealed class MentionRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         entrance is null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : await mentions.OfGathering(
                 entrance.Actor,
                 entrance.Id,

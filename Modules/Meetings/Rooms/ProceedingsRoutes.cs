@@ -51,18 +51,18 @@ public sealed class ProceedingsRoutes : IRoutes
         IMeetingDuties proofs
     )
     {
-        if (entrance is not { Officer: true, Gathering: { Charter: var charter, Terms: var terms } })
+        if (entrance is not { Officer: true, Gathering: { Info: var info, Terms: var terms } })
         {
             return NoOfficer(entrance);
         }
 
-        var committee = charter.Type.Votes() ? await summoning.Committee(charter.Node) : [];
+        var committee = info.Type.Votes() ? await summoning.Committee(info.Node) : [];
         return new ChairingView(
-            terms.Proceedings.Chair ?? new NamedPerson(charter.Summoner, charter.SummonerName),
-            [.. committee.Where(it => RosterScope.MayChair(charter, it)).Select(NamedPerson.Of)],
-            await summoning.Gaps(charter),
+            terms.Proceedings.Chair ?? new NamedPerson(info.Summoner, info.SummonerName),
+            [.. committee.Where(it => RosterScope.MayChair(info, it)).Select(NamedPerson.Of)],
+            await summoning.Gaps(info),
             terms.State is GatheringState.Closed or GatheringState.Signed
-                ? await proofs.Of(entrance.Actor, charter)
+                ? await proofs.Of(entrance.Actor, info)
                 : null
         );
     }
@@ -71,8 +71,8 @@ public sealed class ProceedingsRoutes : IRoutes
         Entrance? entrance,
         ProceedingsQueries proceedings
     ) =>
-        entrance is null ? Rulebook.NotFound
-        : RosterScope.Records(entrance.Gathering.Charter, entrance.Gathering.Terms.Proceedings, entrance.Actor)
+        entrance is null ? CommonRefusals.NotFound
+        : RosterScope.Records(entrance.Gathering.Info, entrance.Gathering.Terms.Proceedings, entrance.Actor)
             ? Answers.Ok(await proceedings.Gists(entrance.Id))
         : AgendaRefusals.RecorderOnly;
 
@@ -83,7 +83,7 @@ public sealed class ProceedingsRoutes : IRoutes
         ILiveRooms rooms
     )
     {
-        if (entrance is null || !(entrance.Officer || RosterScope.Prepares(entrance.Gathering.Charter, entrance.Actor)))
+        if (entrance is null || !(entrance.Officer || RosterScope.Prepares(entrance.Gathering.Info, entrance.Actor)))
         {
             return NoOfficer(entrance);
         }
@@ -118,18 +118,18 @@ public sealed class ProceedingsRoutes : IRoutes
             return NoOfficer(entrance);
         }
 
-        var recorder = await checks.Invited(entrance.Gathering.Charter, request.Member);
+        var recorder = await checks.Invited(entrance.Gathering.Info, request.Member);
         return recorder is null && request.Member is not null
             ? AgendaRefusals.Recorder
             : await Submit(entrance, rooms, actor => new NameRecorder(actor, recorder));
     }
 
     private static Refusal NoOfficer(Entrance? entrance) =>
-        entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
+        entrance is null ? CommonRefusals.NotFound : RightRefusals.OfficerOnly;
 
     private static async Task<Answer> Submit(Entrance? entrance, ILiveRooms rooms, Func<Actor, RoomCommand> command) =>
         entrance is null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : Answers.Done((await rooms.Submit(entrance.Id, command(entrance.Actor))).Refusal);
 }
 
@@ -140,10 +140,10 @@ public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning
     : IWebFeature
 {
     /// <summary>Null unless the person belongs to the organisation or is invited.</summary>
-    public async Task<NamedPerson?> Invited(GatheringCharter charter, string? member) =>
+    public async Task<NamedPerson?> Invited(GatheringInfo info, string? member) =>
         member is not null
         && await organisation.Actor(member, default) is { } person
-        && (Rights.Belongs(person, charter.NodePath) || await summoning.Invites(charter, member))
+        && (Rights.Belongs(person, info.NodePath) || await summoning.Invites(info, member))
             ? NamedPerson.Of(person)
             : null;
 

@@ -25,7 +25,7 @@ public sealed class ReachQueries(
     )
     {
         var now = clock.Now();
-        var people = (await Calls(gathering.Charter, cancellation))
+        var people = (await Calls(gathering.Info, cancellation))
             .GroupBy(static call => call.Member)
             .ToLookup(calls => calls.Max(call => call.Stands(now)));
         AbsentLine[] lost =
@@ -40,10 +40,10 @@ public sealed class ReachQueries(
             ));
         var (waiting, names) = (
             people[Progress.Waits].Count(),
-            RosterScope.KeepsAttendance(gathering.Charter, officer) ? MaxNames : 0
+            RosterScope.KeepsAttendance(gathering.Info, officer) ? MaxNames : 0
         );
         return new Reached(
-            (await figures.Of(gathering.Charter.Id, cancellation)).Expected - waiting - lost.Length,
+            (await figures.Of(gathering.Info.Id, cancellation)).Expected - waiting - lost.Length,
             lost.Length,
             [.. lost.Take(names).Select(static it => it.Member)]
         )
@@ -66,7 +66,7 @@ public sealed class ReachQueries(
     /// <summary>
     /// The calls to everybody who has neither come nor excused themselves, each member's in their order.
     /// </summary>
-    private async Task<IReadOnlyList<OpenCall>> Calls(GatheringCharter gathering, CancellationToken cancellation)
+    private async Task<IReadOnlyList<OpenCall>> Calls(GatheringInfo gathering, CancellationToken cancellation)
     {
         string[] ways = await hold.IsOn()
             ? []

@@ -19,7 +19,7 @@ public sealed class ReachRoutes : IRoutes
         bool detail = false,
         CancellationToken cancellation = default
     ) =>
-        entrance is null ? Rulebook.NotFound
-        : RosterScope.AuthorizeRoster(entrance.Gathering.Charter, entrance.Actor) is { } refusal ? refusal
+        entrance is null ? CommonRefusals.NotFound
+        : RosterScope.AuthorizeRoster(entrance.Gathering.Info, entrance.Actor) is { } refusal ? refusal
         : await reach.Read(entrance.Gathering, entrance.Actor, detail, cancellation);
 }

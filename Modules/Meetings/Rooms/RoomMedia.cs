@@ -15,7 +15,7 @@ public sealed class RoomMedia(GatheringAccess access, LogQueries log, MeetingLog
     public bool Owns(MediaPlace place) => place.Gathering is { } id && !RoomId.IsChat(id) && !RoomId.IsStudyItem(id);
 
     public async Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
-        await access.Open(place.Id, member, cancellation) is not { } entrance ? Rulebook.NotFound
+        await access.Open(place.Id, member, cancellation) is not { } entrance ? CommonRefusals.NotFound
         : entrance.Gathering.Terms.State != GatheringState.Open ? GatheringRefusals.NotOpen
         : await log.IsMuted(place.Id, member, cancellation) ? PostRefusals.Muted
         : null;

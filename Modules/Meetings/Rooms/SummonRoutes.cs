@@ -37,7 +37,7 @@ public sealed partial class SummonRoutes : IRoutes
     {
         if (await summoning.Find(acting, id) is not { } node)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (backfill && await entries.Caller(acting, node) is { } caller && caller.Member != acting.Actor.Member)
@@ -64,7 +64,7 @@ public sealed partial class SummonRoutes : IRoutes
     {
         if (!Enum.TryParse<GatheringType>(type, ignoreCase: true, out var kind) || !Enum.IsDefined(kind))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var node = await summoning.Find(acting, id);
@@ -72,7 +72,7 @@ public sealed partial class SummonRoutes : IRoutes
         if (
             (
                 node is null
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                     : await summoning.AuthorizePast(caller, node, kind, LateEntries.MomentInReach(heldAt, clock.Now()))
             ) is
             { } refusal
@@ -81,22 +81,22 @@ public sealed partial class SummonRoutes : IRoutes
             return refusal;
         }
 
-        var charter = (summoning.Charter(acting, node!, kind) with { Subtree = subtree, Activists = activists }).ByKind();
+        var info = (summoning.BuildInfo(acting, node!, kind) with { Subtree = subtree, Activists = activists }).ByKind();
         if (
             heldAt is { } past
-            && !(backfill ? LateEntries.IsInReach(past, charter.OpensAt) : LateEntries.IsRecent(past, charter.OpensAt))
+            && !(backfill ? LateEntries.IsInReach(past, info.OpensAt) : LateEntries.IsRecent(past, info.OpensAt))
         )
         {
             return backfill ? BackfillRefusals.Time : VoteRefusals.LateTime;
         }
 
         var preview = await summoning.Preview(
-            heldAt is null ? charter : charter with { OpensAt = DateTimeOffset.FromUnixTimeMilliseconds(heldAt.Value) }
+            heldAt is null ? info : info with { OpensAt = DateTimeOffset.FromUnixTimeMilliseconds(heldAt.Value) }
         );
         // Posts are public.
-        var isOfPosts = charter.Type.SpansUnits() || charter.Type.IsCommittee();
+        var isOfPosts = info.Type.SpansUnits() || info.Type.IsCommittee();
         showing.ReadAs(new NodeOnRecord(node!, acting).AsReader() with { HasOtherPurpose = isOfPosts });
-        var readsNames = RosterScope.AuthorizeRoster(charter, caller) is null || RosterScope.Prepares(charter, acting);
+        var readsNames = RosterScope.AuthorizeRoster(info, caller) is null || RosterScope.Prepares(info, acting);
         return showing.WithAccessLog(readsNames ? preview : preview with { Names = [] }, id, $"{kind}");
     }
 
@@ -119,18 +119,18 @@ public sealed partial class SummonRoutes : IRoutes
 
         var node = await summoning.Find(acting, request.Node!);
         var type = request.Type!.Value;
-        if ((node is null ? Rulebook.NotFound : await summoning.Validate(acting, node, type)) is { } refusal)
+        if ((node is null ? CommonRefusals.NotFound : await summoning.Validate(acting, node, type)) is { } refusal)
         {
             return refusal;
         }
 
-        var charter = Filled(summoning.Charter(acting, node!, type), request);
+        var info = Filled(summoning.BuildInfo(acting, node!, type), request);
         var plan = Proceedings.None with
         {
             Agenda = AgendaItem.Checked(request.Agenda ?? type.OfferedAgenda())!,
-            Recorder = await checks.Invited(charter, request.Recorder),
+            Recorder = await checks.Invited(info, request.Recorder),
             Voice = Proceedings.Stored(request.Voice),
-            Lecturer = await checks.Invited(charter, request.Lecturer),
+            Lecturer = await checks.Invited(info, request.Lecturer),
         };
         var wrong = new Fields()
             .Check("agenda", await checks.MayStudy(acting, plan.Agenda), AgendaRefusals.Study)
@@ -141,26 +141,26 @@ public sealed partial class SummonRoutes : IRoutes
             return wrong.Refuse();
         }
 
-        (var noChair, plan) = await summoning.WithChair(acting, charter, plan);
+        (var noChair, plan) = await summoning.WithChair(acting, info, plan);
         if (
-            (noChair ?? YearlyMeetings.CheckYear(charter, plan.Agenda) ?? await summoning.ValidateTwin(charter)) is
+            (noChair ?? YearlyMeetings.CheckYear(info, plan.Agenda) ?? await summoning.ValidateTwin(info)) is
             { } refused
         )
         {
             return refused;
         }
 
-        var answer = await commands.InGrain(acting.Actor.Member, CommandWrite.Making(charter.Id), () =>
-            grains.GetGrain<IGatheringGrain>(charter.Id).Summon(acting, charter, TimeSpan.FromMinutes(minutes), plan)
+        var answer = await commands.InGrain(acting.Actor.Member, CommandWrite.Making(info.Id), () =>
+            grains.GetGrain<IGatheringGrain>(info.Id).Summon(acting, info, TimeSpan.FromMinutes(minutes), plan)
         );
         return answer is { Refusal: null, Gathering: { } brief }
             ? Answers.Created(
-                BriefView.Of(brief.Charter, brief.Terms, brief.Counts, await access.OfCaller(brief.Charter, acting))
+                BriefView.Of(brief.Info, brief.Terms, brief.Counts, await access.OfCaller(brief.Info, acting))
             )
-            : answer.Refusal ?? Rulebook.Unavailable;
+            : answer.Refusal ?? CommonRefusals.Unavailable;
     }
 
-    private static GatheringCharter Filled(GatheringCharter blank, SummonRequest request) =>
+    private static GatheringInfo Filled(GatheringInfo blank, SummonRequest request) =>
         blank with
         {
             Id = request.Id!,
@@ -179,10 +179,10 @@ public sealed partial class SummonRoutes : IRoutes
     private static Fields Check(SummonRequest request, int minutes, DateTimeOffset now) =>
         new Fields()
             .Check("id", request.Id is not null && GatheringId().IsMatch(request.Id), GatheringRefusals.Id)
-            .Check("node", request.Node is { Length: > 0 }, Rulebook.Invalid)
-            .Check("type", request.Type is { } type && Enum.IsDefined(type), Rulebook.Invalid)
-            .Check("voice", request.Voice is null || Enum.IsDefined(request.Voice.Value), Rulebook.Invalid)
-            .Check("emergency", request.Emergency is null || Enum.IsDefined(request.Emergency.Value), Rulebook.Invalid)
+            .Check("node", request.Node is { Length: > 0 }, CommonRefusals.Invalid)
+            .Check("type", request.Type is { } type && Enum.IsDefined(type), CommonRefusals.Invalid)
+            .Check("voice", request.Voice is null || Enum.IsDefined(request.Voice.Value), CommonRefusals.Invalid)
+            .Check("emergency", request.Emergency is null || Enum.IsDefined(request.Emergency.Value), CommonRefusals.Invalid)
             .Check("topic", Texts.Required(() => request.Topic) is not null, GatheringRefusals.TopicMissing)
             .Check("place", Texts.Optional(() => request.Place) is not null, GatheringRefusals.MeetingPlace)
             .Check("agenda", AgendaItem.Checked(request.Agenda ?? []) is not null, AgendaRefusals.Agenda)

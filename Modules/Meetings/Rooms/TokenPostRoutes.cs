@@ -18,7 +18,7 @@ public sealed class TokenPostRoutes : IRoutes
             "/gatherings/{id}/messages",
             static async Task<Answer<Posted>> (PostText request, Entrance? entrance, IGrainFactory grains) =>
                 entrance is null
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                     : await Post(grains.GetGrain<IGatheringGrain>(entrance.Id), entrance.Actor, request)
         );
     }
@@ -35,7 +35,7 @@ public sealed class TokenPostRoutes : IRoutes
             ? Bots.ActorOf(bot)
             : await Acting.BindAsync(context);
         return await chats.Since(id, actor.Member, context.RequestAborted) is null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : await Post(grains.GetGrain<IChatGrain>(id), actor, request);
     }
 

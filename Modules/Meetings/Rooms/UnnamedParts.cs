@@ -13,22 +13,22 @@ public sealed class UnnamedParts(HubDatabase database, NameRule rule) : IFeature
     private static readonly NamedPerson Somebody = new("", Privacy.Withheld);
 
     /// <summary>Whom this reader may not see in such a part, now or later in the meeting. Null if that is nobody.</summary>
-    public async ValueTask<IReadOnlySet<string>?> For(GatheringCharter charter, Proceedings? proceedings, Actor reader)
+    public async ValueTask<IReadOnlySet<string>?> For(GatheringInfo info, Proceedings? proceedings, Actor reader)
     {
         if (
-            !RoomId.IsMeeting(charter.Id)
-            || !RosterScope.IsOpenTo(charter.Type, charter.NodePath, charter.Summoner, reader)
+            !RoomId.IsMeeting(info.Id)
+            || !RosterScope.IsOpenTo(info.Type, info.NodePath, info.Summoner, reader)
         )
         {
             return null;
         }
 
         var choosers = await database.Query<string>(
-            $"select p.member from roster_line r join privacy p on p.member = r.member where r.gathering = {charter.Id}"
+            $"select p.member from roster_line r join privacy p on p.member = r.member where r.gathering = {info.Id}"
         );
         string?[] named = [proceedings?.Recorder?.Member, proceedings?.Lecturer?.Member];
         var withheld = await rule.Withheld(
-            RosterScope.ReaderOf(charter, reader),
+            RosterScope.ReaderOf(info, reader),
             choosers.Union(named.OfType<string>())
         );
         return withheld.Count == 0 ? null : withheld;

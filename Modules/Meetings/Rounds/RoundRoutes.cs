@@ -74,14 +74,14 @@ public sealed class RoundRoutes : IRoutes
         };
         if (wanted is null || after < 0)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         return
             entrance is not null
             && await results.Page(entrance.Id, round, wanted.Value, after, entrance.Officer) is { } page
             ? page
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
     }
 
     private static async Task<Answer<AlikeOpinions[]>> Alike(
@@ -94,10 +94,10 @@ public sealed class RoundRoutes : IRoutes
     {
         if (entrance is not { Officer: true })
         {
-            return entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
+            return entrance is null ? CommonRefusals.NotFound : RightRefusals.OfficerOnly;
         }
 
-        return after < 0 ? Rulebook.Invalid : Answers.Found(await results.Alike(entrance.Id, round, after, opinion));
+        return after < 0 ? CommonRefusals.Invalid : Answers.Found(await results.Alike(entrance.Id, round, after, opinion));
     }
 
     private static async Task<Answer<FoundOpinion>> Find(
@@ -109,5 +109,5 @@ public sealed class RoundRoutes : IRoutes
         && Shape.Id(request.Opinion)
         && await results.Find(entrance.Id, request.Opinion, entrance.Officer) is { } found
             ? found
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 }

@@ -30,7 +30,7 @@ public sealed class SearchRoutes : IRoutes
             : SearchWords.Of(request.Words ?? "") is not { } words ? SearchRefusals.Short
             : request.After is { } after
             && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out before)
-                ? Rulebook.Invalid
+                ? CommonRefusals.Invalid
             : await search.Find(acting, words, before, cancellation);
     }
 }

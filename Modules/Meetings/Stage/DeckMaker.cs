@@ -45,7 +45,7 @@ public sealed class DeckMaker(
         ?? (
             id is { Length: IdLength } && id.StartsWith(Prefix, StringComparison.Ordinal) && Shape.Id(id)
                 ? null
-                : Rulebook.Invalid
+                : CommonRefusals.Invalid
         );
 
     public async Task<(Refusal?, DeckView?)> FromFile(StageCaller caller, string id, string? name, Stream file) =>
@@ -63,7 +63,7 @@ public sealed class DeckMaker(
     {
         if (!(await papers.Of(caller.Id)).Any(it => it.Media == paper) || await media.FindAsync(paper) is not { } row)
         {
-            return (Rulebook.NotFound, null);
+            return (CommonRefusals.NotFound, null);
         }
 
         using var turn = await allowance.ReserveAsync(caller.Actor.Member, 0, ownLimit: false, CancellationToken.None);
@@ -84,11 +84,11 @@ public sealed class DeckMaker(
     public async Task<(Refusal?, DeckView?)> FromItem(StageCaller caller, string id, string item) =>
         RoomId.IsStudyItem(item) && await study.TextOf(caller.Actor, item) is var (title, body)
             ? await FromText(caller, id, title, Markdown.ToPlainText(body, Prose))
-            : (Rulebook.NotFound, null);
+            : (CommonRefusals.NotFound, null);
 
     public async Task<(Refusal?, DeckView?)> FromGroup(StageCaller caller, string id, string group) =>
         !caller.MayChair ? (AgendaRefusals.ChairOnly, null)
-        : await breakouts.Line(caller.Id, group) is not { } line ? (Rulebook.NotFound, null)
+        : await breakouts.Line(caller.Id, group) is not { } line ? (CommonRefusals.NotFound, null)
         : line.Summary is null ? (GroupRefusals.NoSummary, null)
         : await FromText(caller, id, $"{line.Name}的小结", line.Summary);
 
@@ -128,7 +128,7 @@ public sealed class DeckMaker(
             }
 
             var refusal = await decks.Begin(id, caller.Id, caller.Actor.Member, Shortened(name))
-                ?? (await decks.Find(caller.Id, id) is { } begun ? await Fill(begun, file, fill) : Rulebook.NotFound);
+                ?? (await decks.Find(caller.Id, id) is { } begun ? await Fill(begun, file, fill) : CommonRefusals.NotFound);
             if (refusal is not null)
             {
                 return (refusal, null);
@@ -139,7 +139,7 @@ public sealed class DeckMaker(
             SentContent.Note(Repeat.Unknown);
         }
 
-        return await access.Find(caller, id) is { } deck ? (null, access.ViewOf(caller, deck)) : (Rulebook.Conflict, null);
+        return await access.Find(caller, id) is { } deck ? (null, access.ViewOf(caller, deck)) : (CommonRefusals.Conflict, null);
     }
 
     private async Task<Refusal?> Fill(Deck deck, Stream? file, Func<Deck, Task<Refusal?>> fill)

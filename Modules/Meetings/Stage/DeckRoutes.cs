@@ -41,7 +41,7 @@ public sealed class DeckRoutes : IRoutes
     {
         if (caller is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
@@ -74,7 +74,7 @@ public sealed class DeckRoutes : IRoutes
     }
 
     private static async Task<Answer<DeckView>> Copy(DeckSource source, StageCaller? caller, DeckMaker maker) =>
-        caller is null ? Rulebook.NotFound
+        caller is null ? CommonRefusals.NotFound
         : await maker.Validate(caller, source.Id) is { } refusal ? refusal
         : source switch
         {
@@ -87,7 +87,7 @@ public sealed class DeckRoutes : IRoutes
             { Paper: null, Item: null, Group: { } group } => Answers.Either(
                 await maker.FromGroup(caller, source.Id!, group)
             ),
-            _ => (Answer<DeckView>)Rulebook.Invalid,
+            _ => (Answer<DeckView>)CommonRefusals.Invalid,
         };
 
     private static async Task<Answer> Remove(
@@ -100,7 +100,7 @@ public sealed class DeckRoutes : IRoutes
     {
         if (caller is null || await access.Find(caller, deck) is not { } found)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (!StageAccess.MayRemove(caller, found))

@@ -41,7 +41,7 @@ public sealed class SlideCache(Decks decks, MediaStore media, TimeProvider clock
 
         return await held.Json is { } json
             ? Results.Bytes(json, "application/json; charset=utf-8")
-            : Answers.Refused(Rulebook.NotFound);
+            : Answers.Refused(CommonRefusals.NotFound);
     }
 
     public async Task<SlideView> ViewOf(string deckName, Slide slide, bool large) =>

@@ -34,7 +34,7 @@ public sealed class SlideRoutes : IRoutes
         page <= StageAccess.LastFetchable(rooms.SeatedIn(id, context.User.Member())?.Stage, deck)
         || (await StageCaller.BindAsync(context) is { } caller && await access.Find(caller, deck, page) is not null)
             ? await cache.Serve(id, deck, page, large)
-            : Answers.Refused(Rulebook.NotFound);
+            : Answers.Refused(CommonRefusals.NotFound);
 
     private static async Task<IResult> ForGuest(
         string deck,
@@ -48,8 +48,8 @@ public sealed class SlideRoutes : IRoutes
     ) =>
         // Counted by guest, because a whole hall may share one address.
         !throttle.Allows(caller is null ? Throttle.AddressOf(context) : $"slides {caller.Actor.Member}")
-            ? Answers.Refused(Rulebook.TooMany)
-        : caller is null || await access.Find(caller, deck, page) is null ? Answers.Refused(Rulebook.NotFound)
+            ? Answers.Refused(CommonRefusals.TooMany)
+        : caller is null || await access.Find(caller, deck, page) is null ? Answers.Refused(CommonRefusals.NotFound)
         : await cache.Serve(caller.Id, deck, page, large);
 
     private static async Task<IResult> ForScreen(
@@ -65,5 +65,5 @@ public sealed class SlideRoutes : IRoutes
         && await screens.Find(token) is { Gathering: { } id }
         && page <= StageAccess.LastFetchable((await rooms.Read(id))?.State.Proceedings.Stage, deck)
             ? await cache.Serve(id, deck, page, large)
-            : Answers.Refused(Rulebook.NotFound);
+            : Answers.Refused(CommonRefusals.NotFound);
 }

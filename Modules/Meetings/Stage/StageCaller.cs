@@ -7,10 +7,10 @@ namespace Modules.Meetings;
 /// <summary>A member, or below <c>/guest</c> a guest, of the gathering in the route. Null for anybody else.</summary>
 public sealed record StageCaller(GatheringSummary Gathering, Actor Actor, bool IsSeated)
 {
-    public string Id => Gathering.Charter.Id;
+    public string Id => Gathering.Info.Id;
     public bool IsGuest => Guests.IsGuest(Actor.Member);
     public Proceedings Proceedings => Gathering.Terms.Proceedings;
-    public bool MayChair => !IsGuest && RosterScope.MayChair(Gathering.Charter, Actor);
+    public bool MayChair => !IsGuest && RosterScope.MayChair(Gathering.Info, Actor);
 
     /// <summary>They see every deck whole, also before it is shown.</summary>
     public bool Leads => MayChair || Actor.Member == Proceedings.Lecturer?.Member;

@@ -32,13 +32,13 @@ public sealed class StageRoutes : IRoutes
     }
 
     private static async Task<Answer<StageView>> Read(StageCaller? caller, StageAccess access) =>
-        caller is null ? Rulebook.NotFound : await access.Read(caller);
+        caller is null ? CommonRefusals.NotFound : await access.Read(caller);
 
     private static async Task<Answer> Show(ShowRequest request, StageCaller? caller, StageAccess access, ILiveRooms rooms)
     {
         if (caller is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         StagePage? page = null;
@@ -46,7 +46,7 @@ public sealed class StageRoutes : IRoutes
         {
             if (await access.Find(caller, id) is not { } deck)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (!deck.IsReady || request.Page < 1 || request.Page > deck.Pages)
@@ -85,6 +85,6 @@ public sealed class StageRoutes : IRoutes
 
     private static async Task<Answer> Follow(StageCaller? caller, ILiveRooms rooms) =>
         caller is null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : Answers.Done((await rooms.Submit(caller.Id, new FollowConference(caller.Actor))).Refusal);
 }

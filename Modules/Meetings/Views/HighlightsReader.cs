@@ -60,7 +60,7 @@ public sealed class HighlightsReader(TalkQueries talk, LogPages pages) : IWebFea
     private const int MaxOfChair = 3;
 
     public async Task<HighlightsView> Read(
-        GatheringCharter meeting,
+        GatheringInfo meeting,
         long head,
         long[] pins,
         QuestionState[] questions,

@@ -162,7 +162,7 @@ public sealed class TalkQueries(HubDatabase database, LogQueries log) : IFeature
     }
 
     /// <summary>The names of the branches that meet, by <see cref="Byline.Tag"/>. Empty where there is only one.</summary>
-    public async Task<Dictionary<string, string>> Branches(GatheringCharter meeting, CancellationToken cancellation)
+    public async Task<Dictionary<string, string>> Branches(GatheringInfo meeting, CancellationToken cancellation)
     {
         if (!Byline.NamesBranches(meeting))
         {

@@ -41,7 +41,7 @@ public sealed class ViewRoutes : IRoutes
     {
         if (view is not (null or "liked" or "mine" or "branch") || before < 0 || count is < 1 or > MaxPage)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (await Check(entrance, logs) is { } refusal)
@@ -53,7 +53,7 @@ public sealed class ViewRoutes : IRoutes
         var messages = view switch
         {
             "mine" => await talk.Concerning(id, reader.Member, end, count, cancellation),
-            "branch" when !Byline.NamesBranches(entrance.Gathering.Charter) => [],
+            "branch" when !Byline.NamesBranches(entrance.Gathering.Info) => [],
             "branch" => await talk.OfBranch(id, reader.Branch.Id, end, count, cancellation),
             _ => await talk.MostLiked(id, count, cancellation),
         };
@@ -76,7 +76,7 @@ public sealed class ViewRoutes : IRoutes
         var meeting = entrance!.Gathering;
         var questions = await talk.Questions(entrance.Id, cancellation);
         return await highlights.Read(
-            meeting.Charter,
+            meeting.Info,
             meeting.Head,
             meeting.Terms.Proceedings.Pins ?? [],
             questions,
@@ -106,5 +106,5 @@ public sealed class ViewRoutes : IRoutes
     }
 
     private static async Task<Refusal?> Check(Entrance? entrance, MeetingLogs logs) =>
-        entrance is null ? Rulebook.NotFound : await logs.Authorize(entrance.Id, entrance.Actor.Member);
+        entrance is null ? CommonRefusals.NotFound : await logs.Authorize(entrance.Id, entrance.Actor.Member);
 }

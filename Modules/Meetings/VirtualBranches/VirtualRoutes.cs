@@ -131,7 +131,7 @@ public sealed class VirtualRoutes : IRoutes
     {
         var (refusal, result) = OutsideTree.IsId(id)
             ? await sender.Submit(id, actor, command)
-            : new(Rulebook.NotFound, "");
+            : new(CommonRefusals.NotFound, "");
         return refusal is null ? new VirtualDoneView(result) : refusal;
     }
 
@@ -171,7 +171,7 @@ public sealed class VirtualRoutes : IRoutes
     {
         if (q?.Length > Shape.MaxId)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var key = context.Connection.RemoteIpAddress is { } address ? table.Find(address) : null;
@@ -198,7 +198,7 @@ public sealed class VirtualRoutes : IRoutes
             .FirstOrDefault();
         if (path is null || q?.Length > Shape.MaxId)
         {
-            return path is null ? RightRefusals.OfficerOnly : Rulebook.Invalid;
+            return path is null ? RightRefusals.OfficerOnly : CommonRefusals.Invalid;
         }
 
         var (root, word, from) = (
@@ -225,7 +225,7 @@ public sealed class VirtualRoutes : IRoutes
     {
         if (await Open(id, queries, cancellation) is not { } row)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var actor = acting.Actor;
@@ -297,7 +297,7 @@ public sealed class VirtualRoutes : IRoutes
         var row = await Open(id, queries, cancellation);
         if (
             (
-                row is null ? Rulebook.NotFound
+                row is null ? CommonRefusals.NotFound
                 : row.Secretary != acting.Actor.Member ? VirtualRefusals.LeaderOnly
                 : null
             ) is
@@ -330,7 +330,7 @@ public sealed class VirtualRoutes : IRoutes
     {
         if (await Open(id, queries, cancellation) is not { } row)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var actor = acting.Actor;
@@ -338,7 +338,7 @@ public sealed class VirtualRoutes : IRoutes
         if (
             (
                 !leads && !row.IsUnder(actor) ? VirtualRefusals.LeaderOnly
-                : q?.Length > Shape.MaxId || after?.Length > Shape.MaxId ? Rulebook.Invalid
+                : q?.Length > Shape.MaxId || after?.Length > Shape.MaxId ? CommonRefusals.Invalid
                 : null
             ) is
             { } refusal
@@ -383,7 +383,7 @@ public sealed class VirtualRoutes : IRoutes
     {
         if (q?.Length > Shape.MaxId || county?.Length > Shape.MaxId)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var rows = await queries.Register(

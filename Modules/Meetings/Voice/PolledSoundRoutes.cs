@@ -75,7 +75,7 @@ public sealed class PolledSoundRoutes : IRoutes
     {
         if (guest is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var opened = await guest.Submit(actor => new OpenMicrophone(actor, "", request.ClientId ?? "", request.Resume));
@@ -84,7 +84,7 @@ public sealed class PolledSoundRoutes : IRoutes
 
     private static async Task<Answer> Close(int number, GuestCaller? guest) =>
         guest is null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : Answers.Done((await guest.Submit(actor => new CloseMicrophone(actor, number))).Refusal);
 
     private static Answer Speak(
@@ -107,12 +107,12 @@ public sealed class PolledSound(ILiveRooms rooms, Throttle throttle) : IWebFeatu
     {
         if (!throttle.Allows(gathering is null ? Throttle.AddressOf(context) : $"hear {listener}"))
         {
-            return Rulebook.TooMany;
+            return CommonRefusals.TooMany;
         }
 
         if (gathering is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (await rooms.Hear(gathering, after) is not { } sound)
@@ -133,12 +133,12 @@ public sealed class PolledSound(ILiveRooms rooms, Throttle throttle) : IWebFeatu
     {
         if (!throttle.Allows(guest is null ? Throttle.AddressOf(context) : $"speak {guest}"))
         {
-            return Rulebook.TooMany;
+            return CommonRefusals.TooMany;
         }
 
         if (guest is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var packets = new byte[SoundPackets.MaxBytes];

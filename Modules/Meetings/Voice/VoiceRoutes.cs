@@ -22,7 +22,7 @@ public sealed class VoiceRoutes : IRoutes
         entrance.RunAsOfficer(async officer =>
             request.Mode is { } mode && Enum.IsDefined(mode)
                 ? (await rooms.Submit(officer.Id, new SetVoice(officer.Actor, mode))).Refusal
-                : Rulebook.Invalid
+                : CommonRefusals.Invalid
         );
 
     private static Task<Answer> NameLecturer(
@@ -33,7 +33,7 @@ public sealed class VoiceRoutes : IRoutes
     ) =>
         entrance.RunAsOfficer(async officer =>
         {
-            var invited = await checks.Invited(officer.Gathering.Charter, request.Member);
+            var invited = await checks.Invited(officer.Gathering.Info, request.Member);
             var naming = new NameLecturer(officer.Actor, request.Member, invited?.Name);
             return (await rooms.Submit(officer.Id, naming)).Refusal;
         });

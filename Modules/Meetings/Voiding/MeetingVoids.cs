@@ -46,7 +46,7 @@ public sealed class MeetingVoids(
 
     public async Task<VoidStanding> Standing(Actor actor, GatheringSummary meeting)
     {
-        var (voiding, hasResult) = (await Find(meeting.Charter.Id), await HasVote(meeting, VoteState.Closed));
+        var (voiding, hasResult) = (await Find(meeting.Info.Id), await HasVote(meeting, VoteState.Closed));
         return voiding is null
             ? new VoidStanding(null, hasResult, WhyNot(VoidRules.AuthorizeVoid(actor, meeting, hasResult)))
             : new VoidStanding(
@@ -114,7 +114,7 @@ public sealed class MeetingVoids(
         }
 
         return await WasEnteredAgain(id)
-            ? Rulebook.AppealUndo
+            ? CommonRefusals.AppealUndo
             : Restoring(reviewer, id, voiding, now)
                 .Then(await Followers(id, isVoid: false, now))
                 .AfterCommit(all => all.GetGrain<IGatheringGrain>(id).Reread().Ignore());
@@ -138,7 +138,7 @@ public sealed class MeetingVoids(
     )
     {
         var refusal = await commands.Run(actor.Member, request, $"{verb} {id}", async now =>
-            await gatherings.One(id) is { } meeting ? await decide(meeting, now) : Rulebook.NotFound
+            await gatherings.One(id) is { } meeting ? await decide(meeting, now) : CommonRefusals.NotFound
         );
         if (refusal is null)
         {
@@ -163,8 +163,8 @@ public sealed class MeetingVoids(
     // The head stands for the votes, which a meeting that was entered later still takes.
     private static Changes Voiding(Actor actor, GatheringSummary meeting, string reason, DateTimeOffset now)
     {
-        var (id, terms) = (meeting.Charter.Id, meeting.Terms);
-        var fromAbove = !PlanRules.MaySign(meeting.Charter, actor);
+        var (id, terms) = (meeting.Info.Id, meeting.Terms);
+        var fromAbove = !PlanRules.MaySign(meeting.Info, actor);
         Sql losers = $"""
             select r.member from roster_line r join member m on m.id = r.member
             where r.gathering = {id} and r.member <> {actor.Member} and {TookPart($"r.gathering", $"r.member")}
@@ -222,7 +222,7 @@ public sealed class MeetingVoids(
 
     private async Task<bool> HasVote(GatheringSummary meeting, VoteState state) =>
         await database.First<long>(
-            $"select count(*) from vote where gathering = {meeting.Charter.Id} and state = {state}"
+            $"select count(*) from vote where gathering = {meeting.Info.Id} and state = {state}"
         ) > 0;
 
     private async Task<bool> WasEnteredAgain(string id) =>

@@ -19,16 +19,16 @@ internal static class VoidRules
         AuthorizeOfficer(actor, meeting, hasResult)
         ?? (
             voiding is null ? VoidRefusals.NotVoid
-            : voiding.FromAbove && !IsAbove(actor, meeting.Charter) ? VoidRefusals.FromAbove
+            : voiding.FromAbove && !IsAbove(actor, meeting.Info) ? VoidRefusals.FromAbove
             : null
         );
 
-    public static bool IsAbove(Actor actor, GatheringCharter charter) => Rights.AuthorizeSuperior(actor, charter.NodePath) is null;
+    public static bool IsAbove(Actor actor, GatheringInfo info) => Rights.AuthorizeSuperior(actor, info.NodePath) is null;
 
     private static Refusal? AuthorizeOfficer(Actor actor, GatheringSummary meeting, bool hasResult)
     {
-        var charter = meeting.Charter;
-        if (!PlanRules.MaySign(charter, actor) && !IsAbove(actor, charter))
+        var info = meeting.Info;
+        if (!PlanRules.MaySign(info, actor) && !IsAbove(actor, info))
         {
             return RightRefusals.OfficerOnly;
         }
@@ -40,9 +40,9 @@ internal static class VoidRules
 
         var approval = new Approval(Flow.Voiding, VoidRefusals.SecondOfficer)
         {
-            Authors = [meeting.Terms.Proceedings.Chair?.Member ?? charter.Summoner],
-            Above = new LevelAbove(charter.NodePath, VoidRefusals.HasResult),
-            Officer = it => Rights.AuthorizePersonnel(it, charter.NodePath) is null ? null : VoidRefusals.SecondOfficer,
+            Authors = [meeting.Terms.Proceedings.Chair?.Member ?? info.Summoner],
+            Above = new LevelAbove(info.NodePath, VoidRefusals.HasResult),
+            Officer = it => Rights.AuthorizePersonnel(it, info.NodePath) is null ? null : VoidRefusals.SecondOfficer,
         };
         return approval.Check(actor);
     }

@@ -15,11 +15,11 @@ public sealed class Motions : IVoteTopic, IFeature
             Texts.Required(() => request.Title) switch
             {
                 null => VoteRefusals.Title,
-                _ when request.Subject.Length > 0 => Rulebook.Invalid,
+                _ when request.Subject.Length > 0 => CommonRefusals.Invalid,
                 var title when request.Method == VoteMethod.Phone && meeting.Votes.Any(vote => Decided(vote, title)) =>
                     VoteRefusals.Repeated,
                 var title when request.Topic == Resolution => new Motion(title, VoteRule.Resolution),
-                var title when meeting.Charter.Type.IsCommittee() => new Motion(title, VoteRule.Personnel),
+                var title when meeting.Info.Type.IsCommittee() => new Motion(title, VoteRule.Personnel),
                 _ => VoteRefusals.Topic,
             }
         );

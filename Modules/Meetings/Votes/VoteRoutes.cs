@@ -122,7 +122,7 @@ public sealed class VotingRoom(IGatheringGrain? grain)
 
     public async Task<Answer> Conduct(Actor actor, VoteOrder order)
     {
-        var (refusal, field) = grain is null ? Rulebook.NotFound : await grain.Conduct(actor, order);
+        var (refusal, field) = grain is null ? CommonRefusals.NotFound : await grain.Conduct(actor, order);
         return refusal is not null && field is not null
             ? Answers.Refused(refusal, field, refusal)
             : Answers.Done(refusal);

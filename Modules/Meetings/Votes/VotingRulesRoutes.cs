@@ -67,7 +67,7 @@ public sealed class VotingRulesRoutes : IRoutes
     {
         if (await access.OpenAsync(id, acting.Actor.Member, cancellation) is not { Node: var node })
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (Rights.AuthorizePersonnel(acting, node.Path) is { } refusal)

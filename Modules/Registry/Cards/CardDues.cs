@@ -26,7 +26,7 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
         {
             if (await cards.Open(actor, id) is not { } card)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (AuthorizeHost(actor, card) is { } refusal)
@@ -57,7 +57,7 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
     {
         if (await cards.Open(actor, id) is not { } card)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (Validate(actor, card, request, now) is { } refusal)

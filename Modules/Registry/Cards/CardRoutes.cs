@@ -70,7 +70,7 @@ public sealed class CardRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await cards.Request(acting, request)
-        ?? (await cards.Open(acting, request.Id!, cancellation) is { } card ? Answers.Created(card) : Rulebook.NotFound);
+        ?? (await cards.Open(acting, request.Id!, cancellation) is { } card ? Answers.Created(card) : CommonRefusals.NotFound);
 
     private static async Task<Answer<CardPageView>> Page(
         string id,
@@ -82,7 +82,7 @@ public sealed class CardRoutes : IRoutes
     ) =>
         await cards.Open(acting, id, cancellation) is { } card
             ? new CardPageView(card, await dues.Months(acting, card, clock.Now(), cancellation))
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 }
 
 public sealed record CardsView(IReadOnlyList<Card> Cards);

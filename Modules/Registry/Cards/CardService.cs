@@ -143,14 +143,14 @@ public sealed class CardService(
                 || request.Until is not { Year: <= 9000 } day
             )
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             if (await Find(id) is { } held)
             {
-                return held.Member != actor.Member ? Rulebook.NotFound
+                return held.Member != actor.Member ? CommonRefusals.NotFound
                     : held.Host == request.Host ? Changes.MadeBefore(held.Note != PlainText.Clean(request.Note))
-                    : Rulebook.Conflict;
+                    : CommonRefusals.Conflict;
             }
 
             if (
@@ -391,7 +391,7 @@ public sealed class CardService(
         Func<Card, DateTimeOffset, Task<Changes>> decide
     ) =>
         commands.Run(actor.Member, request, $"{id}/{command}", async now =>
-            await Open(actor, id) is { } card ? await decide(card, now) : Rulebook.NotFound
+            await Open(actor, id) is { } card ? await decide(card, now) : CommonRefusals.NotFound
         );
 
     /// <summary>The membership at the host is written with the card and never without it.</summary>

@@ -30,7 +30,7 @@ public sealed class RefusedCards(HubDatabase database, CardService cards) : IFea
         return card.Until <= now ? new Changes()
             : card.Home != member.Branch.Id
             || all.Any(it => it.Host == card.Host && it.State is CardState.Requested or CardState.Running)
-                ? Rulebook.AppealUndo
+                ? CommonRefusals.AppealUndo
             : new Changes()
                 .Push(member.Member, CardService.Notice, card.Id)
                 .NotifyWorklist(card.Home)

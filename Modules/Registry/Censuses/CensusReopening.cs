@@ -15,7 +15,7 @@ public sealed class CensusReopening(CommandRunner commands, HubDatabase database
         {
             if (await censuses.Place(actor, id, null, default) is not { Decides: true, Census: var census })
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (!Moments.Is(request.ClosesAt) || !CensusService.MayCloseAt(request.ClosesAt.Moment(), now))

@@ -40,7 +40,7 @@ public sealed class CensusRoutes : IRoutes
         CensusService censuses,
         CancellationToken cancellation
     ) =>
-        await access.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
+        await access.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? CommonRefusals.NotFound
         : place.Officer ? Answers.Ok(await censuses.OfNode(place.Node.Path, cancellation))
         : RightRefusals.OfficerOnly;
 
@@ -51,8 +51,8 @@ public sealed class CensusRoutes : IRoutes
         CensusService censuses,
         CancellationToken cancellation
     ) =>
-        !Shape.Id(request.Node) ? Rulebook.Invalid
-        : await access.OpenAsync(request.Node, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
+        !Shape.Id(request.Node) ? CommonRefusals.Invalid
+        : await access.OpenAsync(request.Node, context.User.Member(), cancellation) is not { } place ? CommonRefusals.NotFound
         : await censuses.Open(place.Actor, place.Node, request) is { } refusal ? refusal
         : Answers.Created((await censuses.Find(request.Id, cancellation))!);
 
@@ -67,7 +67,7 @@ public sealed class CensusRoutes : IRoutes
     {
         if (await censuses.Place(acting, id, node, cancellation) is not { } place)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var (cells, parts) = await censuses.Counts(place, cancellation);
@@ -117,12 +117,12 @@ public sealed class CensusRoutes : IRoutes
             )
         )
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (await censuses.Place(acting, id, node, cancellation) is not { } place)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         showing.LogAccessTo([id], requested.ToString());
@@ -159,7 +159,7 @@ public sealed class CensusRoutes : IRoutes
         CensusService censuses,
         CancellationToken cancellation
     ) =>
-        await censuses.Place(acting, id, null, cancellation) is null ? Rulebook.NotFound
+        await censuses.Place(acting, id, null, cancellation) is null ? CommonRefusals.NotFound
         : await censuses.Close(acting, id) is { } refusal ? refusal
         : (await censuses.Find(id, cancellation))!;
 
@@ -173,7 +173,7 @@ public sealed class CensusRoutes : IRoutes
     {
         if (await censuses.Place(acting, id, null, cancellation) is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var (refusal, result) = await censuses.Apply(acting, id, request);

@@ -156,7 +156,7 @@ public sealed class CensusService(
             await done.Recall(actor.Member, CommandWrite.Making(there.Id));
             return there.OpenedBy == actor.Member && there.Node == node.Id && there.Title == title
                 ? null
-                : Rulebook.Conflict;
+                : CommonRefusals.Conflict;
         }
 
         if (
@@ -166,7 +166,7 @@ public sealed class CensusService(
             || !Moments.Is(request.ClosesAt)
         )
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (title is null)
@@ -202,7 +202,7 @@ public sealed class CensusService(
     {
         if (!RequestId.IsValid(member))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var own = member == actor.Member;
@@ -220,13 +220,13 @@ public sealed class CensusService(
             )
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var now = clock.Now();
         if (!Enum.IsDefined(request.Answer) || !Enum.IsDefined(evidence) || (own && evidence == CensusEvidence.Verified))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (!census.Takes(now))
@@ -250,7 +250,7 @@ public sealed class CensusService(
 
     /// <summary>Ends it; to close a closed one changes nothing.</summary>
     public async Task<Refusal?> Close(Actor actor, string id) =>
-        await Find(id) is not { } census ? Rulebook.NotFound
+        await Find(id) is not { } census ? CommonRefusals.NotFound
         : Rights.AuthorizeOfficer(actor, census.Path) is { } refusal ? refusal
         : census.ClosedAt is not null ? null
         : await commands.Run(
@@ -272,10 +272,10 @@ public sealed class CensusService(
         {
             var census = await Find(id);
             var refusal = census is null
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : Rights.AuthorizeOfficer(actor, census.Path)
                     ?? (
-                        request.Members is null ? Rulebook.Invalid
+                        request.Members is null ? CommonRefusals.Invalid
                         : request.Members.Length is 0 or > MaxApply || !request.Members.All(RequestId.IsValid)
                             ? CensusRefusals.Choice
                         : census.ClosedAt is null ? CensusRefusals.Open

@@ -65,7 +65,7 @@ public sealed class CorrectionService(
                         is not { } was
                 )
                 {
-                    return Rulebook.NotFound;
+                    return CommonRefusals.NotFound;
                 }
 
                 if (was == wanted)
@@ -105,7 +105,7 @@ public sealed class CorrectionService(
         {
             if (await Disputed(member, request) is not var (about, count, enteredBy))
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             var wanted = request.Field == CorrectionField.Attendance ? await marks.Wanted(about, request.Wanted) : "";
@@ -164,7 +164,7 @@ public sealed class CorrectionService(
 
             if (count is null || await organisation.Actor(member, default) is not { } actor)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var keepers = Array.FindAll(await roster.OfficersOver(actor.Path), it =>
@@ -222,7 +222,7 @@ public sealed class CorrectionService(
     public Task<CommandOutcome> Withdraw(string member, string id, WithdrawCorrection request) =>
         commands.RunFor(member, request.RequestId, $"withdraw {id}", async now => await Find(id) is not { } found
             || found.MemberId != member
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : found.State != CorrectionState.Open ? CorrectionRefusals.Decided
             : Change(CorrectionActions.Withdraw, id, member, found.Node, id, await DeskOf(found))
                 .Then(Touch(found.Field, found.About))
@@ -233,13 +233,13 @@ public sealed class CorrectionService(
         {
             if (await Find(id) is not { } found)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (Validate(actor, found) is { } refusal)
             {
                 // To whom it is not shown it is not there.
-                return refusal == RightRefusals.DataRolls ? Rulebook.NotFound : refusal;
+                return refusal == RightRefusals.DataRolls ? CommonRefusals.NotFound : refusal;
             }
 
             var figure = FigureOf(found.Field);
@@ -358,7 +358,7 @@ public sealed class CorrectionService(
                             actor.Member
                         )
                     )
-                : Rulebook.NotFound;
+                : CommonRefusals.NotFound;
         });
 
     /// <summary>

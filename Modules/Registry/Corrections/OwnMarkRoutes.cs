@@ -25,20 +25,20 @@ public sealed class OwnMarkRoutes : IRoutes
     {
         if (await access.OpenOwnLine(id, acting) is not { } entrance)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
-        var (charter, member) = (entrance.Gathering.Charter, entrance.Actor.Member);
+        var (info, member) = (entrance.Gathering.Info, entrance.Actor.Member);
         var dispute = (await corrections.OfMember(member))
-            .Where(it => it.About == charter.Id && it.State != CorrectionState.Withdrawn)
+            .Where(it => it.About == info.Id && it.State != CorrectionState.Withdrawn)
             .MaxBy(static it => (it.FiledAt, it.Level));
         return new OwnMarkView(
             await marks.Of(entrance.Gathering, member),
-            OwnMarks.Choices(charter.Type),
+            OwnMarks.Choices(info.Type),
             dispute,
-            await catchUps.Pending(charter.Id, member),
-            await catchUps.Notes(charter.Id, RosterScope.KeepsAttendance(charter, entrance.Actor) ? null : member),
-            (await disputes.FirstMarks(charter.Id)).TryGetValue(member, out var first) ? first : null
+            await catchUps.Pending(info.Id, member),
+            await catchUps.Notes(info.Id, RosterScope.KeepsAttendance(info, entrance.Actor) ? null : member),
+            (await disputes.FirstMarks(info.Id)).TryGetValue(member, out var first) ? first : null
         );
     }
 }

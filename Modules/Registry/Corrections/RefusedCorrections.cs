@@ -34,7 +34,7 @@ public sealed class RefusedCorrections(HubDatabase database) : IFeature, IAppeal
         await database.First<long>(
             $"select count(*) from correction where member = {member.Member} and field = {decision.What} and state = 'Open'"
         ) > 0
-            ? Rulebook.AppealUndo
+            ? CommonRefusals.AppealUndo
             : new Changes()
                 .Push(member.Member, CorrectionService.Notice, decision.Id)
                 .NotifyWorklist(member.Node)

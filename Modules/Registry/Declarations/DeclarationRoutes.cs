@@ -61,15 +61,15 @@ public sealed class DeclarationRoutes : IRoutes
                     ? Answers.Done(
                         await declarations.Declare(Receipt.IdOf(actor.Member, request.RequestId), actor, request, null)
                     )
-                : Rulebook.Invalid;
+                : CommonRefusals.Invalid;
         }
 
-        return throttle.Count(Throttle.AddressOf(context)) is { } wait ? Answers.Refused(Rulebook.TooMany, wait)
+        return throttle.Count(Throttle.AddressOf(context)) is { } wait ? Answers.Refused(CommonRefusals.TooMany, wait)
             : Receipt.TryRead(request.Receipt, out var receipt)
                 ? Answers.Done(
                     await declarations.Declare(Receipt.IdOf(receipt), null, request, InitialCode.Hash(receipt))
                 )
-            : Rulebook.Invalid;
+            : CommonRefusals.Invalid;
     }
 
     private static async Task<Answer<DeclarationStatus>> Status(
@@ -82,14 +82,14 @@ public sealed class DeclarationRoutes : IRoutes
     {
         if (throttle.Count(Throttle.AddressOf(context)) is { } wait)
         {
-            return Answers.Refused(Rulebook.TooMany, wait);
+            return Answers.Refused(CommonRefusals.TooMany, wait);
         }
 
         return
             Receipt.TryRead(request.Receipt, out var receipt)
             && await declarations.Status(Receipt.IdOf(receipt), cancellation) is { } status
             ? status
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
     }
 
     private static async Task<Answer<DeclarationListView>> Waiting(

@@ -38,14 +38,14 @@ public static class DeclarationRules
             PlainText.Clean(request.Note, lines: true)
         );
         var refusal =
-            joined is null && request.Joined is { Length: > 0 } ? Rulebook.Invalid
+            joined is null && request.Joined is { Length: > 0 } ? CommonRefusals.Invalid
             : PlainText.CodePoints(said.Name) is < 2 or > NameCodePoints || said.Name.Any(char.IsAsciiDigit)
                 ? DeclarationRefusals.Name
             : Texts.Required(() => request.Place) is null ? DeclarationRefusals.Place
             : Texts.Optional(() => request.Employer) is null || Texts.Optional(() => request.Note) is null
                 ? DeclarationRefusals.Text
             : said.Phone is { } phone && !IsPlainPhone(phone) ? DeclarationRefusals.Phone
-            : !Enum.IsDefined(said.Category) || (said.Region is not null && !IsRegion(said.Region)) ? Rulebook.Invalid
+            : !Enum.IsDefined(said.Category) || (said.Region is not null && !IsRegion(said.Region)) ? CommonRefusals.Invalid
             : actor is null && Rights.IsPartyMember(said.Category) && joined is null ? DeclarationRefusals.Joined
             : joined < First || joined > today ? DeclarationRefusals.Joined
             : actor is not null ? ValidateMember(actor.Category, actor.Relation)
@@ -70,7 +70,7 @@ public static class DeclarationRules
 
     /// <summary>Null: the officer may settle the declaration.</summary>
     public static Refusal? AuthorizeSettle(Actor actor, Declaration? declaration) =>
-        declaration?.NodePath is not { } desk || Rights.AuthorizePersonnel(actor, desk) is not null ? Rulebook.NotFound
+        declaration?.NodePath is not { } desk || Rights.AuthorizePersonnel(actor, desk) is not null ? CommonRefusals.NotFound
         : declaration.State != DeclarationState.Waiting ? DeclarationRefusals.Settled
         : null;
 
@@ -80,7 +80,7 @@ public static class DeclarationRules
         || Rights.AuthorizePersonnel(actor, branch.Path) is not null
         || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group)
             ? DeclarationRefusals.Branch
-        : !Enum.IsDefined(request.Category) || !Enum.IsDefined(request.Relation) ? Rulebook.Invalid
+        : !Enum.IsDefined(request.Category) || !Enum.IsDefined(request.Relation) ? CommonRefusals.Invalid
         // A formal relation is moved by a transfer, with both branches asked; a word of the person's own moves none.
         : declaration.Member is null && Rights.IsPartyMember(request.Category) && request.Relation == Relation.Registered
             ? DeclarationRefusals.Relation

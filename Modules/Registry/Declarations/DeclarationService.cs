@@ -146,7 +146,7 @@ public sealed class DeclarationService(
         {
             var isSame = said == known with { Node = said.Node, NodePath = said.NodePath, State = said.State };
             SentContent.Note(isSame ? Repeat.Same : Repeat.Changed);
-            return isSame ? null : Rulebook.Conflict;
+            return isSame ? null : CommonRefusals.Conflict;
         }
 
         if (
@@ -200,7 +200,7 @@ public sealed class DeclarationService(
         {
             if (!RequestId.IsValid(request.Branch))
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             var declaration = await Find(id);

@@ -161,7 +161,7 @@ public sealed class AdmissionReviews(
                 || Rights.AuthorizePersonnel(actor, person.Path) is not null
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             return person.Category != Category.Candidate

@@ -37,7 +37,7 @@ public sealed class ApprovalVotes(
 
         var lapsed =
             await admissions.Of(request.Subject, meeting.Day) is [.., { State: AdmissionState.Lapsed } last]
-            && last.Path.StartsWith(meeting.Charter.NodePath, StringComparison.Ordinal);
+            && last.Path.StartsWith(meeting.Info.NodePath, StringComparison.Ordinal);
         return lapsed ? DevelopmentRefusals.AdmissionLapsed : VoteRefusals.Topic;
     }
 
@@ -55,13 +55,13 @@ public sealed class ApprovalVotes(
         var changes = new Changes()
             .Must(
                 $"""
-                update admission set state = {state}, decided_in = {meeting.Charter.Id}, decided_at = {meeting.Now},
+                update admission set state = {state}, decided_in = {meeting.Info.Id}, decided_at = {meeting.Now},
                     late_reason = {(meeting.Day > found.Due ? vote.Note : null)}
                 where id = {found.Id} and state = 'Waiting'
                 """
             )
             .Then(
-                await admissions.NotifyBranch(person, Flow.Admission, vote.Passed, meeting.Charter.Summoner, meeting.Now)
+                await admissions.NotifyBranch(person, Flow.Admission, vote.Passed, meeting.Info.Summoner, meeting.Now)
             )
             .May(new Notification(person.Member, Urgency.Soon, meeting.Now).Line);
         return new Conclusion(
@@ -70,7 +70,7 @@ public sealed class ApprovalVotes(
                     ? await development.Apply(
                         person,
                         TakeStep.Voted(found.Step, found.Day, found.Months),
-                        meeting.Charter.Summoner,
+                        meeting.Info.Summoner,
                         meeting.Now
                     )
                     : DevelopmentService.Notify(person)
@@ -90,9 +90,9 @@ public sealed class ApprovalVotes(
         Array.Find(await Waiting(meeting), one => one.Member == member);
 
     private async Task<Admission[]> Waiting(Meeting meeting) =>
-        meeting.Charter.Type == GatheringType.PartyCommittee
-        && (await admissions.Approver(meeting.Charter.NodePath, meeting.Day))?.Id == meeting.Charter.Node
-            ? await admissions.WaitingFor(meeting.Charter.Node, meeting.Charter.NodePath, meeting.Day)
+        meeting.Info.Type == GatheringType.PartyCommittee
+        && (await admissions.Approver(meeting.Info.NodePath, meeting.Day))?.Id == meeting.Info.Node
+            ? await admissions.WaitingFor(meeting.Info.Node, meeting.Info.NodePath, meeting.Day)
             : [];
 
     private static string Title(Admission one, string? name) =>

@@ -71,8 +71,8 @@ public sealed class BranchVotes(
         var changes = Admissions.Store(
             file,
             step,
-            meeting.Charter.Node,
-            meeting.Charter.Id,
+            meeting.Info.Node,
+            meeting.Info.Id,
             resolution,
             AdmissionState.Waiting,
             meeting.Now
@@ -119,9 +119,9 @@ public sealed class BranchVotes(
     private static Sql People(Meeting meeting) =>
         $"""
             from node n join member m on m.node = n.id
-            where {meeting.Charter.Type == GatheringType.BranchMeeting} = 1
+            where {meeting.Info.Type == GatheringType.BranchMeeting} = 1
                 and (m.category <> 'Probationary' or m.relation = 'Registered')
-                and ((n.id = {meeting.Charter.Node} and n.kind <> 'Group') or (n.parent = {meeting.Charter.Node}
+                and ((n.id = {meeting.Info.Node} and n.kind <> 'Group') or (n.parent = {meeting.Info.Node}
                     and n.kind = 'Group'))
             """;
 
@@ -145,7 +145,7 @@ public sealed class BranchVotes(
             // A meeting entered later must not be dated before a vote that it would overrule or follow.
             || (
                 meeting.Late
-                && await votes.VotedSince(person.Member, meeting.Charter.OpensAt, except: meeting.Charter.Id)
+                && await votes.VotedSince(person.Member, meeting.Info.OpensAt, except: meeting.Info.Id)
             )
             || (await admissions.Of(person.Member, meeting.Day)).Any(static one => one.State == AdmissionState.Waiting)
         )

@@ -65,7 +65,7 @@ public sealed class DevelopmentRoutes : IRoutes
     {
         if (await access.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (Rights.AuthorizePersonnel(place.Actor, place.Node.Path) is { } refusal)
@@ -102,7 +102,7 @@ public sealed class DevelopmentRoutes : IRoutes
             || !(await names.Shows(acting, id) || await awaited.WaitsFor(acting, person))
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         return await files.Read(acting, person, cancellation);

@@ -134,7 +134,7 @@ public static class DevelopmentRules
             DevelopmentStep.Ended => Rights.IsInDevelopment(file.Stage) || file.Stage == Category.Probationary
                 ? NeedsReason(step)
                 : DevelopmentRefusals.Order,
-            _ => Rulebook.Invalid,
+            _ => CommonRefusals.Invalid,
         };
 
     private static Refusal? ValidateTime(DevelopmentFile file, TakeStep step) =>

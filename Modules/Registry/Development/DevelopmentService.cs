@@ -188,7 +188,7 @@ public sealed class DevelopmentService(
                 || Rights.AuthorizePersonnel(actor, person.Path) is not null
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (Approval.Bars(actor, member))

@@ -43,8 +43,8 @@ public sealed class OutsideApprovals(
 
     public Task<Refusal?> State(Actor actor, string node, StateAuthority request) =>
         commands.Run(actor.Member, request.RequestId, $"authority {node}", async _ => await Authority(actor, node) is null
-                ? Rulebook.NotFound
-            : request.Approves is not { } approves ? Rulebook.Invalid
+                ? CommonRefusals.NotFound
+            : request.Approves is not { } approves ? CommonRefusals.Invalid
             : new Changes()
                 .Must(
                     $"""
@@ -64,7 +64,7 @@ public sealed class OutsideApprovals(
                 || Rights.AuthorizePersonnel(actor, person.Path) is not null
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var today = calendar.DateOf(now);

@@ -27,7 +27,7 @@ internal static class Resolutions
             result.Written > 0 ? $"（含书面意见 {result.Written} 份）"
             : result.Unopened > 0 ? $"（另有书面意见 {result.Unopened} 份，不影响结果，为保密未计入）"
             : "";
-        return $"{meeting.Charter.NodeName}于 {Date(meeting.Day)}召开党员大会。本人主要表现：{vote.Note.TrimEnd('。')}。"
+        return $"{meeting.Info.NodeName}于 {Date(meeting.Day)}召开党员大会。本人主要表现：{vote.Note.TrimEnd('。')}。"
             + $"应到有表决权的党员 {vote.Base} 人，实到 {vote.Present} 人。"
             + $"经无记名投票，赞成 {result.Ayes} 票，反对 {result.Noes} 票，弃权 {result.Abstentions} 票{written}，同意{vote.Title}，报党委审批。";
     }

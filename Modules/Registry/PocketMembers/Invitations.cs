@@ -59,7 +59,7 @@ public sealed class Invitations(
                 || !await names.Shows(actor, member)
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var target = await organisation.Node(request.Target ?? it.Branch.Id, default);
@@ -101,14 +101,14 @@ public sealed class Invitations(
                     )
                 : (await cases.Find(transfer))?.Member == actor.Member
                     ? await commands.DoneBefore(actor.Member, request.RequestId)
-                : Rulebook.NotFound;
+                : CommonRefusals.NotFound;
         }
 
         return await commands.Run(actor.Member, request.RequestId, $"{transfer}/{request.Answer}", async at =>
         {
             var place = request.Answer == InvitationAnswer.Elsewhere ? Texts.Optional(() => request.Place) : "";
-            return await Open(actor.Member, at) is not { } it || it.Transfer != transfer ? Rulebook.NotFound
-                : request.Answer is not { } answer || !Enum.IsDefined(answer) ? Rulebook.Invalid
+            return await Open(actor.Member, at) is not { } it || it.Transfer != transfer ? CommonRefusals.NotFound
+                : request.Answer is not { } answer || !Enum.IsDefined(answer) ? CommonRefusals.Invalid
                 : place is null ? TransferRefusals.Text
                 : new Changes()
                     .Must(

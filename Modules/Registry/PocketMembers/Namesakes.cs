@@ -52,7 +52,7 @@ public sealed class Namesakes(
                 || member == actor.Member
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var others = await database.Query<string>(

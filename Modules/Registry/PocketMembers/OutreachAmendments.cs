@@ -28,7 +28,7 @@ public sealed class OutreachAmendments(
                 || !await names.Shows(actor, member)
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             Sql unanswered = $"""

@@ -27,7 +27,7 @@ public sealed class AcceptanceUndo(
         {
             if (await queries.Open(actor, id, default) is not { } it)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (Validate(actor, it, now) is { } refusal)

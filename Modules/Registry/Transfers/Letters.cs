@@ -110,7 +110,7 @@ public sealed class Letters(
     public Task<Refusal?> Address(Actor actor, string id, AddressLetter request) =>
         commands.Run(actor.Member, request.RequestId, $"{id}/letter", async _ => await queries.Open(actor, id, default)
                 is not { } it
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : !it.Mine ? TransferRefusals.Hands
             : !(await Of(it)).Partners.Any(partner => partner.Id == request.Partner) ? TransferRefusals.State
             : new Changes()
@@ -129,7 +129,7 @@ public sealed class Letters(
 
         var it = await queries.Open(actor, CaseOf(from, message), default);
         return message.Letter is null && it is null
-            ? (Rulebook.NotFound, null)
+            ? (CommonRefusals.NotFound, null)
             : (null, new LetterRead(from.Name, message.Letter, message.Receipt, it?.Id, it?.MemberName));
     }
 

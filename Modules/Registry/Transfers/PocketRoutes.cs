@@ -83,7 +83,7 @@ public sealed class PocketRoutes : IRoutes
             );
         if (wanted == Relation.Registered || (!string.IsNullOrEmpty(after) && !Shape.Id(after)))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var (top, refusal) = await access.Open(acting, node, $"{wanted}", cancellation);
@@ -112,7 +112,7 @@ public sealed class PocketAccess(IOrganisationStore organisation, Showing showin
         return
             await organisation.Node(node ?? highest.Node, cancellation) is not { } top
             || !TransferRights.Covers(actor, top.Path)
-            ? (null, Rulebook.NotFound)
+            ? (null, CommonRefusals.NotFound)
             : (showing.WithAccessLog(top, top.Id, detail), null);
     }
 }

@@ -135,11 +135,11 @@ public sealed class PocketService(
                 || !await names.Shows(actor, member)
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var note = Texts.Optional(() => request.Note);
-            return request.Way is not { } way || !Enum.IsDefined(way) || way == OutreachMethod.Invitation ? Rulebook.Invalid
+            return request.Way is not { } way || !Enum.IsDefined(way) || way == OutreachMethod.Invitation ? CommonRefusals.Invalid
                 : note is null ? TransferRefusals.Text
                 : !Rights.IsPartyMember(standing.Category) || !Relations.Contains(standing.Relation)
                     ? TransferRefusals.Pocket

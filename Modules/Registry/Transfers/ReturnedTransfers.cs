@@ -39,7 +39,7 @@ public sealed class ReturnedTransfers(HubDatabase database, TransferQueries quer
             || await database.First<long>(
                 $"select count(*) from transfer_member where member = {member.Member} and running = 1"
             ) > 0
-            ? Rulebook.AppealUndo
+            ? CommonRefusals.AppealUndo
             : (await transfers.Rules(it, now)).Resume(reviewer, Enum.Parse<TransferState>(state!));
     }
 }

@@ -11,7 +11,7 @@ public sealed class TransferMedia(TransferQueries transfers, IOrganisationStore 
     public bool Owns(MediaPlace place) => place.Transfer is not null;
 
     public async Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
-        await TransferAsync(place.Id, member, cancellation) is not { } transfer ? Rulebook.NotFound
+        await TransferAsync(place.Id, member, cancellation) is not { } transfer ? CommonRefusals.NotFound
         : TransferPath.IsRunning(transfer.State) ? null
         : TransferRefusals.Closed;
 

@@ -80,7 +80,7 @@ public sealed class TransferRoutes : IRoutes
         Actor actor,
         TransferQueries transfers,
         CancellationToken cancellation
-    ) => await transfers.Open(actor, id, cancellation) is { } it ? Answers.Created(it) : Rulebook.NotFound;
+    ) => await transfers.Open(actor, id, cancellation) is { } it ? Answers.Created(it) : CommonRefusals.NotFound;
 
     /// <summary>Branches by name; without a text those beside the member's own.</summary>
     private static async Task<Answer<IReadOnlyList<TransferTarget>>> Targets(
@@ -92,7 +92,7 @@ public sealed class TransferRoutes : IRoutes
     {
         var text = (q ?? "").Trim();
         return text.Length > MaxSearch
-            ? Rulebook.Invalid
+            ? CommonRefusals.Invalid
             : Answers.Ok(
                 text.Length == 0
                     ? await transfers.Near(acting.Actor.Branch.Id, MaxTargets, cancellation)
@@ -135,7 +135,7 @@ public sealed class TransferRoutes : IRoutes
             || await organisation.Node(target ?? "", cancellation) is not { } to
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var roster = await transfers.Roster(from.Id, cancellation);
@@ -160,7 +160,7 @@ public sealed class TransferRoutes : IRoutes
     ) =>
         await transfers.Open(acting, id, cancellation) is { } it
             ? await TransferPageView.Of(it, transfers, cancellation)
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     /// <summary>Whom a unit's case moves: a named list for its organisers, each look on record.</summary>
     private static async Task<Answer<MovedView>> Members(
@@ -169,7 +169,7 @@ public sealed class TransferRoutes : IRoutes
         TransferQueries transfers,
         CancellationToken cancellation
     ) =>
-        await transfers.Open(acting, id, cancellation) is not { } it ? Rulebook.NotFound
+        await transfers.Open(acting, id, cancellation) is not { } it ? CommonRefusals.NotFound
         : it.As is TransferSide.Member or TransferSide.Above ? RightRefusals.OfficerOnly
         : new MovedView(await transfers.Names(id, cancellation));
 
@@ -178,10 +178,10 @@ public sealed class TransferRoutes : IRoutes
         PutPaper request,
         TransferMedia pictures
     ) =>
-        request.Slot is null || !Shape.Id(request.Media) ? Rulebook.Invalid
+        request.Slot is null || !Shape.Id(request.Media) ? CommonRefusals.Invalid
         : await pictures.PaperAsync(on.Id, on.By.Actor.Member, request.Media, on.Cancellation) is { } picture
             ? await on.Do(request with { Sha256 = picture.Sha256 })
-        : await on.Transfers.Open(on.By, on.Id, on.Cancellation) is null ? Rulebook.NotFound
+        : await on.Transfers.Open(on.By, on.Id, on.Cancellation) is null ? CommonRefusals.NotFound
         : TransferRefusals.Paper;
 }
 
@@ -241,7 +241,7 @@ public sealed record CaseCall(
     /// </summary>
     public async Task<Answer<TransferPageView>> Do(TransferCommand request) =>
         await Transfers.Open(By, Id, Cancellation) is not { } before
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : await Service.Do(By, Id, request)
                 ?? Answers.Ok(
                     await TransferPageView.Of(

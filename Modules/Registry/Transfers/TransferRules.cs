@@ -55,7 +55,7 @@ internal sealed partial class TransferRules(
                 PlainText.Clean(check.Why)
             ),
             ReachOut { Way: { } way } reach => Reach(actor, way, Texts.Optional(() => reach.Note), reach.RequestId!),
-            _ => Rulebook.Invalid,
+            _ => CommonRefusals.Invalid,
         };
 
     /// <summary>Opens the case and passes these states at once: none for a draft.</summary>

@@ -45,7 +45,7 @@ public sealed class TransferService(
     public async Task<Refusal?> BeginFor(Actor officer, string member, BeginTransfer request) =>
         await organisation.Actor(member, default) is { } person && DataRights.AuthorizeRolls(officer, person.Path) is null
             ? await Begin(officer, person, request with { Submit = true, Contact = null })
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     /// <param name="actor">Whose case it is.</param>
     private Task<Refusal?> Begin(Actor opener, Actor actor, BeginTransfer request) =>
@@ -58,15 +58,15 @@ public sealed class TransferService(
                 || request.Reason is not { } reason
             )
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             if (await queries.Find(request.Id!) is { } held)
             {
-                return held.Member != actor.Member ? Rulebook.NotFound
+                return held.Member != actor.Member ? CommonRefusals.NotFound
                     : held.Target == request.Target
                         ? Changes.MadeBefore(held.Reason != reason || held.Note != PlainText.Clean(request.Note))
-                    : Rulebook.Conflict;
+                    : CommonRefusals.Conflict;
             }
 
             var (place, note) = (Texts.Optional(() => request.Place), Texts.Optional(() => request.Note));
@@ -162,21 +162,21 @@ public sealed class TransferService(
         {
             if (!IsTransferId(request.Id) || !RequestId.IsValid(request.Source) || !RequestId.IsValid(request.Target))
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             if (await queries.Find(request.Id!) is { } held)
             {
                 return held.Source == request.Source && held.Target == request.Target
                     ? Changes.MadeBefore(held.Note != PlainText.Clean(request.Note))
-                    : Rulebook.Conflict;
+                    : CommonRefusals.Conflict;
             }
 
             var note = Texts.Optional(() => request.Note);
             var (source, target) = (await queries.Line(request.Source), await queries.Line(request.Target));
             if (source.Count == 0 || source[0].Id != request.Source || !TransferRights.Covers(actor, source[0].Path))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var roster = await queries.Roster(request.Source!);
@@ -224,7 +224,7 @@ public sealed class TransferService(
         {
             if (await queries.Find(id) is not { } it)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var changes = (await Rules(it, now)).Decide(actor, request);

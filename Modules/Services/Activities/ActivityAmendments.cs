@@ -12,7 +12,7 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
         {
             if (await store.Visible(actor, id) is not { } row)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (await CheckRestore(actor, row, now) is { } refusal)
@@ -42,7 +42,7 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
         {
             if (await store.Organised(actor, id) is not { } row)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (await CheckWithdrawAward(row, now) is { } refusal)
@@ -86,7 +86,7 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
     {
         if (!row.IsOrganiser(actor) && !await HasCancelledAsHost(actor, row))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (row.State != ActivityState.Cancelled)

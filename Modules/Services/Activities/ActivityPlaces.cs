@@ -44,7 +44,7 @@ public sealed class ActivityPlaces(
         {
             if (await store.Visible(actor, id) is not { } row)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var own = await Of(actor.Member, id);
@@ -75,7 +75,7 @@ public sealed class ActivityPlaces(
 
     public Task<Refusal?> Leave(Actor actor, string id, ActivityRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"leave {id}", async now => await store.Visible(actor, id) is not { } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : await Of(actor.Member, id) is not { } own ? new Changes()
             : !row.Runs(now) || (await Options(id))[own.Option].EndsAt <= now ? ActivityRefusals.Over
             : row.Lock().Then(await Drop(row, actor.Member, own, now)));

@@ -27,7 +27,7 @@ public sealed class ActivityRooms(
             || await organisation.Node(host, default) is not { } node
         )
         {
-            return new CommandOutcome(Rulebook.NotFound, "");
+            return new CommandOutcome(CommonRefusals.NotFound, "");
         }
 
         var now = clock.Now();
@@ -54,7 +54,7 @@ public sealed class ActivityRooms(
                     )
                     .AsSpan(0, 16)
             );
-        var charter = summoning.Charter(actor, node, GatheringType.Flash) with
+        var info = summoning.BuildInfo(actor, node, GatheringType.Flash) with
         {
             Id = room,
             Activity = id,
@@ -65,8 +65,8 @@ public sealed class ActivityRooms(
         var length = TimeSpan.FromTicks(
             Math.Clamp((option.EndsAt - now).Ticks, RoomLimits.DefaultLength.Ticks, RoomLimits.LongestLength.Ticks)
         );
-        var answer = await grains.GetGrain<IGatheringGrain>(room).Summon(actor, charter, length);
-        return new CommandOutcome(answer.Refusal == Rulebook.Conflict ? null : answer.Refusal, room);
+        var answer = await grains.GetGrain<IGatheringGrain>(room).Summon(actor, info, length);
+        return new CommandOutcome(answer.Refusal == CommonRefusals.Conflict ? null : answer.Refusal, room);
     }
 
     internal static bool IsOn(OptionView option, DateTimeOffset now) =>

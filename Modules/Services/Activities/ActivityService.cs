@@ -35,7 +35,7 @@ public sealed class ActivityService(
                 $"select count(*) from activity where proposer = {actor.Member} and state = {ActivityState.Proposed} and ends_at > {now}";
             refusal =
                 !organises && (await hosts.Over(actor)).All(it => it.Id != request.Node)
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                     : refusal
                         ?? (
                             !organises && await database.First<long>(waiting) >= MaxProposals
@@ -69,7 +69,7 @@ public sealed class ActivityService(
         {
             if (await Managed(actor, id) is not { } row)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (plan, refusal) = ActivityRules.Check(request.Plan, now);
@@ -125,7 +125,7 @@ public sealed class ActivityService(
         {
             if (await Managed(actor, id) is not { } row)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var declines = row.State == ActivityState.Proposed && row.Proposer != actor.Member;

@@ -33,7 +33,7 @@ public sealed class Bidding(
                 || (await hosts.Below(actor, row.Node)).All(it => it.Id != request.Unit)
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var changes = new Changes()
@@ -55,7 +55,7 @@ public sealed class Bidding(
         {
             if (await store.Organised(actor, id) is not { } row)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var standing = await database.First<long?>(

@@ -30,7 +30,7 @@ public sealed class HostSearch(
     public Task<Refusal?> Seek(Actor actor, string id, SeekHost request) =>
         commands.Run(actor.Member, request.RequestId, $"seek {id} {request.Way}", async now => await store.Organised(actor, id)
                 is not { } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : !row.Runs(now) ? ActivityRefusals.Over
             : row.State != ActivityState.Proposed ? ActivityRefusals.Changed
             : row.Becomes(ActivityState.Seeking)
@@ -54,7 +54,7 @@ public sealed class HostSearch(
     public Task<Refusal?> Rethink(Actor actor, string id, ActivityRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"rethink {id}", async _ => await store.Organised(actor, id)
                 is not { } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : row is not { State: ActivityState.Seeking, Way: not HostingMode.Bid } ? ActivityRefusals.Changed
             : Back(row).Audit(ActivityActions.Seek, row.Node, id));
 
@@ -64,7 +64,7 @@ public sealed class HostSearch(
         {
             if (await store.Visible(actor, id) is not { } row || request.Unit is not { } unit || !Hosts.ActsFor(actor, unit))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var own = (await store.HostsOf(id)).FirstOrDefault(it => it.Node == unit)?.State;
@@ -99,7 +99,7 @@ public sealed class HostSearch(
                 || !(Hosts.ActsFor(actor, host.Node) || (host.State == HostState.Asked && row.IsOrganiser(actor)))
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var reason = Texts.Required(() => request.Reason);

@@ -42,7 +42,7 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
         {
             if (await store.Organised(actor, id) is not { } row)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var contest = await Contest.Read(database, id);
@@ -78,7 +78,7 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
         {
             var contest = await Contest.Read(database, id);
             return await store.Visible(actor, id) is not { } row || !contest.Sitting.Contains(actor.Member)
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                 : row.State != ActivityState.Judging || row.DueAt <= now ? ActivityRefusals.BidClosed
                 : contest.Bids.All(it => it.Node != request.Unit) ? ActivityRefusals.BidUnknown
                 : contest.Marks.Any(it => it.Unit == request.Unit && it.Juror == actor.Member) ? ActivityRefusals.BidMarked
@@ -101,7 +101,7 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
         {
             if (await store.Organised(actor, id) is not { } row)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var contest = await Contest.Read(database, id);

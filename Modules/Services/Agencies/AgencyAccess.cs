@@ -16,14 +16,14 @@ public sealed class AgencyAccess(AgencyLinks links, CodeTries tries) : IWebFeatu
         {
             (_, { } refused) => refused,
             ({ } contact, _) => Answers.Found(await read(contact)),
-            _ => Rulebook.NotFound,
+            _ => CommonRefusals.NotFound,
         };
 
     public async Task<Answer> Act(HttpContext context, string? typed, Func<LinkedContact, Task<Refusal?>> act) =>
         await Open(context, typed) switch
         {
             (_, { } refused) => refused,
-            var (contact, _) => Answers.Done(contact is null ? Rulebook.NotFound : await act(contact)),
+            var (contact, _) => Answers.Done(contact is null ? CommonRefusals.NotFound : await act(contact)),
         };
 
     /// <summary>Whoever issues a link has seen it, so it opens nothing in their browser.</summary>

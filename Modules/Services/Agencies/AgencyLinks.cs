@@ -57,9 +57,9 @@ public sealed class AgencyLinks(CommandRunner commands, HubDatabase database, Ti
                 $"select id from agency_contact where secret = {old}"
             )
                 is null
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : await database.First<string>($"select id from agency_contact where secret = {secret}") is not null
-                ? Rulebook.Conflict
+                ? CommonRefusals.Conflict
             : new Changes()
                 .Audit(AgencyActions.Link, contact.Node, contact.Agency)
                 .Must(

@@ -36,7 +36,7 @@ public sealed class AgencyRoutes : IRoutes
             async (string id, LinkContact request, Acting acting, AgencyService agencies) =>
                 Answers.Done(
                     CaseCodes.SecretOf(request.Code) is var secret && secret is null && request.Code is not null
-                        ? Rulebook.Invalid
+                        ? CommonRefusals.Invalid
                         : await agencies.Link(acting, id, request.RequestId, request.Contact, secret)
                 )
         );
@@ -46,7 +46,7 @@ public sealed class AgencyRoutes : IRoutes
                     access.Act(context, request.Code, async contact =>
                         CaseCodes.SecretOf(request.Next) is { } secret
                             ? await links.Replace(contact, request.RequestId, CaseCodes.SecretOf(request.Code)!, secret)
-                            : Rulebook.Invalid
+                            : CommonRefusals.Invalid
                     )
             )
             .AllowAnonymous();

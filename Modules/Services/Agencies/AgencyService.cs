@@ -97,7 +97,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
             var service = Array.Find(agency.Services, it => it.Id == request.Id);
             if (request.Id is not null && service is null)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (request.Removed && request.Id is not null)
@@ -159,7 +159,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
         {
             var contact = Array.Find(agency.Contacts, it => it.Id == request.Id);
             return Task.FromResult(
-                request.Id is not null && contact is null ? Rulebook.NotFound
+                request.Id is not null && contact is null ? CommonRefusals.NotFound
                 : request.Removed && request.Id is not null
                     ? new Changes().Must($"delete from agency_contact where id = {request.Id}")
                 : Edits.Merge(request, request with { Name = contact?.Name, Phone = contact?.Phone }, out var edit)
@@ -188,12 +188,12 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
     /// <param name="secret">What <see cref="CaseCaller.SecretOf"/> makes of its code; null revokes it.</param>
     public Task<Refusal?> Link(Actor actor, string id, string? request, string? contact, string? secret) =>
         Keep(actor, id, request, secret is null ? AgencyActions.Unlink : AgencyActions.Link, async (agency, now) =>
-            !agency.Contacts.Any(it => it.Id == contact) ? Rulebook.NotFound
+            !agency.Contacts.Any(it => it.Id == contact) ? CommonRefusals.NotFound
             : await database.First<string>(
                 $"select id from agency_contact where secret = {secret ?? ""} and id <> {contact}"
             )
                 is not null
-                ? Rulebook.Conflict
+                ? CommonRefusals.Conflict
             : new Changes().Must(
                 $"""
                 update agency_contact set secret = {secret},
@@ -240,7 +240,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
         commands.Run(actor.Member, request, $"{action} {id}", async now =>
             Array.Find((await directory.For(actor)).Agencies, it => it.Id == id) switch
             {
-                null => Rulebook.NotFound,
+                null => CommonRefusals.NotFound,
                 { MayKeep: false } => AgencyRefusals.Keeper,
                 var agency => new Changes().Audit(action, agency.Node, id).Then(await decide(agency, now)),
             }

@@ -48,7 +48,7 @@ public sealed class AppointmentService(
         {
             if (await appointments.Read($"p.id = {id} and p.member = {actor.Member}") is not [var row])
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (row.State != AppointmentState.Booked || row.StartsAt <= now)
@@ -87,7 +87,7 @@ public sealed class AppointmentService(
                 duty
             )
                 is not { } day
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : !request.Waits
                 ? new Changes().May($"delete from appointment_wait where duty = {duty} and member = {actor.Member}")
             : !day.IsOpenAt(now) ? AppointmentRefusals.DutyOver
@@ -98,7 +98,7 @@ public sealed class AppointmentService(
     public Task<Refusal?> Tick(Actor actor, string id, TickPapers request) =>
         commands.Run(actor.Member, request.RequestId, $"tick {id}", async _ =>
             await appointments.Read($"p.id = {id} and p.member = {actor.Member}") is not [var row]
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : new Changes().Must(
                     $"update appointment set ticked = {string.Join('\n', row.PaperList.Intersect(request.Papers ?? []))} where id = {id}"
                 )
@@ -136,7 +136,7 @@ public sealed class AppointmentService(
         {
             if (await appointments.Visible(actor, duty) is not { } day)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (day.CancelledAt is not null || request.At <= now.Ms() || day.Slots.All(it => it.Ms() != request.At))

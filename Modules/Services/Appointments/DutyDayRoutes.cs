@@ -81,7 +81,7 @@ public sealed class DutyDayRoutes : IRoutes
         Func<DutyCaller, string, T, Task<Refusal?>> act
     ) =>
         access.Act(context, sent.Code, async contact =>
-            sent.Asked is { } requested ? await act(DutyCaller.Of(contact), sent.Id ?? "", requested) : Rulebook.Invalid
+            sent.Asked is { } requested ? await act(DutyCaller.Of(contact), sent.Id ?? "", requested) : CommonRefusals.Invalid
         );
 
     /// <summary>No names are shown unless the look is on record.</summary>

@@ -96,7 +96,7 @@ public sealed class NoShows(
             )
                 is not [var row]
             || !by.SpeaksFor(row.Agency, row.Node)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : (await Names(by, [row.Member])).Count == 0 ? await EnterUnseen(by, row, request.Missed, now)
             : request.Missed == (row.State == AppointmentState.NoShow) ? new Changes()
             : request.Missed && (row.State != AppointmentState.Booked || !IsToday(row, now))
@@ -109,7 +109,7 @@ public sealed class NoShows(
         {
             if (await appointments.Read($"p.id = {id} and p.member = {actor.Member}") is not [var row])
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (row.Dispute is not null || row.State != AppointmentState.NoShow)

@@ -28,7 +28,7 @@ public sealed class ProjectAmendments(
         commands.Run(actor.Member, request.RequestId, $"correct {id}", async now => await projects.Visible(actor, id)
                 is not { } row
             || !Hosts.ActsFor(actor, row.Node)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : row.State == ProjectState.Withdrawn ? ProjectRefusals.Changed
             : Edits.Merge(
                 request,
@@ -89,7 +89,7 @@ public sealed class ProjectAmendments(
                 || !(Hosts.Organises(actor, row.Path) || Hosts.ActsFor(actor, row.Unit))
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             Sql ended =

@@ -75,7 +75,7 @@ public sealed class ProjectRoutes : IRoutes
     ) =>
         await projects.Shows(acting, id, picture) && await media.FindAsync(picture, context.RequestAborted) is { } row
             ? await MediaRoutes.Serve(row, context, media, context.RequestAborted)
-            : Answers.Refused(Rulebook.NotFound);
+            : Answers.Refused(CommonRefusals.NotFound);
 
     private static async Task<Answer<ActivityIdView>> Upload(
         string id,
@@ -90,7 +90,7 @@ public sealed class ProjectRoutes : IRoutes
     {
         if (!await projects.MayReport(acting, id))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         using var turn = await allowance.ReserveAsync(

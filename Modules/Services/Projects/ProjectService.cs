@@ -43,7 +43,7 @@ public sealed class ProjectService(
         {
             var (id, today) = (Ids.New("pj-"), calendar.DateOf(now));
             return Task.FromResult(
-                !Hosts.ActsFor(actor, request.Node) ? Rulebook.NotFound
+                !Hosts.ActsFor(actor, request.Node) ? CommonRefusals.NotFound
                 : request.Plan is not { Steps: { } steps } plan
                 || Texts.Required(() => plan.Title) is not { } title
                 || Texts.Required(() => plan.About) is not { } about
@@ -82,7 +82,7 @@ public sealed class ProjectService(
             Sql open = $"select count(*) from project where unit = {request.Unit ?? ""} and state in {ProjectRow.Held}";
             return await projects.Visible(actor, id) is not { } row
                 || (await hosts.Below(actor, row.Node)).All(it => it.Id != request.Unit)
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                 : row.IsHeld && row.Unit == request.Unit ? new Changes()
                 : row.State != ProjectState.Free
                     ? row.IsHeld ? ProjectRefusals.Claimed
@@ -101,7 +101,7 @@ public sealed class ProjectService(
         {
             if (await projects.Visible(actor, id) is not { } row || !row.IsHeldBy(actor))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             // It is free by now, whether or not the clock has had its turn.
@@ -146,7 +146,7 @@ public sealed class ProjectService(
         commands.Run(actor.Member, request.RequestId, $"return {id}", async now => await projects.Visible(actor, id)
                 is not { } row
             || !row.IsHeldBy(actor)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : row.Becomes(ProjectState.Free, ProjectEntryKind.Returned, reason, now)
                 .Audit(ProjectActions.Return, row.Unit!, id)
@@ -159,7 +159,7 @@ public sealed class ProjectService(
             )
                 is not { } row
             || !row.IsAbove(actor)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : row.State != ProjectState.Overdue ? ProjectRefusals.Changed
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : (
@@ -175,7 +175,7 @@ public sealed class ProjectService(
         commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now => await projects.Visible(actor, id)
                 is not { } row
             || !Hosts.Organises(actor, row.Path)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : row.State is ProjectState.Done or ProjectState.Withdrawn ? ProjectRefusals.Changed
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : row.Becomes(ProjectState.Withdrawn, ProjectEntryKind.Withdrawn, reason, now)
@@ -187,7 +187,7 @@ public sealed class ProjectService(
         commands.Run(actor.Member, request.RequestId, $"join {id} {request.Joins}", async now =>
         {
             var changes = new Changes().NotifyOpenPages(ActivityNotices.Project, id);
-            return await projects.Visible(actor, id) is not { } row ? Rulebook.NotFound
+            return await projects.Visible(actor, id) is not { } row ? CommonRefusals.NotFound
                 : !request.Joins ? changes.May($"delete from project_place where project = {id} and member = {actor.Member}")
                 : await projects.HasPlace(actor.Member, id) ? new Changes()
                 : !row.IsHeld ? ActivityRefusals.NotOpen

@@ -141,7 +141,7 @@ public sealed class Brokering(
         cases.Act(by, id, request.RequestId, "name", async file =>
         {
             var refusal =
-                await Find(id) is null ? Rulebook.NotFound
+                await Find(id) is null ? CommonRefusals.NotFound
                 : file.Me?.Role != PartyRole.Owner ? CaseRefusals.FilerOnly
                 : file.Row.IsRunning ? null
                 : CaseRefusals.MovedOn;
@@ -178,7 +178,7 @@ public sealed class Brokering(
         Func<CaseFile, string, Task<Refusal?>> take
     ) =>
         cases.Act(CaseCaller.Of(actor), id, request, what, async file =>
-            (await Find(id) is { } found ? file.Handle() ?? await take(file, found.Node) : Rulebook.NotFound)
+            (await Find(id) is { } found ? file.Handle() ?? await take(file, found.Node) : CommonRefusals.NotFound)
             ?? new Changes()
         );
 

@@ -40,7 +40,7 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
     public Task<Refusal?> Settle(Actor actor, string service, string? request) =>
         commands.Run(actor.Member, request, $"pool {service}", async now =>
             (await Of(actor)).FirstOrDefault(it => it.Service == service) is not { } pool
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : new Changes()
                     .Must($"update agency_service set pooled_at = {now} where id = {service}")
                     .Audit(AgencyActions.Pool, pool.Node, service)

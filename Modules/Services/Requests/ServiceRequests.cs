@@ -104,7 +104,7 @@ public sealed class ServiceRequests(
             is var (known, author)
         )
         {
-            return author == actor.Member ? Changes.MadeBefore().Answer(known) : Rulebook.Conflict;
+            return author == actor.Member ? Changes.MadeBefore().Answer(known) : CommonRefusals.Conflict;
         }
 
         return await cases.File(CaseCaller.Of(actor), filing!, now, file =>
@@ -132,7 +132,7 @@ public sealed class ServiceRequests(
         var unit = agency?.Units.FirstOrDefault(it => it.Id == (request.Unit ?? it.Id));
         var refusal =
             request.Visitor is not null && listed.Keeps is [] ? ServiceRefusals.Counter
-            : request.Service is not null && agency is null ? Rulebook.NotFound
+            : request.Service is not null && agency is null ? CommonRefusals.NotFound
             : agency?.Kind == AgencyKind.Unit && (unit is null || request.Visitor is not null) ? ServiceRefusals.Unit
             : request.Question is { } question
             && (
@@ -142,7 +142,7 @@ public sealed class ServiceRequests(
                 )
                     is null
             )
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : null;
         if (refusal is not null)
         {

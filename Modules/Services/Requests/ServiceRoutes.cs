@@ -87,7 +87,7 @@ public sealed class ServiceRoutes : IRoutes
                 "/agency-link/answers",
                 (AnswerByLink request, HttpContext context, AgencyAccess access, AgencyParts parts) =>
                     access.Act(context, request.Code, async contact =>
-                        request.Part is null ? Rulebook.Invalid : await parts.Answer(contact, request.Part)
+                        request.Part is null ? CommonRefusals.Invalid : await parts.Answer(contact, request.Part)
                     )
             )
             .AllowAnonymous();

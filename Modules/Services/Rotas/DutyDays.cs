@@ -42,7 +42,7 @@ public sealed class DutyDays(
                 || !by.SpeaksFor(request.Agency!, node)
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (id, today) = (Ids.New("dd-"), calendar.DateOf(now));
@@ -75,7 +75,7 @@ public sealed class DutyDays(
 
     public Task<Refusal?> Cancel(DutyCaller by, string id, ReasonedRequest request) =>
         commands.Run(by.Id, request.RequestId, $"cancel {id}", async now => await duties.SpokenFor(by, id) is not { } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : !row.IsOpenAt(now) ? AppointmentRefusals.DutyOver
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : (await Cancel(row, reason, now)).Audit(RotaActions.Cancel, row.Node, id).Then(by.LinkUsed()));
@@ -92,7 +92,7 @@ public sealed class DutyDays(
                 || await duties.Read($"d.id = {request.With ?? ""} and a.node = {own.Node}") is not [var other]
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             // Always in the same order, so that two consents at once do not wait for each other.

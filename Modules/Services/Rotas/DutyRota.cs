@@ -29,7 +29,7 @@ public sealed class DutyRota(
         {
             if (!Hosts.ActsFor(actor, node))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (

@@ -141,7 +141,7 @@ public sealed class Circle(
         {
             if (await organisation.Node(node, default) is not { } unit || !Hosts.Organises(actor, unit.Path))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (known, latitude, longitude) = await database.First<(string?, long, long)>(

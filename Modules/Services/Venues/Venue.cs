@@ -153,10 +153,10 @@ internal sealed record BookingRow(
 
     /// <summary>Nobody approves their own request.</summary>
     public Approval Approval =>
-        new(Flow.Venue, Rulebook.NotFound)
+        new(Flow.Venue, CommonRefusals.NotFound)
         {
             Authors = [Member],
-            Officer = actor => Hosts.Organises(actor, Path) ? null : Rulebook.NotFound,
+            Officer = actor => Hosts.Organises(actor, Path) ? null : CommonRefusals.NotFound,
         };
 
     public Changes Becomes(BookingState state, string? actorId, string reason) =>

@@ -60,7 +60,7 @@ public sealed class VenueBookings(
                 || (await venues.UnitsFor(actor)).All(it => it.Id != request.Unit)
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if ((Texts.Required(() => request.Purpose), TimesOf(request, now)) is not ({ } purpose, { } times))
@@ -117,7 +117,7 @@ public sealed class VenueBookings(
                 $"b.id = {id}"
             )
                 is not [var row]
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : row.Approval.Check(actor) is { } refusal ? refusal
             : row.State != BookingState.Held || row.HeldUntil <= now ? VenueRefusals.Decided.After(row.DeciderName)
             : Texts.Read(() => request.Reason, required: !request.Approve) is not { } reason ? ActivityRefusals.Reason
@@ -138,7 +138,7 @@ public sealed class VenueBookings(
         {
             if (await venues.Bookings($"b.id = {id}") is not [var row] || !(row.IsOurs(actor) || row.Approval.Admits(actor)))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             return Texts.Read(() => request.Reason, required: !row.IsOurs(actor)) is not { } reason ? ActivityRefusals.Reason

@@ -44,7 +44,7 @@ public sealed class VenueService(
         {
             var id = NewId();
             return Task.FromResult(
-                !Hosts.ActsFor(actor, request.Node) ? Rulebook.NotFound
+                !Hosts.ActsFor(actor, request.Node) ? CommonRefusals.NotFound
                 : Clean(request.Plan) is not { } plan ? VenueRefusals.Plan
                 : Insert(id, request.Node!, plan)
                     .Answer(id)
@@ -58,7 +58,7 @@ public sealed class VenueService(
         commands.Run(actor.Member, request.RequestId, $"change {id} {request.Version}", async _ => await venues.Visible(actor, id)
                 is not { } row
             || !row.IsKeptBy(actor)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : Clean(request.Plan) is not { } plan ? VenueRefusals.Plan
             : request.Version != row.Version ? VenueRefusals.Changed
             : Update(row, plan).Audit(VenueActions.Save, row.Node, id).NotifyOpenPages(VenueRow.Notice, id));
@@ -69,7 +69,7 @@ public sealed class VenueService(
         {
             if (await venues.Visible(actor, id) is not { } row || !row.IsKeptBy(actor))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (today, changes) = (calendar.DateOf(now), row.Lock().Audit(VenueActions.Close, row.Node, id));

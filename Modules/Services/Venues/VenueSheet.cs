@@ -106,7 +106,7 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
 
     /// <summary>What can be refused before the file is read.</summary>
     public static Refusal? Validate(Actor actor, string node, CoordinateSystem? system) =>
-        !Hosts.ActsFor(actor, node) ? Rulebook.NotFound
+        !Hosts.ActsFor(actor, node) ? CommonRefusals.NotFound
         : system is null ? VenueRefusals.System
         : null;
 

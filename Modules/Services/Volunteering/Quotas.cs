@@ -82,7 +82,7 @@ public sealed class Quotas(
                     is not null
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var year = calendar.DateOf(now).Year;

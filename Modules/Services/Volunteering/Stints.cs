@@ -108,7 +108,7 @@ public sealed class Stints(
                 is not { } roster
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (members, facts) = (request.Members ?? [], Checked(request.Facts, now));
@@ -145,7 +145,7 @@ public sealed class Stints(
     public Task<Refusal?> Decide(Actor actor, string id, DecideStint request) =>
         commands.Run(actor.Member, request.RequestId, $"decide {id} {request.Confirm}", async now => await stints.One(id)
                 is not { } stint
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : ApprovalOf(stint).Check(actor) is { } refusal ? refusal
             : stint.State != StintState.Reported && (request.Confirm || stint.State != StintState.Confirmed)
                 ? StintRefusals.Decided
@@ -171,7 +171,7 @@ public sealed class Stints(
     public Task<Refusal?> Withdraw(Actor actor, string id, ActivityRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async _ => await stints.One(id) is not { } stint
             || stint.Member != actor.Member
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : stint.State != StintState.Reported ? StintRefusals.Decided
             : Becomes(stint, StintState.Withdrawn));
 
@@ -198,7 +198,7 @@ public sealed class Stints(
         new(Flow.Stint, StintRefusals.Own)
         {
             Concerned = [stint.Member],
-            Officer = actor => Hosts.ActsFor(actor, stint.Host) || Hosts.ActsFor(actor, stint.Desk) ? null : Rulebook.NotFound,
+            Officer = actor => Hosts.ActsFor(actor, stint.Host) || Hosts.ActsFor(actor, stint.Desk) ? null : CommonRefusals.NotFound,
         };
 
     // Certificates keep the name of the unit that issued them; what still waits goes to whoever can confirm it.

@@ -21,7 +21,7 @@ public sealed class TopicTitles(CommandRunner commands, HubDatabase database, To
         {
             if (await topics.One(actor, id) is not { Title: { Length: > 0 } was })
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (await AuthorIfEditable(actor, id) is not { } author)

@@ -33,7 +33,7 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
                 Text: text
             );
             Sql today = $"select count(*) from forum_topic where member = {actor.Member} and at > {now.AddDays(-1)}";
-            return !PlacesOf(actor).Contains(request.Node) ? Rulebook.NotFound
+            return !PlacesOf(actor).Contains(request.Node) ? CommonRefusals.NotFound
                 : title is null || text is null ? TopicRefusals.Text
                 : await database.First<long>(today) >= MaxDaily ? TopicRefusals.TopicsToday
                 : new Changes()

@@ -34,7 +34,7 @@ public sealed class LessonCalls(
         {
             var (node, topic) = (request.Node ?? "", Texts.Required(() => request.Topic));
             Sql open = $"select count(*) from lesson_call where node = {node} and last_day >= {Today}";
-            return StudyRules.AuthorizePublish(actor, node) is not null ? Rulebook.NotFound
+            return StudyRules.AuthorizePublish(actor, node) is not null ? CommonRefusals.NotFound
                 : topic is null || request.LastDay is not { } day || day < Today || day > Today.AddYears(1)
                     ? LessonRefusals.Call
                 : await database.First<long>(open) >= MaxOpen ? LessonRefusals.Calls
@@ -51,7 +51,7 @@ public sealed class LessonCalls(
             $"select node from lesson_call where id = {id} and node in {LessonRules.PublishesFor(actor)}"
         )
             is not { } node
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : await commands.Run(
                 new Changes().May($"delete from lesson_call where id = {id}").Audit(LessonActions.CancelCall, node),
                 actor.Member

@@ -81,7 +81,7 @@ public sealed class LessonRoutes : IRoutes
                     Acting acting,
                     LessonQueries lessons,
                     CancellationToken cancellation
-                ) => await lessons.SharedIn(acting, id, cancellation) is { } shared ? shared : Rulebook.NotFound
+                ) => await lessons.SharedIn(acting, id, cancellation) is { } shared ? shared : CommonRefusals.NotFound
             )
             .Shows(Shown.Speech);
 
@@ -102,7 +102,7 @@ public sealed class LessonRoutes : IRoutes
                     Acting acting,
                     LessonScripts scripts,
                     CancellationToken cancellation
-                ) => await scripts.Find(acting, id, cancellation) is { } script ? script : Rulebook.NotFound
+                ) => await scripts.Find(acting, id, cancellation) is { } script ? script : CommonRefusals.NotFound
             )
             .Shows(Shown.Published);
         api.MapLazyPost(
@@ -144,7 +144,7 @@ public sealed class LessonRoutes : IRoutes
             {
                 Slides = page.Lesson.WithdrawnAt is null ? await slides.Cues(id) : null,
             }
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     private static async Task<Answer<SlideView>> ReadSlide(
         string id,
@@ -157,7 +157,7 @@ public sealed class LessonRoutes : IRoutes
     ) =>
         await lessons.Find(acting, id) is { WithdrawnAt: null } && await slides.Page(id, page) is { } slide
             ? await cache.ViewOf(slide.Name, new Slide(page, slide.Text, slide.Small, slide.Large), large)
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     private static async Task<IResult> Play(
         string id,
@@ -170,7 +170,7 @@ public sealed class LessonRoutes : IRoutes
         await lessons.Find(acting, id, cancellation) is { WithdrawnAt: null } lesson
         && await media.FindAsync(lesson.Media, cancellation) is { } file
             ? await MediaRoutes.Serve(file, context, media, cancellation)
-            : Answers.Refused(Rulebook.NotFound);
+            : Answers.Refused(CommonRefusals.NotFound);
 }
 
 /// <summary>Open calls for lessons, the best lessons of past months, and texts to voice.</summary>

@@ -44,7 +44,7 @@ public sealed class LessonScripts(
     public Task<Refusal?> Mark(Actor actor, string item, MarkScript request) =>
         commands.Run(actor.Member, request.RequestId, $"script {item} {request.Voiceable}", async now =>
             await Find(actor, item) is not { MayMark: true } script
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : new Changes()
                     .Audit(LessonActions.Script, item, script.Node)
                     .May(request.Voiceable ? Allow(item, now) : Disallow(item))

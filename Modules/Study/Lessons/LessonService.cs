@@ -49,12 +49,12 @@ public sealed class LessonService(
             var script = request.Item is null ? null : await scripts.Find(actor, request.Item);
             var caller = request.Call is null ? null : await calls.CalledBy(actor, request.Call);
             var refusal =
-                !LessonRules.IsId(id) || request.Bytes <= 0 ? Rulebook.Invalid
+                !LessonRules.IsId(id) || request.Bytes <= 0 ? CommonRefusals.Invalid
                 : request.Bytes > ResumableUploads.MaxFile ? MediaRefusals.LessonSize
                 : title is null ? StudyRefusals.Title
                 : request.Item is not null && script is not { Voiceable: true } ? LessonRefusals.Script
                 : request.Call is not null && caller is null ? LessonRefusals.CallOver
-                : await lessons.Get(id) is not null ? Rulebook.Conflict
+                : await lessons.Get(id) is not null ? CommonRefusals.Conflict
                 : null;
             (refusal, var file) = refusal is null ? await store() : (refusal, null);
             if (refusal is not null)
@@ -102,7 +102,7 @@ public sealed class LessonService(
             request.RequestId,
             $"review {id} {request.Node} {request.Release}",
             async now =>
-                await lessons.Find(actor, id) is not { WithdrawnAt: null } lesson ? Rulebook.NotFound
+                await lessons.Find(actor, id) is not { WithdrawnAt: null } lesson ? CommonRefusals.NotFound
                 : (await lessons.Reviews(actor, lesson)).All(it => it.Node != request.Node) ? LessonRefusals.Reviewer
                 : ApprovalOf(lesson, request.Node!).Check(actor) is { } barred ? barred
                 : (await Decide(lesson, request.Node!, request.Release, now))
@@ -127,7 +127,7 @@ public sealed class LessonService(
         {
             var why = Texts.Required(() => request.Why);
             return await lessons.Find(actor, id) is not { } lesson || !LessonRules.MayWithdraw(actor, lesson)
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                 : lesson.WithdrawnAt is not null ? new Changes()
                 : why is null ? StudyRefusals.Reason
                 : (

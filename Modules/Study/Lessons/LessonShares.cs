@@ -27,7 +27,7 @@ public sealed class LessonShares(
                     || (await lessons.Targets(actor, id)).FirstOrDefault(it => it.Node == request.Node) is not { } target
                 )
                 {
-                    return Rulebook.NotFound;
+                    return CommonRefusals.NotFound;
                 }
 
                 return target.Shared == request.Shared

@@ -26,7 +26,7 @@ public sealed class UploadRoutes : IRoutes
             ) =>
                 LessonRules.IsId(id)
                     ? new UploadProgress(await uploads.Received(context.User.Member(), id, cancellation))
-                    : Rulebook.Invalid
+                    : CommonRefusals.Invalid
         );
         api.MapLazyPost("/uploads/{id}", Append).Takes<Stream>("application/octet-stream");
     }
@@ -49,7 +49,7 @@ public sealed class UploadRoutes : IRoutes
 
         var member = context.User.Member();
         using var turn = await allowance.ReserveAsync(member, ResumableUploads.MaxPart, ownLimit: true, cancellation);
-        if ((LessonRules.IsId(id) ? turn.Refusal : Rulebook.Invalid) is { } refused)
+        if ((LessonRules.IsId(id) ? turn.Refusal : CommonRefusals.Invalid) is { } refused)
         {
             return refused;
         }
@@ -57,7 +57,7 @@ public sealed class UploadRoutes : IRoutes
         await using var part = spool.Create();
         if (!await Spool.CopyAsync(context.Request.Body, part, ResumableUploads.MaxPart, cancellation))
         {
-            return Rulebook.TooLarge;
+            return CommonRefusals.TooLarge;
         }
 
         var (refusal, received) = await uploads.Append(member, id, offset, part, cancellation);

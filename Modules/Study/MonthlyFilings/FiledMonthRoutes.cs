@@ -49,7 +49,7 @@ public sealed class FiledMonthRoutes : IRoutes
         );
         if (month is not null && filed.Length == 0)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         return new Download(

@@ -25,7 +25,7 @@ public sealed class MonthRoutes : IRoutes
             ) =>
                 lines.Shown(month) is { } shown
                     ? await lines.Of(context.User.Member(), shown, cancellation)
-                    : Rulebook.Invalid
+                    : CommonRefusals.Invalid
         );
         api.MapLazyGet(
             "/me/month/{figure}",
@@ -38,7 +38,7 @@ public sealed class MonthRoutes : IRoutes
             ) =>
                 lines.Shown(month) is { } shown && MonthLines.FigureOf(figure) is { } of
                     ? new MonthEvents(await lines.Events(context.User.Member(), shown, of, cancellation))
-                    : Rulebook.Invalid
+                    : CommonRefusals.Invalid
         );
         api.MapLazyGet(
             "/filings",
@@ -67,7 +67,7 @@ public sealed class MonthRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     await corrections.Deciding(acting, id) is not { Field: CorrectionField.Figure } found
-                        ? Rulebook.NotFound
+                        ? CommonRefusals.NotFound
                         : showing.WithAccessLog(
                             await lines.Of(found.MemberId, Month.Parse(found.About.Split('/')[0])!.Value, cancellation),
                             found.MemberId,

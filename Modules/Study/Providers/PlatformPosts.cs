@@ -127,7 +127,7 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
                 id
             )
                 is not { } item
-                ? Rulebook.NotFound
-            : request.Platform is not { } platform || !Enum.IsDefined(platform) ? Rulebook.Invalid
+                ? CommonRefusals.NotFound
+            : request.Platform is not { } platform || !Enum.IsDefined(platform) ? CommonRefusals.Invalid
             : await study.Told((await decide(item, platform, now)).Audit(action, id, $"{platform}"), item));
 }

@@ -21,6 +21,6 @@ public sealed class QuestionBankRoutes : IRoutes
                 MaxFile,
                 StudyRefusals.QuestionFile,
                 static (file, choices) => Task.FromResult<Answer<QuestionBank>>(QuestionBank.Read(file, choices)),
-                Rulebook.TooLarge
+                CommonRefusals.TooLarge
             );
 }

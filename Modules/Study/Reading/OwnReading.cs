@@ -85,7 +85,7 @@ public sealed class OwnReading(
     {
         if (request.Minutes is < 0 or > MaxGoal)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var changes = new Changes().May($"delete from study_choice where member = {member} and kind = {Goal}");

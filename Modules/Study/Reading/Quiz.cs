@@ -105,7 +105,7 @@ public sealed class Quiz(
             || !(await readers.Readable(actor, [item], cancellation)).ContainsKey(item)
         )
         {
-            return (Rulebook.NotFound, null);
+            return (CommonRefusals.NotFound, null);
         }
 
         // The first answer counts, on whichever device it was given.
@@ -114,13 +114,13 @@ public sealed class Quiz(
             var question = Read(body);
             if (ChosenOptions.Of(question, request.Choice, request.Choices) is not { } chosen)
             {
-                return (Rulebook.Invalid, null);
+                return (CommonRefusals.Invalid, null);
             }
 
             var answered = row with { Choice = chosen, Correct = chosen == question.Key };
             var (changes, after) = Answered(sheet, request, answered);
             var refusal = await commands.Run(changes, actor.Member);
-            if (refusal is not null && refusal != Rulebook.Overtaken)
+            if (refusal is not null && refusal != CommonRefusals.Overtaken)
             {
                 return (refusal, null);
             }

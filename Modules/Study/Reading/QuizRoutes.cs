@@ -27,7 +27,7 @@ public sealed class QuizRoutes : IRoutes
                 CancellationToken cancellation
             ) =>
                 await actors.Of(context.User.Member()) is not { } actor
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                     : Shown(await quiz.Open(actor, request, cancellation))
         );
         api.MapLazyPost(
@@ -40,7 +40,7 @@ public sealed class QuizRoutes : IRoutes
                 CancellationToken cancellation
             ) =>
                 await actors.Of(context.User.Member()) is not { } actor
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                     : Shown(await quiz.Answer(actor, request, cancellation))
         );
     }

@@ -26,10 +26,10 @@ public sealed partial class Readership
             return !StudyService.IsId(request.Id)
                 || text.Column is StudyColumn.News or StudyColumn.Links
                 || !Enum.IsDefined(text.Column)
-                    ? Rulebook.Invalid
+                    ? CommonRefusals.Invalid
                 : !reading.Nodes.Contains(request.Node ?? "")
                 || await organisation.Node(request.Node!, default) is not { } node
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                 : title is null ? StudyRefusals.Title
                 : body is null ? StudyRefusals.Text
                 : StudyRules.ValidateReady(text, null) is { } lacks ? lacks

@@ -110,8 +110,8 @@ public sealed partial class Readership(
         var now = clock.Now();
         var found = await Find(actor, await Of(actor, OwnStudy.None), id, now)
             ?? await Find(actor, await Of(actor, await Own(actor, default)), id, now);
-        return found is not { Item: { WithdrawnAt: null, Text: var text } } ? Rulebook.NotFound
-            : request.Place is < 0 or > MaxPlace || request.Version < 1 || request.Version > text.Version ? Rulebook.Invalid
+        return found is not { Item: { WithdrawnAt: null, Text: var text } } ? CommonRefusals.NotFound
+            : request.Place is < 0 or > MaxPlace || request.Version < 1 || request.Version > text.Version ? CommonRefusals.Invalid
             : await commands.Run(
                 new Changes()
                     .Row(ReadingRows.Opened, actor.Member, id, request.Version, request.Place, now)
@@ -153,7 +153,7 @@ public sealed partial class Readership(
         var allowed = (await Choices(actor)).Nodes.Select(static node => node.Id).ToHashSet();
         if (!topics.All(Enum.IsDefined) || !follows.All(allowed.Contains))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var changes = new Changes().May(

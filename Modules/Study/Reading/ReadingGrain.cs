@@ -172,7 +172,7 @@ internal sealed class ReadingGrain(
         }
         catch (OrleansException)
         {
-            return Rulebook.Unavailable;
+            return CommonRefusals.Unavailable;
         }
     }
 

@@ -27,7 +27,7 @@ public sealed class ReadingReminders(
             request.Minute switch
             {
                 null => changes,
-                < 0 or >= (int)TimeSpan.MinutesPerDay => Rulebook.Invalid,
+                < 0 or >= (int)TimeSpan.MinutesPerDay => CommonRefusals.Invalid,
                 { } minute => changes.Must(
                     $"insert into reading_reminder (member, minute, next_at) values ({member}, {minute}, {Next(minute, clock.Now())})"
                 ),

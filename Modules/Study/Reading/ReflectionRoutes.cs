@@ -31,7 +31,7 @@ public sealed class ReflectionRoutes : IRoutes
                     await actors.Of(context.User.Member()) is { } actor
                     && await reflections.Page(actor, id, before, root, after ?? 0, cancellation) is { } page
                         ? page
-                        : Rulebook.NotFound
+                        : CommonRefusals.NotFound
             )
             .Shows(Shown.Published);
         api.MapLazyGet(

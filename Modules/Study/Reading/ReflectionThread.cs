@@ -63,11 +63,11 @@ internal sealed class ReflectionThread : ITalk
         }
 
         var refusal =
-            post.Picture is not null || (post.Clip is not null && (isTopic || text.Length > 0)) ? Rulebook.Invalid
+            post.Picture is not null || (post.Clip is not null && (isTopic || text.Length > 0)) ? CommonRefusals.Invalid
             : post.Clip is { Kind: not ClipKind.Voice } ? PostRefusals.Clip
             : text.Length == 0 && post.Clip is null ? PostRefusals.Empty
             : isTopic && PlainText.CodePoints(text) > CaseFile.MaxText ? CaseRefusals.Text
-            : !isTopic && PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
+            : !isTopic && PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? CommonRefusals.PostTooLong
             // A thread shows replies under what they answer, so nobody would find this one.
             : post.ReplyTo is { } target && Posting.IsHidden(target) ? PostRefusals.Target
             : Posting.ValidateTarget(post.ReplyTo) ?? Posting.Spend(post.Actor.Member, slowSeconds: 0, officer, draft.At);

@@ -38,7 +38,7 @@ internal sealed class ReflectionsGrain(
 
         if (doors.Values.FirstOrDefault(static door => door is not null) is not { } item)
         {
-            return Array.ConvertAll(commands, static _ => new RoomAnswer(Rulebook.NotFound));
+            return Array.ConvertAll(commands, static _ => new RoomAnswer(CommonRefusals.NotFound));
         }
 
         if (item.Article is { } article && _article.Version != article.Version)
@@ -110,7 +110,7 @@ internal sealed class ReflectionsGrain(
         }
 
         return (command, draft) =>
-            doors[command.Actor.Member] is { } door ? Decide(command, door, draft) : new RoomAnswer(Rulebook.NotFound);
+            doors[command.Actor.Member] is { } door ? Decide(command, door, draft) : new RoomAnswer(CommonRefusals.NotFound);
 
         RoomAnswer Decide(RoomCommand command, ThreadDoor door, Draft draft) =>
             command switch
@@ -129,7 +129,7 @@ internal sealed class ReflectionsGrain(
                     ModerationRefusals.AppealAbove
                 ),
                 DecideAppeal decide => thread.Moderation.Decide(decide, draft),
-                _ => new RoomAnswer(Rulebook.Invalid),
+                _ => new RoomAnswer(CommonRefusals.Invalid),
             };
     }
 

@@ -31,7 +31,7 @@ public sealed class StudyAmendments(CommandRunner commands, HubDatabase database
             Sql items = $"select item from study_text where studio = {id}";
             return Task.FromResult(
                 name is null ? StudyRefusals.Title
-                : about is null ? Rulebook.Invalid
+                : about is null ? CommonRefusals.Invalid
                 : new Changes()
                     .Must(
                         $"update study_studio set name = {name}, about = {about} where id = {id} and name = {studio.Name} and about = {studio.About}"
@@ -88,7 +88,7 @@ public sealed class StudyAmendments(CommandRunner commands, HubDatabase database
         Run(actor, request, $"{action} {id}", async () =>
             await study.Studio(id) is { } studio && StudyRules.AuthorizePublish(actor, studio.Node) is null
                 ? new Changes().Audit(action, studio.Node, id).Then(await decide(studio))
-                : Rulebook.NotFound
+                : CommonRefusals.NotFound
         );
 
     private async Task<Refusal?> Run(Actor actor, string? request, string subject, Func<Task<Changes>> decide)

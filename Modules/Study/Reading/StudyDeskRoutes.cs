@@ -28,7 +28,7 @@ public sealed class StudyDeskRoutes : IRoutes
             ) =>
                 await Seen(id, acting, organisation, cancellation) is { } node
                     ? Answers.Done(await study.Policy(acting, node, request))
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
         );
         api.MapLazyPost(
             "/nodes/{id}/study/studios",
@@ -42,7 +42,7 @@ public sealed class StudyDeskRoutes : IRoutes
             ) =>
                 await Seen(id, acting, organisation, cancellation) is not null
                     ? Answers.Done(await study.Found(acting, id, request))
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
         );
         api.MapLazyPost(
             "/nodes/{id}/study/pick",
@@ -58,7 +58,7 @@ public sealed class StudyDeskRoutes : IRoutes
                 await Seen(id, acting, organisation, cancellation) is not null
                 && await readers.Item(acting, request.Item ?? "", cancellation) is not null
                     ? Answers.Done(await study.Pick(acting, id, request))
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
         );
         api.MapLazyPost(
             "/nodes/{id}/study/take",
@@ -74,7 +74,7 @@ public sealed class StudyDeskRoutes : IRoutes
                 await Seen(id, acting, organisation, cancellation) is not null
                 && await readers.Item(acting, request.Item ?? "", cancellation) is not null
                     ? Answers.Done(await study.Take(acting, id, request))
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
         );
 
         const string Item = "/study/items/{id}";
@@ -90,7 +90,7 @@ public sealed class StudyDeskRoutes : IRoutes
             ) =>
                 await study.Open(acting, id, cancellation) is { } item
                     ? new AudienceView(await study.Audience(item.Node, item.Path, cancellation))
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
         );
         api.MapLazyPost(Item + "/submit", async (string id, StepItem request, Acting acting, StudyService study) =>
             Answers.Done(await study.Submit(acting, id, request))
@@ -132,7 +132,7 @@ public sealed class StudyDeskRoutes : IRoutes
             ) =>
                 await Seen(id, acting, organisation, cancellation) is not null
                     ? Answers.Done(await amendments.GiveBack(acting, id, request))
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
         );
     }
 
@@ -162,7 +162,7 @@ public sealed class StudyDeskRoutes : IRoutes
     {
         if (await Seen(id, acting, organisation, cancellation) is not { } node)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (StudyRules.ValidateWeek(week) is { } refusal)
@@ -219,7 +219,7 @@ public sealed class StudyDeskRoutes : IRoutes
             {
                 OffersNoReview = await study.OffersNoReview(acting, item) ? true : null,
             }
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 }
 
 /// <summary>A node's week as its officers see it.</summary>

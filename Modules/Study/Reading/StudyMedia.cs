@@ -13,7 +13,7 @@ public sealed class StudyMedia(IOrganisationStore organisation, Reflections refl
     public async Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
         await organisation.Actor(member, cancellation) is { } actor && await reflections.Officer(actor, place.Id) is not null
             ? null
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     public async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) =>
         await organisation.Actor(member, cancellation) is { } reader

@@ -26,7 +26,7 @@ public sealed class StudyRoutes : IRoutes
                 ) =>
                     StudyRules.ValidateWeek(week) is { } refusal ? refusal
                     : await actors.Of(context.User.Member()) is { } actor ? await readers.Week(actor, week, cancellation)
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
             )
             .Shows(Shown.Published);
         api.MapLazyGet(
@@ -41,7 +41,7 @@ public sealed class StudyRoutes : IRoutes
                     await actors.Of(context.User.Member()) is { } actor
                     && await readers.Item(actor, id, cancellation) is { } page
                         ? page
-                        : Rulebook.NotFound
+                        : CommonRefusals.NotFound
             )
             .Shows(Shown.Published);
         api.MapLazyPost(
@@ -55,7 +55,7 @@ public sealed class StudyRoutes : IRoutes
             ) =>
                 await actors.Of(context.User.Member()) is { } actor
                     ? Answers.Done(await readers.Read(actor, id, request))
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
         );
         api.MapLazyGet(
             "/study/studios/{id}",
@@ -68,7 +68,7 @@ public sealed class StudyRoutes : IRoutes
             ) =>
                 await readers.Studio(acting, await study.Studio(id, cancellation), cancellation) is { } page
                     ? page
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
         );
         api.MapLazyGet("/me/reading", async (HttpContext context, OwnReading reading, CancellationToken cancellation) =>
             Answers.Ok(await reading.Of(context.User.Member(), cancellation))

@@ -79,7 +79,7 @@ public static class StudyRules
     public static DateOnly MondayOf(DateOnly day) => day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
 
     /// <summary>Refuses a day so close to the calendar's limits that its week cannot be computed.</summary>
-    public static Refusal? ValidateWeek(DateOnly? day) => day?.Year is < 1970 or > 9998 ? Rulebook.Invalid : null;
+    public static Refusal? ValidateWeek(DateOnly? day) => day?.Year is < 1970 or > 9998 ? CommonRefusals.Invalid : null;
 
     /// <summary>The number of the issue: 1 for the year's first Monday.</summary>
     public static int NumberOf(DateOnly monday) => ((monday.DayOfYear - 1) / 7) + 1;

@@ -132,7 +132,7 @@ public sealed class StudyService(
         var node = item?.Node ?? request.Node ?? "";
         if (item is not null && StudyRules.AuthorizeOversee(actor, item.Path) is not null)
         {
-            return (Rulebook.NotFound, 0);
+            return (CommonRefusals.NotFound, 0);
         }
 
         var text = new WorkingText(
@@ -148,14 +148,14 @@ public sealed class StudyService(
         var quiz = QuizRules.Write(questions ?? []);
         var tags = string.Join(',', (request.Topics ?? []).Distinct().Order());
         var refusal = StudyRules.AuthorizePublish(actor, node) is { } wrong
-            ? (item is null ? Rulebook.NotFound : wrong)
+            ? (item is null ? CommonRefusals.NotFound : wrong)
             : (
                 !IsId(id)
                 || request.Column is not { } column
                 || !Enum.IsDefined(column)
                 || request.Topics?.All(Enum.IsDefined) == false
                 || request.PlanAt is { } plan && !Moments.Is(plan)
-                    ? Rulebook.Invalid
+                    ? CommonRefusals.Invalid
                 : questions is null ? StudyRefusals.Question
                 : title is null ? StudyRefusals.Title
                 : body is null ? StudyRefusals.Text
@@ -163,9 +163,9 @@ public sealed class StudyService(
                 || Texts.Optional(() => request.Source) is null
                 || Texts.Optional(() => request.Reason) is null
                 || text.Link.Length > 1_000
-                    ? Rulebook.Invalid
+                    ? CommonRefusals.Invalid
                 : item is { IsClosed: true } ? StudyRefusals.Stage
-                : request.Studio is not null && (await Studio(request.Studio))?.Node != node ? Rulebook.NotFound
+                : request.Studio is not null && (await Studio(request.Studio))?.Node != node ? CommonRefusals.NotFound
                 : null
             );
         if (refusal is not null)
@@ -350,7 +350,7 @@ public sealed class StudyService(
                 ?.Column
                 ?? default;
             return StudyRules.AuthorizePublish(actor, node) is { } refusal ? refusal
-                : item is not { Version: > 0, WithdrawnAt: null } || item.At > now ? Rulebook.NotFound
+                : item is not { Version: > 0, WithdrawnAt: null } || item.At > now ? CommonRefusals.NotFound
                 : await database.First<long>(
                     $"select count(*) from study_place where node = {node} and item = {item.Id}"
                 ) > 0
@@ -373,8 +373,8 @@ public sealed class StudyService(
         Do(actor, request.RequestId, $"pick {request.Item} {node} {request.Day}", async now => StudyRules.AuthorizePublish(actor, node)
                 is { } refusal
                 ? refusal
-            : request.Day is not { } day ? Rulebook.Invalid
-            : await Find(request.Item ?? "") is not { Version: > 0, WithdrawnAt: null } item ? Rulebook.NotFound
+            : request.Day is not { } day ? CommonRefusals.Invalid
+            : await Find(request.Item ?? "") is not { Version: > 0, WithdrawnAt: null } item ? CommonRefusals.NotFound
             : Seen(
                 Change(item, StudyActions.Pick)
                     .Must(
@@ -412,9 +412,9 @@ public sealed class StudyService(
         {
             var (name, about) = (Texts.Required(() => request.Name), Texts.Optional(() => request.About));
             return StudyRules.AuthorizePublish(actor, node) is { } refusal ? refusal
-                : !IsId(request.Id) || about is null ? Rulebook.Invalid
+                : !IsId(request.Id) || about is null ? CommonRefusals.Invalid
                 : name is null ? StudyRefusals.Title
-                : await Studio(request.Id!) is not null ? Rulebook.Conflict
+                : await Studio(request.Id!) is not null ? CommonRefusals.Conflict
                 : new Changes()
                     .Audit(StudyActions.Studio, node)
                     .Must(
@@ -429,7 +429,7 @@ public sealed class StudyService(
     /// <summary>Null if the officer may change the item's working text.</summary>
     public async Task<Refusal?> AuthorizeEdit(Actor actor, string id, CancellationToken cancellation = default) =>
         await Open(actor, id, cancellation) is not { } item
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : StudyRules.AuthorizePublish(actor, item.Node) ?? (item.IsClosed ? StudyRefusals.Stage : null);
 
     /// <summary>
@@ -560,7 +560,7 @@ public sealed class StudyService(
         long? revision,
         Func<WorkingItem, DateTimeOffset, Task<Changes>> decide,
         [System.Runtime.CompilerServices.CallerMemberName] string step = ""
-    ) => Do(actor, request, $"{id}/{step}", async now => await Open(actor, id) is not { } item ? Rulebook.NotFound
+    ) => Do(actor, request, $"{id}/{step}", async now => await Open(actor, id) is not { } item ? CommonRefusals.NotFound
             : revision is { } seen && seen != item.Revision ? StudyRefusals.Overtaken
             : await decide(item, now));
 

@@ -58,7 +58,7 @@ public sealed class StudyTogether(
             || await organisation.Node(request.Node!, default) is not { } node
         )
         {
-            return new CommandOutcome(Rulebook.NotFound, "");
+            return new CommandOutcome(CommonRefusals.NotFound, "");
         }
 
         // The link is stored first, so that the first to arrive see the item. A repeated request gets the same gathering.
@@ -77,7 +77,7 @@ public sealed class StudyTogether(
 
         // A branch includes its 党小组. A committee's officer calls the committee's own members, not everyone below it.
         var (now, isBranch) = (clock.Now(), node.Kind is NodeKind.Branch or NodeKind.JointBranch);
-        var charter = new GatheringCharter(
+        var info = new GatheringInfo(
             linked.Result,
             node.Id,
             node.Path,
@@ -94,7 +94,7 @@ public sealed class StudyTogether(
         return linked with
         {
             Refusal = (
-                await grains.GetGrain<IGatheringGrain>(charter.Id).Summon(actor, charter, RoomLimits.DefaultLength)
+                await grains.GetGrain<IGatheringGrain>(info.Id).Summon(actor, info, RoomLimits.DefaultLength)
             ).Refusal,
         };
     }

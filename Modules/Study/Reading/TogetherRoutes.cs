@@ -25,7 +25,7 @@ public sealed class TogetherRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     entrance is null
-                        ? Rulebook.NotFound
+                        ? CommonRefusals.NotFound
                         : await together.ItemOf(entrance.Actor, entrance.Id, cancellation)
             )
             .Shows(Shown.Published);

@@ -110,7 +110,7 @@ public sealed class BranchHours(
                 || (await classes.OpenTo(actor, node)).FirstOrDefault(it => it.Id == request.Class) is not { Id: var id }
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (
@@ -136,7 +136,7 @@ public sealed class BranchHours(
                 actor,
                 node
             ) || await database.First<string>($"{Members(node)} and m.id = {request.Member ?? ""}") is not { } member
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : Approval.Bars(actor, member) ? TrainingRefusals.Own
             : new Changes()
                 .Audit(TrainingActions.Exempt, member)

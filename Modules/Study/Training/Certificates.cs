@@ -71,10 +71,10 @@ public sealed class Certificates(
                 id
             )
                 is null
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : Texts.Required(() => request.Reason) is not { } reason ? TrainingRefusals.Reason
             : await Query($"t.class = {id} and t.member = {request.Member ?? ""}") is not [var certificate]
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : certificate.State == CertificateState.Revoked ? TrainingRefusals.Version
             : TrainingNotices
                 .Send(TrainingNoticeKind.Revoked, id, certificate.Member, now)

@@ -63,7 +63,7 @@ public sealed class CheckIns(
     public Task<Refusal?> ByCode(Actor actor, string id, CheckInByCode request) =>
         commands.Run(actor.Member, request.RequestId, $"check in {id}", async now => await store.Visible(actor, id)
                 is not { } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : await store.IsPlaced(id, actor.Member) != true ? TrainingRefusals.NoPlace
             : !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth
                 ? TrainingRefusals.CheckInTime
@@ -78,7 +78,7 @@ public sealed class CheckIns(
             request.RequestId,
             $"check in {id} {request.Member} {request.HalfDay} {request.Present}",
             async now =>
-                await store.Organised(actor, id) is not { } row ? Rulebook.NotFound
+                await store.Organised(actor, id) is not { } row ? CommonRefusals.NotFound
                 : request.Member is not { } member || await store.IsPlaced(id, member) != true ? TrainingRefusals.NoPlace
                 : Approval.Bars(actor, member) ? TrainingRefusals.Own
                 : row.State != ClassState.Open

@@ -16,7 +16,7 @@ public sealed class ClassRestoring(
         {
             if (await store.Organised(actor, id) is not { } row)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (await Check(row, now) is { } refusal)

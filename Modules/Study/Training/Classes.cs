@@ -30,7 +30,7 @@ public sealed class Classes(
         {
             var id = Ids.New("tc-");
             return await organisation.Node(node, default) is not { } found || !TrainingRights.Organises(actor, found.Path)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : await Validate(node, request, now, (plan, questions) =>
                     Task.FromResult(
                         Insert(id, node, ClassState.Draft, plan, questions, actor.Member, now)
@@ -46,10 +46,10 @@ public sealed class Classes(
     /// </summary>
     public Task<Refusal?> Save(Actor actor, string id, SaveClass request) =>
         commands.Run(actor.Member, request.RequestId, $"save {id}", async now => await store.Organised(actor, id) is not { } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : !row.IsEditable ? TrainingRefusals.Started
             : request.Version != row.Version ? TrainingRefusals.Version
-            : request.Plan?.Online != row.Online ? Rulebook.Invalid
+            : request.Plan?.Online != row.Online ? CommonRefusals.Invalid
             : await Validate(
                 row.Node,
                 request with
@@ -80,13 +80,13 @@ public sealed class Classes(
     public Task<Refusal?> ShowKey(Actor actor, string id, TrainingRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"show key {id}", async _ => await store.Organised(actor, id)
                 is not { } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : !row.IsEditable ? TrainingRefusals.Started
             : row.Lock().May(AddExaminer(id, actor.Member)));
 
     public Task<Refusal?> Open(Actor actor, string id, TrainingRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"open {id}", async now => await store.Organised(actor, id) is not { } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : row.State != ClassState.Draft ? TrainingRefusals.Version
             : ClassRules.ValidateOpen(row.Plan, QuizRules.Read(row.Questions), now) is { } refusal ? refusal
             : new Changes()
@@ -99,7 +99,7 @@ public sealed class Classes(
     public Task<Refusal?> Cancel(Actor actor, string id, CancelClass request) =>
         commands.Run(actor.Member, request.RequestId, $"cancel {id}", async now => await store.Organised(actor, id)
                 is not { } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : row.State == ClassState.Draft
                 ? row.Lock()
                     .May($"delete from training_examiner where class = {id}")
@@ -155,7 +155,7 @@ public sealed class Classes(
     {
         if (request.Plan is null)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var plan = ClassRules.Clean(request.Plan);
@@ -169,7 +169,7 @@ public sealed class Classes(
                 """
             )
                 is null
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : await save(plan, questions);
     }
 

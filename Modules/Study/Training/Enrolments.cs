@@ -18,7 +18,7 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
     public Task<Refusal?> Enrol(Actor actor, string id, TrainingRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"enrol {id}", async now => await store.Visible(actor, id)
                 is not { Online: false } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : !row.IsOpen(now) ? TrainingRefusals.Closed
             : row.Lock()
                 .Push(actor.Member, TrainingNotices.Changed, id)
@@ -34,7 +34,7 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
 
     public Task<Refusal?> Leave(Actor actor, string id, TrainingRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"leave {id}", async now =>
-            await store.Visible(actor, id) is { } row ? await Drop(row, actor.Member, now) : Rulebook.NotFound
+            await store.Visible(actor, id) is { } row ? await Drop(row, actor.Member, now) : CommonRefusals.NotFound
         );
 
     public Task<Refusal?> Remove(Actor actor, string id, RemoveParticipant request) =>
@@ -44,7 +44,7 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
                     .Send(TrainingNoticeKind.Removed, id, member, now)
                     .Audit(TrainingActions.Remove, member, id)
                     .Then(await Drop(row, member, now))
-                : Rulebook.NotFound
+                : CommonRefusals.NotFound
         );
 
     public Task<Refusal?> SetPlaces(Actor actor, string id, SetClassPlaces request) =>
@@ -53,7 +53,7 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
                 id
             )
                 is not { Online: false } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : !row.IsOpen(now) ? TrainingRefusals.Closed
             : Edits.Merge(request, request with { Places = row.Places }, out var edit) is { } clash ? clash
             : edit.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places

@@ -67,7 +67,7 @@ public sealed class Exams(
         {
             if (await store.Visible(actor, id) is not { Questions.Length: > 0 } row)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var attempts = await Attempts(id, actor.Member);
@@ -91,9 +91,9 @@ public sealed class Exams(
             request.RequestId,
             $"answer {id} {request.Question} {string.Join(' ', request.Choices ?? [request.Choice])}",
             async now =>
-                await Attempts(id, actor.Member) is not [.., var attempt] ? Rulebook.NotFound
+                await Attempts(id, actor.Member) is not [.., var attempt] ? CommonRefusals.NotFound
                 : attempt.Score is not null || attempt.EndsAt <= now ? TrainingRefusals.HandedIn
-                : Stored(await Questions(id), request) is not { } stored ? Rulebook.Invalid
+                : Stored(await Questions(id), request) is not { } stored ? CommonRefusals.Invalid
                 // Replaces one character in place, so answers that arrive together don't overwrite each other.
                 : new Changes().Must(
                     $"""
@@ -108,7 +108,7 @@ public sealed class Exams(
     public Task<Refusal?> HandIn(Actor actor, string id, TrainingRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"hand in {id}", async now => await Attempts(id, actor.Member)
                 is not [.., var attempt]
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : attempt.Score is null ? await Mark(attempt, now)
             : new Changes());
 

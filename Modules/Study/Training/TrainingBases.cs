@@ -126,7 +126,7 @@ public sealed class TrainingBases(
 
     public Task<CommandOutcome> Create(Actor actor, string node, SaveBase request) =>
         commands.RunFor(actor.Member, request.RequestId, $"create base {node}", async _ =>
-            await Organises(actor, node) ? Write(Ids.New("tb-"), node, request) : Rulebook.NotFound
+            await Organises(actor, node) ? Write(Ids.New("tb-"), node, request) : CommonRefusals.NotFound
         );
 
     public Task<Refusal?> Save(Actor actor, string id, SaveBase request) =>
@@ -134,7 +134,7 @@ public sealed class TrainingBases(
         {
             if (await Find(actor, id) is not { CanManage: true } row)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var stored = request with
@@ -165,7 +165,7 @@ public sealed class TrainingBases(
                     + (select count(*) from training_class where base = {id}
                         and (state = 'Draft' or (state = 'Open' and ends_at > {now})))
                 """;
-            return await Find(actor, id) is not { CanManage: true } row ? Rulebook.NotFound
+            return await Find(actor, id) is not { CanManage: true } row ? CommonRefusals.NotFound
                 : await database.First<long>(coming) > 0 ? TrainingRefusals.BaseUsed
                 : new Changes()
                     .Must($"update training_base set removed_at = {now} where id = {id} and ({coming}) = 0")
@@ -176,7 +176,7 @@ public sealed class TrainingBases(
         commands.RunFor(actor.Member, request.RequestId, $"add visit {id}", async now =>
         {
             var visit = Ids.New("tv-");
-            return await Find(actor, id) is not { CanManage: true } row ? Rulebook.NotFound
+            return await Find(actor, id) is not { CanManage: true } row ? CommonRefusals.NotFound
                 : request.StartsAt <= now.Ms()
                 || !ClassRules.IsPlausible(request.StartsAt, now)
                 || !row.Hosts.Split('\n').Contains(request.Host)
@@ -193,7 +193,7 @@ public sealed class TrainingBases(
     public Task<Refusal?> CancelVisit(Actor actor, string id, TrainingRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"cancel {id}", async now => await FindVisit(id) is not { } visit
             || await Find(actor, visit.Base) is not { CanManage: true } row
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : visit.StartsAt <= now ? TrainingRefusals.Closed
             : new Changes()
                 .Must($"update training_visit set cancelled_at = {now} where id = {id} and cancelled_at is null")
@@ -205,8 +205,8 @@ public sealed class TrainingBases(
         {
             Sql others =
                 $"select cast(coalesce(sum(people), 0) as bigint) from training_booking where visit = {id} and member <> {actor.Member}";
-            return await FindVisit(id) is not { } visit || await Find(actor, visit.Base) is null ? Rulebook.NotFound
-                : request.People < 0 ? Rulebook.Invalid
+            return await FindVisit(id) is not { } visit || await Find(actor, visit.Base) is null ? CommonRefusals.NotFound
+                : request.People < 0 ? CommonRefusals.Invalid
                 : visit.StartsAt <= now ? TrainingRefusals.Closed
                 : await database.First<long>(others) + request.People > visit.Places ? TrainingRefusals.VisitFull
                 : new Changes()

@@ -56,7 +56,7 @@ public sealed class TrainingPolicies(CommandRunner commands, HubDatabase databas
                 ? refusal
             : Texts.Required(() => request.Reason) is not { } reason
             || Texts.Required(() => request.Source) is not { } source
-                ? Rulebook.PolicyReason
+                ? CommonRefusals.PolicyReason
             : request.OfficerHours is < HourRules.MemberTarget or > MaxHours
             || request.CertificateYears is < 1 or > MaxYears
             || request.Since < calendar.DateOf(now)

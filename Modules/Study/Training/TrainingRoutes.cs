@@ -37,7 +37,7 @@ public sealed class TrainingRoutes : IRoutes
                 "/me/hours",
                 async Task<Answer<OwnTraining>> (int? year, Acting acting, Hours hours, Certificates certificates) =>
                     year is { } requested && !hours.IsYear(requested)
-                        ? Rulebook.Invalid
+                        ? CommonRefusals.Invalid
                         : new OwnTraining(
                             await hours.Of(acting.Actor.Member, year ?? hours.ThisYear),
                             await certificates.OfMember(acting.Actor.Member)
@@ -56,7 +56,7 @@ public sealed class TrainingRoutes : IRoutes
                     await corrections.Deciding(acting, id) is { Field: CorrectionField.Hours } found
                     && hours.ParseFigure(found.About) is var (year, kind)
                         ? showing.WithAccessLog(await hours.Figure(found.MemberId, year, kind), found.MemberId)
-                        : Rulebook.NotFound
+                        : CommonRefusals.NotFound
             )
             .Shows(Shown.Request, TrainingActions.Look);
         api.MapLazyGet(
@@ -68,9 +68,9 @@ public sealed class TrainingRoutes : IRoutes
                     MonthLines months,
                     BranchHours branch
                 ) =>
-                    months.Shown(month) is not { } shown ? Rulebook.Invalid
+                    months.Shown(month) is not { } shown ? CommonRefusals.Invalid
                     : await branch.Of(acting, id, shown) is { } found ? found
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
             )
             .Shows(Shown.Attendance, TrainingActions.Look);
         api.MapLazyPost(
@@ -143,7 +143,7 @@ public sealed class TrainingRoutes : IRoutes
         api.MapLazyGet(
             "/nodes/{id}/training/classes",
             async Task<Answer<ClassList>> (string id, int? offset, Acting acting, ClassQueries classes) =>
-                offset < 0 ? Rulebook.Invalid : Found(await classes.List(acting, id, offset ?? 0))
+                offset < 0 ? CommonRefusals.Invalid : Found(await classes.List(acting, id, offset ?? 0))
         );
         api.MapLazyPost(
                 "/nodes/{id}/training/classes",
@@ -155,7 +155,7 @@ public sealed class TrainingRoutes : IRoutes
         api.MapLazyGet(
                 "/training/classes/{id}/desk",
                 async Task<Answer<ClassDesk>> (string id, Acting acting, ClassQueries classes, Showing showing) =>
-                    await classes.Desk(acting, id) is { } desk ? showing.WithAccessLog(desk, desk.Node) : Rulebook.NotFound
+                    await classes.Desk(acting, id) is { } desk ? showing.WithAccessLog(desk, desk.Node) : CommonRefusals.NotFound
             )
             .Shows(Shown.SignUp, TrainingActions.Look);
         api.MapLazyGet("/training/classes/{id}/code", async (string id, Acting acting, CheckIns checkIns) =>
@@ -221,7 +221,7 @@ public sealed class TrainingRoutes : IRoutes
         api.MapLazyGet("/training/bases/{id}", async (string id, Acting acting, TrainingBases bases, Showing showing) =>
                 await bases.View(acting, id) is { } view
                     ? Answers.Ok(showing.WithAccessLog(view, view.CanManage ? view.Node : null))
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
             )
             .Shows(Shown.SignUp, TrainingActions.Look);
         api.MapLazyPost("/training/bases/{id}", async (string id, SaveBase request, Acting acting, TrainingBases bases) =>
@@ -246,7 +246,7 @@ public sealed class TrainingRoutes : IRoutes
     }
 
     private static Answer<T> Found<T>(T? value)
-        where T : class => value is null ? Rulebook.NotFound : Answers.Ok(value);
+        where T : class => value is null ? CommonRefusals.NotFound : Answers.Ok(value);
 
     private static Answer<TrainingCreated> Created(CommandOutcome outcome) =>
         outcome.Refusal is { } refusal ? refusal : Answers.Created(new TrainingCreated(outcome.Result));

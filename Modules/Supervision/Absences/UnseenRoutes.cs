@@ -76,7 +76,7 @@ public sealed class UnseenRoutes : IRoutes
         TimeProvider clock
     ) =>
         await organisation.Actor(id, default) is not { } member || Rights.AuthorizePersonnel(acting, member.Path) is not null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
         : await queries.One(id, clock.Now()) is not { } line || !await names.Shows(acting, id)
             ? showing.WithAccessLog(new UnseenName(""), subject: null)
         : new UnseenName(line.Name);
@@ -97,8 +97,8 @@ public sealed class UnseenRoutes : IRoutes
             line,
             line is null ? [] : await queries.Missed(line),
             (await gatherings.OfMember(member, GatheringScope.Planned, cancellation: cancellation))
-                .MinBy(static it => it.Charter.OpensAt)
-                ?.Charter.Id,
+                .MinBy(static it => it.Info.OpensAt)
+                ?.Info.Id,
             await duties.Talks(member, cancellation),
             await duties.Reviews(member)
         );

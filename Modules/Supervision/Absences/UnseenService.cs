@@ -44,13 +44,13 @@ public sealed class UnseenService(
             var today = calendar.DateOf(now);
             if (await Find(actor, member) is not var (_, branch))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var line = await queries.One(member, now);
             return Approval.Bars(actor, member) ? DutyRefusals.Self
                 : request.Answer is not (UnseenAnswer.Contacted or UnseenAnswer.Leave or UnseenAnswer.Searching)
-                    ? Rulebook.Invalid
+                    ? CommonRefusals.Invalid
                 : request.Answer == UnseenAnswer.Leave
                 && !(request.Until >= today && request.Until <= today.AddYears(MaxLeaveYears))
                     ? UnseenRefusals.Leave
@@ -77,7 +77,7 @@ public sealed class UnseenService(
         {
             if (await Find(actor, member) is not var (_, branch))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             // Only the last answer can go, because the next one is numbered by their count.
@@ -109,7 +109,7 @@ public sealed class UnseenService(
 
     /// <summary>Drafts the member's transfer, which they send off or withdraw.</summary>
     public async Task<Refusal?> Move(Actor actor, string member, BeginTransfer request) =>
-        await Find(actor, member) is not var (person, branch) ? Rulebook.NotFound
+        await Find(actor, member) is not var (person, branch) ? CommonRefusals.NotFound
         : Approval.Bars(actor, member) ? DutyRefusals.Self
         : await queries.One(member, clock.Now()) is null ? UnseenRefusals.Over
         : await transfers.Draft(actor, person, request) ?? await commands.Run(Changed(member, branch), actor.Member);

@@ -24,7 +24,7 @@ public sealed class AssessmentReopening(
         {
             if (await oversight.Open(actor, id) is not { } node)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var period = schemes.Running.Previous;

@@ -31,7 +31,7 @@ public sealed class AssessmentRoutes : IRoutes
                         await stars.Of(id, cancellation),
                         Oversight.IsOrganisation(node) && Oversight.Reads(reader, node.Path)
                     )
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
         );
         api.MapLazyGet(
                 "/nodes/{id}/assessment",
@@ -46,7 +46,7 @@ public sealed class AssessmentRoutes : IRoutes
                 ) =>
                     IsHalfYear(period, schemes)
                         ? Answers.Found(await scores.Read(acting, id, Period.Parse(period), from ?? 0, cancellation))
-                        : Rulebook.Invalid
+                        : CommonRefusals.Invalid
             )
             .Shows(Shown.Office);
         api.MapLazyPost(
@@ -77,7 +77,7 @@ public sealed class AssessmentRoutes : IRoutes
                 ) =>
                     IsHalfYear(period, schemes)
                         ? Answers.Found(await scores.ReadSector(acting, id, Period.Parse(period), from ?? 0, cancellation))
-                        : Rulebook.Invalid
+                        : CommonRefusals.Invalid
             )
             .Shows(Shown.Office);
         api.MapLazyGet("/assessment/criteria", async (string? sector, Acting acting, Schemes schemes) =>

@@ -41,7 +41,7 @@ public sealed class AssessmentService(
             var scheme = await schemes.Of(sector, period);
             if (await oversight.Node(id) is not { } node || scheme is null)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             Sql key = $"node = {id} and period = {period.Id} and sector = {sector} and criterion = {request.Criterion}";
@@ -52,7 +52,7 @@ public sealed class AssessmentService(
                 ?? (
                     period.Id != request.Period || !queries.IsOpen(period) ? AssessmentRefusals.Period
                     : !scheme.Criteria.Any(it => it.Name == request.Criterion && it.Figures.Length == 0)
-                        ? Rulebook.Invalid
+                        ? CommonRefusals.Invalid
                     : request.Score is not (>= 0 and <= MaxScore) ? AssessmentRefusals.JudgementScore
                     : fact is null ? AssessmentRefusals.Text
                     : await database.First<long>(confirmed) > 0 ? AssessmentRefusals.Confirmed
@@ -88,7 +88,7 @@ public sealed class AssessmentService(
             if (
                 (
                     node is null
-                        ? Rulebook.NotFound
+                        ? CommonRefusals.NotFound
                         : Rights.AuthorizePersonnel(actor, node.Path)
                             ?? (request.Period == period.Id ? null : AssessmentRefusals.Period)
                 ) is
@@ -126,7 +126,7 @@ public sealed class AssessmentService(
     public Task<Refusal?> Decline(Actor actor, string id, DeclineAudit request) =>
         commands.Run(actor.Member, request.RequestId, $"decline-audit {id}", async _ => await oversight.Open(actor, id)
                 is not { } node
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : Rights.AuthorizeSuperior(actor, node.Path) is { } refusal ? refusal
             : Oversight.Notify([id], actor.Member).May(Settled(id)).Audit(AssessmentActions.Decline, id));
 
@@ -169,10 +169,10 @@ public sealed class AssessmentService(
                 ? OfficerScope.NodesOf(actor).Contains(sector)
                 && (await queries.Named(sector, scheme)).Any(it => it.Id == node.Id)
                     ? null
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
                 : Oversight.Reads(actor, node.Path) && Oversight.IsOrganisation(node)
                     ? Rights.AuthorizeSuperior(actor, node.Path)
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
         ) ?? (actor.Offices.Any(it => it.Node == node.Id) ? AssessmentRefusals.JudgementOwn : null);
 }
 

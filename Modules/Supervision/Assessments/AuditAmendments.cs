@@ -19,7 +19,7 @@ public sealed class AuditAmendments(
         {
             if (await audits.Open(actor, id) is not var (audit, sides))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             Sql later = $"""
@@ -131,7 +131,7 @@ public sealed class AuditAmendments(
             )
                 is not [var finding]
             || await audits.Open(actor, finding.Audit) is not var (audit, sides)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : await decide(finding, sides, now) is var decided && decided.Refusal is not null ? decided
             : decided
                 .Then(Told(actor, audit, action, id))

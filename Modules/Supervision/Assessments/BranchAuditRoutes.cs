@@ -84,7 +84,7 @@ public sealed class BranchAuditRoutes : IRoutes
         BranchAuditQueries audits,
         CancellationToken cancellation
     ) =>
-        await oversight.Open(acting, id) is not { } node ? Rulebook.NotFound
+        await oversight.Open(acting, id) is not { } node ? CommonRefusals.NotFound
         : Rights.AuthorizeSuperior(acting, node.Path) is { } refusal ? refusal
         : await audits.Auditors(acting, node, name ?? "", cancellation);
 }

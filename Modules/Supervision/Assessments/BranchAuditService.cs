@@ -33,7 +33,7 @@ public sealed class BranchAuditService(
         {
             if (await oversight.Open(actor, id) is not { } node || !Oversight.IsOrganisation(node))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var refusal = Rights.AuthorizeSuperior(actor, node.Path)
@@ -123,7 +123,7 @@ public sealed class BranchAuditService(
 
     public async Task<Refusal?> Step(Actor actor, string id, StepFinding request) =>
         await database.First<string>($"select audit from finding where id = {id}") is not { } found
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : await Run(
                 actor,
                 found,
@@ -139,7 +139,7 @@ public sealed class BranchAuditService(
                     );
                     var isPlan = request.Step == FindingStep.Plan;
                     var refusal =
-                        request.Step is not { } step ? Rulebook.Invalid
+                        request.Step is not { } step ? CommonRefusals.Invalid
                         : finding.Version != request.Version ? AssessmentRefusals.Second
                         : BranchAuditQueries.CheckStep(actor, audit, finding, step, now)
                             ?? (
@@ -280,7 +280,7 @@ public sealed class BranchAuditService(
     ) =>
         commands.Run(actor.Member, request, $"{action} {id} {detail}", async now =>
             await audits.Open(actor, id) is not var (audit, sides)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : Oversight
                     .Notify([audit.Node], audit.Auditor, actor.Member)
                     .Audit(action, audit.Node, detail.Length > 0 ? detail : id)

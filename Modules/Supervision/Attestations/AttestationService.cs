@@ -35,7 +35,7 @@ public sealed class AttestationService(
                 request.Enterprise
             )
                 is not { } enterprise
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : await AuthorizeSecretary(actor, enterprise.NodePath, now) is { } refusal ? refusal
             : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
             : !(await contacts.Of(actor, enterprise.Id))!.Any(static it => it.IsValid) ? AttestationRefusals.Contact
@@ -164,17 +164,17 @@ public sealed class AttestationService(
             ? contacts.Run(request, request.RequestId, $"{step} {id}", async (contact, now) =>
                 await queries.Where($"a.id = {id} and a.enterprise = {contact.Enterprise}") is [var it]
                     ? await Told(it, AttestationParty.Contact, contact.Id, now)
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
             )
             : commands.Run(actor.Member, request.RequestId, $"{step} {id}", async now => await queries.Where($"a.id = {id}")
                     is not [var it]
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                 : await AuthorizeSecretary(actor, it.Path, now) is { } refusal ? refusal
                 : await Told(it, AttestationParty.Secretary, actor.Member, now));
     }
 
     private async Task<Refusal?> AuthorizeSecretary(Actor actor, string path, DateTimeOffset now) =>
-        Rights.AuthorizePersonnel(actor, path) is not null ? Rulebook.NotFound
+        Rights.AuthorizePersonnel(actor, path) is not null ? CommonRefusals.NotFound
         : (await parties.Secretaries(path, now)).Contains(actor.Member) ? null
         : AttestationRefusals.Secretary;
 }

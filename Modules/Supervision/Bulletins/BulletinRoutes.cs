@@ -27,7 +27,7 @@ public sealed class BulletinRoutes : IRoutes
         api.MapLazyGet(
             "/bulletins",
             async Task<Answer<BulletinList>> (int? offset, Acting acting, BulletinQueries bulletins) =>
-                offset < 0 ? Rulebook.Invalid : await bulletins.OfMember(acting, offset ?? 0)
+                offset < 0 ? CommonRefusals.Invalid : await bulletins.OfMember(acting, offset ?? 0)
         );
         api.MapLazyGet("/me/namings", async (Acting acting, BulletinQueries bulletins) =>
             Answers.Ok(await bulletins.Namings(acting.Actor.Member))
@@ -64,7 +64,7 @@ public sealed class BulletinRoutes : IRoutes
     ) =>
         await archive.Open(acting, id, cancellation) is not var (node, reader)
         || !BulletinQueries.MayWrite(reader, node.Path)
-            ? Rulebook.NotFound
-        : offset < 0 ? Rulebook.Invalid
+            ? CommonRefusals.NotFound
+        : offset < 0 ? CommonRefusals.Invalid
         : await bulletins.OfNode(node, offset ?? 0);
 }

@@ -26,12 +26,12 @@ public sealed class BulletinService(
                 || !BulletinQueries.MayWrite(actor, node.Path)
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (Period.Parse(request.Period) is not { } period || period.First > calendar.DateOf(now))
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             var (bulletin, title) = (Ids.New("bu-"), $"{node.Name}{NameOf(period)}党务公开");
@@ -54,7 +54,7 @@ public sealed class BulletinService(
         {
             if (await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(actor, row.Path))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (title, words) = (Texts.Required(() => request.Title), PlainText.Clean(request.Words, lines: true));
@@ -98,7 +98,7 @@ public sealed class BulletinService(
     public Task<Refusal?> Withdraw(Actor actor, string id, WithdrawBulletin request) =>
         commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now =>
             await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(actor, row.Path)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : Told(new Changes(), row)
                     .TouchDuties(row.Node, calendar.DateOf(row.PostedAt ?? row.PublishedAt ?? now).Year)
                     .Audit(BulletinActions.Withdraw, row.Node, id)
@@ -110,7 +110,7 @@ public sealed class BulletinService(
 
     public async Task<Refusal?> Agree(Actor actor, string id, AgreeToName request) =>
         await bulletins.Row(id) is not { } row || (await bulletins.Names(id)).All(it => it.Member != actor.Member)
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : await commands.Run(
                 Told(new Changes(), row)
                     .Push(actor.Member, Notice, id)

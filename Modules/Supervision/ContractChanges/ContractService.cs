@@ -49,7 +49,7 @@ public sealed class ContractService(
             )
                 is not [var it]
             || !Sees(actor, it)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : ApprovalOf(it).Check(actor) is { } refusal ? refusal
             : it.State != ContractState.Open ? ContractRefusals.Answered
             : Texts.Read(() => request.Text, required: request.Objects) is not { } text ? ContractRefusals.Answer
@@ -72,7 +72,7 @@ public sealed class ContractService(
         {
             if (await Read($"f.id = {id}") is not [var it] || !Sees(actor, it))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             Sql ended = $"""

@@ -78,7 +78,7 @@ public sealed class CoverageRoutes : IRoutes
         await access.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
         && await coverage.Targets(place.Actor, place.Node, cancellation) is { } targets
             ? targets
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     private static async Task<Answer<DemonstrationList>> Demonstrations(
         string id,
@@ -89,7 +89,7 @@ public sealed class CoverageRoutes : IRoutes
     ) =>
         await access.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
             ? await coverage.Demonstrations(place.Actor, place.Node, cancellation)
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 }
 
 /// <summary>The versions, the latest first; <paramref name="InForce"/> names the one that applies today.</summary>

@@ -118,7 +118,7 @@ public sealed class CoverageService(
                 """
             );
             var refusal =
-                taken == request.Id ? Rulebook.Conflict
+                taken == request.Id ? CommonRefusals.Conflict
                 : CoverageMeasures.All.All(it => it.Id != request.Measure) ? CoverageRefusals.Measure
                 : request.Goal is < 1 or > MaxGoal ? CoverageRefusals.Goal
                 : request.Until <= today || request.Until > today.AddYears(MaxTargetYears) ? CoverageRefusals.Period
@@ -164,7 +164,7 @@ public sealed class CoverageService(
             var runs = await database.First<long?>(
                 $"select case when next_at is null then 0 else 1 end from coverage_target where id = {request.Id} and node = {node}"
             );
-            return runs is null ? Rulebook.NotFound
+            return runs is null ? CommonRefusals.NotFound
                 : runs == 0 ? CoverageRefusals.Over
                 : why is null ? CoverageRefusals.Text
                 : new Changes().Must(
@@ -191,7 +191,7 @@ public sealed class CoverageService(
                 """
             );
             var refusal =
-                taken == request.Id ? Rulebook.Conflict
+                taken == request.Id ? CommonRefusals.Conflict
                 : title is null ? CoverageRefusals.DemonstrationTitle
                 : reason is null ? CoverageRefusals.Text
                 : ValidateUntil(request.Until, now)
@@ -435,7 +435,7 @@ public sealed class CoverageService(
         {
             if (!RequestId.IsValid(id))
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             var place = await organisation.Node(node, default);
@@ -446,7 +446,7 @@ public sealed class CoverageService(
 
     // To a stranger the node is not there.
     private static Refusal? Validate(Actor actor, NodeRow? node, string action) =>
-        node?.Path.StartsWith("/b-", StringComparison.Ordinal) != true ? Rulebook.NotFound
+        node?.Path.StartsWith("/b-", StringComparison.Ordinal) != true ? CommonRefusals.NotFound
         : (
             action is CoverageActions.Target or CoverageActions.Drop
                 ? Rights.AuthorizePersonnel(actor, node.Path)
@@ -455,7 +455,7 @@ public sealed class CoverageService(
             is not { } refusal
             ? null
         : Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path) ? refusal
-        : Rulebook.NotFound;
+        : CommonRefusals.NotFound;
 
     private async Task<Refusal?> ValidateRunning(
         string node,
@@ -467,7 +467,7 @@ public sealed class CoverageService(
             $"select coalesce(ended_at, until) from demonstration where id = {id} and node = {node}"
         )
             is not { } end
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
         : end <= now.Ms() ? CoverageRefusals.DemonstrationOver
         : Texts.Required(text) is null ? CoverageRefusals.Text
         : null;

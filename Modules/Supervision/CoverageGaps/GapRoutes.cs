@@ -108,7 +108,7 @@ public sealed class GapRoutes : IRoutes
     ) =>
         !EnterpriseRoutes.Choice<UnitList>(list, out var wanted)
         || !EnterpriseRoutes.Choice<UnitKind>(kind, out var only)
-            ? Rulebook.Invalid
+            ? CommonRefusals.Invalid
             : await access.List(
                 acting,
                 node,

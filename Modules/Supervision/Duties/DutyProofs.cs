@@ -19,9 +19,9 @@ public sealed class DutyProofs(
     HubCalendar calendar
 ) : IFeature, IMeetingDuties
 {
-    public async Task<DutyProof> Of(Actor actor, GatheringCharter charter)
+    public async Task<DutyProof> Of(Actor actor, GatheringInfo info)
     {
-        var (gathering, versions) = (await AsRecorded(charter.Id), await policies.Versions());
+        var (gathering, versions) = (await AsRecorded(info.Id), await policies.Versions());
         var day = calendar.DateOf(gathering.OpensAt);
         var (rules, offered) = (versions.Running(day), await Offered(gathering, versions));
         var rows = await judge.Judge(gathering with { Confirmed = string.Join(' ', offered) }, versions);
@@ -39,14 +39,14 @@ public sealed class DutyProofs(
                     )),
             ],
             await database.First<int>(
-                $"select count(*) from gathering g where g.id = {charter.Id} and {Hours.KindOfGathering} = 'GroupStudy'"
+                $"select count(*) from gathering g where g.id = {info.Id} and {Hours.KindOfGathering} = 'GroupStudy'"
             ) > 0,
             gathering.State == GatheringState.Signed,
             judge.IsLongEnough(gathering, versions),
-            charter.Type.IsCommittee() ? turnout.HasHalf : turnout.IsEnough,
+            info.Type.IsCommittee() ? turnout.HasHalf : turnout.IsEnough,
             versions.ShortestMinutes(day, gathering.Duties),
             gathering.Host is Hosted.Above or Hosted.Club,
-            await Kinds(actor, charter, gathering)
+            await Kinds(actor, info, gathering)
         )
         {
             ForYear = CountedYear.Check(gathering.ForYear, day) is null ? gathering.ForYear : null,
@@ -94,16 +94,16 @@ public sealed class DutyProofs(
     /// </summary>
     public async Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(
         Actor actor,
-        GatheringCharter charter,
+        GatheringInfo info,
         GatheringType? kind,
         string[]? duties,
         int? forYear
     )
     {
-        var (gathering, versions) = (await AsRecorded(charter.Id), await policies.Versions());
+        var (gathering, versions) = (await AsRecorded(info.Id), await policies.Versions());
         if (kind is { } other && other != gathering.Type)
         {
-            if (!(await Kinds(actor, charter, gathering)).Contains(other))
+            if (!(await Kinds(actor, info, gathering)).Contains(other))
             {
                 return (DutyRefusals.Kind, null);
             }
@@ -115,7 +115,7 @@ public sealed class DutyProofs(
         [
             .. (duties ?? gathering.Duties(versions.Running(calendar.DateOf(gathering.OpensAt)))).Distinct(),
         ];
-        var signed = charter with
+        var signed = info with
         {
             Type = gathering.Type,
             OpensAt = gathering.OpensAt,
@@ -179,9 +179,9 @@ public sealed class DutyProofs(
     /// Kinds with the same people expected. A vote belongs to its kind, and so does the secrecy of a 生活会's log, which only a late
     /// entry doesn't have.
     /// </summary>
-    private async Task<GatheringType[]> Kinds(Actor actor, GatheringCharter charter, DutyGathering gathering)
+    private async Task<GatheringType[]> Kinds(Actor actor, GatheringInfo info, DutyGathering gathering)
     {
-        var isLate = await database.First<int>($"select count(*) from late_entry where gathering = {charter.Id}") > 0;
+        var isLate = await database.First<int>($"select count(*) from late_entry where gathering = {info.Id}") > 0;
         GatheringType[] alike =
         [
             GatheringType.Lesson,
@@ -192,7 +192,7 @@ public sealed class DutyProofs(
         ];
         return
             !alike.Contains(gathering.Type)
-            || await database.First<int>($"select count(*) from vote where gathering = {charter.Id}") > 0
+            || await database.First<int>($"select count(*) from vote where gathering = {info.Id}") > 0
             ? [gathering.Type]
             :
             [
@@ -201,7 +201,7 @@ public sealed class DutyProofs(
                         it == gathering.Type
                         || (
                             it.ValidateOffered(gathering.NodeKind, 0) is null
-                            && RosterScope.AuthorizeCall(charter with { Type = it }, actor) is null
+                            && RosterScope.AuthorizeCall(info with { Type = it }, actor) is null
                             && (it.HasScope() || gathering.Subtree || gathering.Host != Hosted.Above)
                         )
                     )

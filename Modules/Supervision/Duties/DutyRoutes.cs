@@ -30,7 +30,7 @@ public sealed class DutyRoutes : IRoutes
             ) =>
                 await access.OpenAsync(id, acting.Actor, cancellation) is { } place && !OutsideTree.IsOutside(place.Node.Path)
                     ? await month.Of(place.Node)
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
         );
         api.MapLazyGet("/nodes/{id}/duties", Year).Shows(Shown.Office);
         api.MapLazyGet("/nodes/{id}/duties/proposal", ([AsParameters] YearCall on, DutyYears years, string? duty) =>
@@ -52,7 +52,7 @@ public sealed class DutyRoutes : IRoutes
             ) =>
                 on.Read<BranchStandings>(async node =>
                     Period.Parse($"{year}") is var period && period is null && year is not null
-                        ? Rulebook.Invalid
+                        ? CommonRefusals.Invalid
                         : await table.Below(node, help, after, period, cancellation)
                 )
         );
@@ -104,7 +104,7 @@ public sealed class DutyRoutes : IRoutes
         {
             return Rights.IsOfficerOf(ended.Actor, ended.Node.Path)
                 ? await Read(ended.Actor, ended.Node)
-                : Rulebook.NotFound;
+                : CommonRefusals.NotFound;
         }
 
         return
@@ -114,7 +114,7 @@ public sealed class DutyRoutes : IRoutes
             : await on.Read(node => Read(on.By, node));
 
         async Task<Answer<DutyYear>> Read(Actor reader, NodeRow node) =>
-            await years.Read(reader, node, year) is { } view ? view : Rulebook.Invalid;
+            await years.Read(reader, node, year) is { } view ? view : CommonRefusals.Invalid;
     }
 
     private static Task<Answer<DutyPerson[]>> People(
@@ -128,7 +128,7 @@ public sealed class DutyRoutes : IRoutes
             if (
                 (
                     Rights.AuthorizePersonnel(on.By, node.Path)
-                    ?? (duty is null or DutyIds.Talks or DutyIds.Reviews ? null : Rulebook.Invalid)
+                    ?? (duty is null or DutyIds.Talks or DutyIds.Reviews ? null : CommonRefusals.Invalid)
                 ) is
                 { } refusal
             )
@@ -163,7 +163,7 @@ public sealed record YearCall(string Id, Acting By, NodeAccess Door)
 
     public async Task<(Refusal? Refusal, NodeRow? Node)> Open() =>
         await Door.OpenAsync(Id, By.Actor, default) is not { Node: var node } || OutsideTree.IsOutside(node.Path)
-            ? (Rulebook.NotFound, null)
+            ? (CommonRefusals.NotFound, null)
             : (Rights.IsOfficerOf(By, node.Path) ? null : RightRefusals.OfficerOnly, node);
 }
 

@@ -284,7 +284,7 @@ select min(at) from (select created_at as at from node where id = {node.Id}
             Sql missed =
                 $"node = {node.Id} and duty = {request.Duty ?? ""} and period = {request.Period ?? ""} and state = 'Missed'";
             return Rights.AuthorizePersonnel(actor, node.Path) is { } refusal ? refusal
-                : request.Reason is not { } reason || !Enum.IsDefined(reason) ? Rulebook.Invalid
+                : request.Reason is not { } reason || !Enum.IsDefined(reason) ? CommonRefusals.Invalid
                 : await database.First<string>($"select coalesce(reason, '') from duty where {missed}") is not { } given
                     ? DutyRefusals.NotMissed
                 : given.Length > 0 ? DutyRefusals.ReasonGiven

@@ -182,7 +182,7 @@ public sealed class PersonalDuties(
                     .Push(officer, Notice, officer)
                     .Audit(DutyActions.Deny, actor.Member)
                     .May($"update talk set denied_at = {now} where id = {id} and denied_at is null")
-                : Rulebook.NotFound
+                : CommonRefusals.NotFound
         );
 
     public Task<Refusal?> Review(Actor actor, NodeRow branch, ReviewActivist request) =>
@@ -287,6 +287,6 @@ public sealed class PersonalDuties(
             && isMeant(person.Category)
             && person.Path.StartsWith(branch.Path, StringComparison.Ordinal)
                 ? null
-            : Rulebook.NotFound
+            : CommonRefusals.NotFound
         );
 }

@@ -28,7 +28,7 @@ public sealed class TalkNotes(CommandRunner commands, HubDatabase database) : IF
             );
             if (talk is not var (member, stored))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (Edits.Merge(request, request with { Note = stored }, out var edit) is { } clash)

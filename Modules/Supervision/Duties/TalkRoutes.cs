@@ -44,7 +44,7 @@ public sealed class TalkSheetReader(
         var today = calendar.DateOf(clock.Now());
         if (Period.Parse($"{year ?? today.Year}") is not { } period || period.First > today)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (Rights.AuthorizePersonnel(actor, branch.Path) is { } refusal)

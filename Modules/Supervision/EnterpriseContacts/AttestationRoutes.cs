@@ -23,7 +23,7 @@ public sealed class AttestationRoutes : IRoutes
                     AttestationQueries attestations
                 ) =>
                     throttle.Count(Throttle.AddressOf(context)) is { } wait
-                        ? Answers.Refused(Rulebook.TooMany, wait)
+                        ? Answers.Refused(CommonRefusals.TooMany, wait)
                         : await attestations.Check(request)
             )
             .AllowAnonymous();

@@ -47,7 +47,7 @@ public sealed class ContactPolicies(CommandRunner commands, HubDatabase database
                 ? refusal
             : Texts.Required(() => request.Reason) is not { } reason
             || Texts.Required(() => request.Source) is not { } source
-                ? Rulebook.PolicyReason
+                ? CommonRefusals.PolicyReason
             : request.PassMark is < 1 or > 100
             || request.AnswerDays is < 1 or > MaxAnswerDays
             || request.Since < calendar.DateOf(now)

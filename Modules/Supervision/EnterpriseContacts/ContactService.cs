@@ -89,14 +89,14 @@ public sealed class ContactService(
         commands.Run(actor.Member, request.RequestId, $"give-link {id} {PersonalLink.Hash(request.Link)}", async now =>
         {
             var (today, contact, link) = (calendar.DateOf(now), Ids.New("ec-"), PersonalLink.Hash(request.Link));
-            return await Kept(actor, id) is not { } enterprise ? Rulebook.NotFound
+            return await Kept(actor, id) is not { } enterprise ? CommonRefusals.NotFound
                 : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-                : !PersonalLink.IsSound(request.Link) ? Rulebook.Invalid
+                : !PersonalLink.IsSound(request.Link) ? CommonRefusals.Invalid
                 : Texts.Required(() => request.Name) is not { } name ? ContactRefusals.Name
                 : request.LastDay is not { } last || last < today || last >= today.AddYears(1) ? ContactRefusals.Year
                 : (await Lines(id)).Any(static it => it.IsValid) ? ContactRefusals.There
                 : await database.First<string>($"select id from enterprise_contact where link = {link}") is not null
-                    ? Rulebook.Conflict
+                    ? CommonRefusals.Conflict
                 : Change(ContactActions.Give, enterprise, contact)
                     .May(
                         $"update enterprise_contact set ended_at = until where enterprise = {id} and ended_at is null and until <= {now}"
@@ -113,7 +113,7 @@ public sealed class ContactService(
     public Task<Refusal?> Revoke(Actor actor, string id, RevokeContactLink request) =>
         commands.Run(actor.Member, request.RequestId, $"revoke-link {id}", async now => await Kept(actor, id)
                 is not { } enterprise
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : !(await Lines(id)).Any(it => it.IsValid && it.Id == request.Contact) ? ContactRefusals.Gone
             : Change(ContactActions.Revoke, enterprise, request.Contact!)
                 .Must(

@@ -55,7 +55,7 @@ public sealed class EnterpriseContactRoutes : IRoutes
     {
         if (await contacts.Of(acting, id) is not { } links || await registry.One(id) is not { } enterprise)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var isRunning = enterprise.State == EnterpriseState.Active;

@@ -93,9 +93,9 @@ public sealed class HandbookGaps(MinutesService minutes, HubCalendar calendar) :
             ? null
             : new HandbookGap(HandbookGapKind.Roster)
             {
-                Gathering = meeting.Charter.Id,
-                Type = meeting.Charter.Type,
-                Topic = meeting.Charter.Topic,
+                Gathering = meeting.Info.Id,
+                Type = meeting.Info.Type,
+                Topic = meeting.Info.Topic,
                 Count = people.Length,
                 People = people,
                 Doubts = [.. doubts.Select(static it => it.Kind).Distinct()],

@@ -61,7 +61,7 @@ public sealed class HandbookPacker(
         var outcome = await jobs.Start(actor, node, request, span, branches.Count);
         if (outcome.Refusal is not null || await jobs.Of(actor, node.Id) is not { } job)
         {
-            return (outcome.Refusal ?? Rulebook.NotFound, null);
+            return (outcome.Refusal ?? CommonRefusals.NotFound, null);
         }
 
         if (job is { State: HandbookJobState.Running, Done: 0 } && !work.IsRunningHere(job.Id))

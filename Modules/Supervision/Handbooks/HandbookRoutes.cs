@@ -40,7 +40,7 @@ public sealed class HandbookRoutes : IRoutes
         TimeProvider clock,
         CancellationToken cancellation
     ) =>
-        await reader.Open(acting, id, cancellation) is not { } place ? Rulebook.NotFound
+        await reader.Open(acting, id, cancellation) is not { } place ? CommonRefusals.NotFound
         : HandbookSpan.Of(from, to, calendar.DateOf(clock.Now())) is not { } span ? HandbookRefusals.Span
         : await check.Read(acting, place, span, cancellation);
 
@@ -59,7 +59,7 @@ public sealed class HandbookRoutes : IRoutes
     {
         if (await reader.Open(acting, id, cancellation) is not { } place)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         if (HandbookSpan.Of(from, to, calendar.DateOf(clock.Now())) is not { } span)
@@ -94,7 +94,7 @@ public sealed class HandbookRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await reader.Open(acting, id, cancellation) is null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : new HandbookPackView(await packer.Read(acting, id));
 
     private static async Task<Answer<HandbookJob>> Pack(
@@ -106,12 +106,12 @@ public sealed class HandbookRoutes : IRoutes
         HubCalendar calendar,
         TimeProvider clock
     ) =>
-        await reader.Open(acting, id, default) is not { } place ? Rulebook.NotFound
+        await reader.Open(acting, id, default) is not { } place ? CommonRefusals.NotFound
         : HandbookSpan.Of(request.From, request.To, calendar.DateOf(clock.Now())) is not { } span ? HandbookRefusals.Span
         : Answers.Either(await packer.Start(acting, place.Node, request.RequestId, span));
 
     private static async Task<Answer> Cancel(string id, Acting acting, HandbookReader reader, HandbookJobs jobs) =>
-        Answers.Done(await reader.Open(acting, id, default) is null ? Rulebook.NotFound : await jobs.Cancel(acting, id));
+        Answers.Done(await reader.Open(acting, id, default) is null ? CommonRefusals.NotFound : await jobs.Cancel(acting, id));
 
     private static async Task<IResult> Zip(
         string id,
@@ -126,7 +126,7 @@ public sealed class HandbookRoutes : IRoutes
     {
         if (await reader.Open(acting, id, context.RequestAborted) is not { } place)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         if (await jobs.Of(acting, id) is not { State: HandbookJobState.Done } job)
@@ -147,6 +147,6 @@ public sealed class HandbookRoutes : IRoutes
         var file = part is null ? job.Media : job.Parts?.FirstOrDefault(it => it.Part == part)?.Media;
         return file is not null && await media.FindAsync(file) is { } row
             ? await MediaRoutes.Serve(row, context, media, context.RequestAborted)
-            : Answers.Refused(part is null ? HandbookRefusals.NoZip : Rulebook.NotFound);
+            : Answers.Refused(part is null ? HandbookRefusals.NoZip : CommonRefusals.NotFound);
     }
 }

@@ -32,7 +32,7 @@ public sealed class EnterprisePageRoutes : IRoutes
             || !(Rights.IsOfficerOf(acting, enterprise.NodePath) || tied.Any(it => it.Held && it.Member == acting.Actor.Member))
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         showing.ReadAs(new ListReader(acting, enterprise.NodePath));

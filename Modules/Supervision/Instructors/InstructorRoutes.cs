@@ -183,7 +183,7 @@ public sealed class InstructorRoutes : IRoutes
     ) =>
         await enterprises.One(id, cancellation) is not { } enterprise
         || Rights.AuthorizePersonnel(acting, enterprise.NodePath) is not null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : showing.WithAccessLog(
                 Array.FindAll(await ties.Near(enterprise.NodePath, cancellation), it =>
                     Rights.AuthorizePersonnel(acting, it.Path) is null

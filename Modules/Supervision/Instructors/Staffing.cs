@@ -60,7 +60,7 @@ public sealed class Staffing(
                 || Rights.AuthorizePersonnel(actor, place.Path) is not null
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var worker = await organisation.Actor(request.Member ?? "", default);
@@ -70,7 +70,7 @@ public sealed class Staffing(
             var changes = new Changes().NotifyPage(node, TieService.Notice, node);
             return request.Ended == true
                 ? works != node
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                     : changes
                         .Must(
                             $"update party_worker set until = {now} where member = {request.Member} and node = {node} and until is null"

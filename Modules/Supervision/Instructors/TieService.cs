@@ -29,7 +29,7 @@ public sealed class TieService(
         {
             if (await enterprises.One(id) is not { } enterprise)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (running, post) = (await ties.OfEnterprises([id]), await organisation.Node(request.Node ?? "", default));
@@ -48,7 +48,7 @@ public sealed class TieService(
                     && actor.Offices.Any(it => it.Node == request.Node)
                     && Rights.IsOfficerOf(actor, enterprise.NodePath)
                     ? InstructorRefusals.TieOffer
-                    : Rulebook.NotFound;
+                    : CommonRefusals.NotFound;
             }
 
             if (
@@ -86,7 +86,7 @@ public sealed class TieService(
     public Task<Refusal?> End(Actor actor, string id, EndTie request) =>
         commands.Run(actor.Member, request.RequestId, $"untie {id}", async now =>
             await ties.One(id) is not { } tie || !(Keeps(actor, tie.Path) || Keeps(actor, tie.EnterprisePath))
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : new Changes()
                     .Must(Ended(id, now))
                     .Audit(InstructorActions.Untie, tie.Member, tie.Enterprise)
@@ -109,7 +109,7 @@ public sealed class TieService(
                 )
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var changes = new Changes()

@@ -61,7 +61,7 @@ public sealed class LedgerReader(
     {
         if (await archive.Open(caller, id) is not var (node, actor) || !await ledgers.MayRead(actor, node))
         {
-            return (Rulebook.NotFound, null);
+            return (CommonRefusals.NotFound, null);
         }
 
         if (
@@ -69,7 +69,7 @@ public sealed class LedgerReader(
             is not { Cycle: Cycle.Year } period
         )
         {
-            return (Rulebook.Invalid, null);
+            return (CommonRefusals.Invalid, null);
         }
 
         return (null, showing.WithAccessLog(await ledgers.Read(actor, node, period), id, period.Id));

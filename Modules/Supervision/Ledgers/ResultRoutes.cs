@@ -14,7 +14,7 @@ public sealed class ResultRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/results", async Task<Answer<ResultList>> (int? offset, Acting acting, ResultService results) =>
-                offset < 0 ? Rulebook.Invalid : await results.OfMember(acting.Actor.Member, offset ?? 0)
+                offset < 0 ? CommonRefusals.Invalid : await results.OfMember(acting.Actor.Member, offset ?? 0)
             )
             .Shows(Shown.YearEnd | Shown.Office);
         api.MapLazyPost("/results", async (EnterResult request, Acting acting, ResultService results) =>
@@ -42,8 +42,8 @@ public sealed class ResultRoutes : IRoutes
     ) =>
         await archive.Open(acting, id, cancellation) is not var (node, reader)
         || Rights.AuthorizePersonnel(reader, node.Path) is not null
-            ? Rulebook.NotFound
-        : offset < 0 ? Rulebook.Invalid
+            ? CommonRefusals.NotFound
+        : offset < 0 ? CommonRefusals.Invalid
         : await results.OfNode(acting, node, offset ?? 0);
 
     private static async Task<Answer<ResultPerson[]>> People(
@@ -56,7 +56,7 @@ public sealed class ResultRoutes : IRoutes
     {
         if (await results.People(acting, node, name?.Trim() ?? "") is not var (unit, people))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         return showing.WithAccessLog(people.ToArray(), unit.Id);

@@ -24,7 +24,7 @@ public sealed class FormService(
         {
             if (await organisation.Node(id, default) is not { } node || Rights.AuthorizePersonnel(actor, node.Path) is not null)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             string?[] texts =
@@ -45,7 +45,7 @@ public sealed class FormService(
                 || request.Deadline is null
                 || figures.Any(it => catalogue.Find(it) is null)
                 || questions.Any(static it => !Enum.IsDefined(it.Kind))
-                    ? Rulebook.Invalid
+                    ? CommonRefusals.Invalid
                 : request.Deadline < today || request.Deadline < period.Value.First || request.Deadline > today.AddYears(1)
                     ? ReportRefusals.FormDeadline
                 : figures.Length + questions.Length == 0 ? ReportRefusals.FormEmpty
@@ -95,7 +95,7 @@ public sealed class FormService(
     public Task<Refusal?> Withdraw(Actor actor, string id, WithdrawForm request) =>
         commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now =>
             await book.Form(id) is not { } form || Rights.AuthorizePersonnel(actor, form.Path) is not null
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : End(await NotifyBranches(form), $"series = {form.Series}", now)
                     .Audit(ReportActions.Withdraw, form.Node, id)
         );

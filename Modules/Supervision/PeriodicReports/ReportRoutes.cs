@@ -22,7 +22,7 @@ public sealed class ReportRoutes : IRoutes
                 Acting acting,
                 FormService forms,
                 CancellationToken cancellation
-            ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.List(acting, id, offset ?? 0, cancellation))
+            ) => offset < 0 ? CommonRefusals.Invalid : Answers.Found(await forms.List(acting, id, offset ?? 0, cancellation))
         );
         api.MapLazyPost("/nodes/{id}/forms", async (string id, IssueForm request, Acting acting, FormService forms) =>
             RecordId.Of(await forms.Issue(acting, id, request))
@@ -35,7 +35,7 @@ public sealed class ReportRoutes : IRoutes
                 Acting acting,
                 FormService forms,
                 CancellationToken cancellation
-            ) => offset < 0 ? Rulebook.Invalid : Answers.Found(await forms.Read(acting, id, offset ?? 0, cancellation))
+            ) => offset < 0 ? CommonRefusals.Invalid : Answers.Found(await forms.Read(acting, id, offset ?? 0, cancellation))
         );
         api.MapLazyGet("/forms/{id}/answers.xlsx", Export);
         api.MapLazyPost("/forms/{id}/withdraw", async (string id, WithdrawForm request, Acting acting, FormService forms) =>
@@ -73,7 +73,7 @@ public sealed class ReportRoutes : IRoutes
                 view.Form.Title,
                 view.Form.Period
             )
-            : Answers.Refused(Rulebook.NotFound);
+            : Answers.Refused(CommonRefusals.NotFound);
 }
 
 /// <summary>The form, bulletin or result that a command made.</summary>

@@ -66,7 +66,7 @@ public sealed class ReportService(
         {
             if (await Find(actor, id, branch) is not var (form, node, sentAt, sentBy))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (
@@ -119,7 +119,7 @@ public sealed class ReportService(
         {
             if (await Find(actor, id, branch) is not var (form, _, sentAt, _))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var refusal =

@@ -86,7 +86,7 @@ public sealed class ResultService(
         {
             if (await Unit(actor, request.Node) is not { } node)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (id, title, link, people) = (
@@ -136,10 +136,10 @@ public sealed class ResultService(
             var reason = request.State == ResultState.Returned ? Texts.Required(() => request.Reason) : "";
             return await Read($"r.id = {id}", 0) is not { Lines: [var result] }
                 || Rights.AuthorizePersonnel(actor, result.Path) is not null
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                 : await database.First<int>($"select count(*) from result r where r.id = {id} and {Decides(actor)}") == 0
                     ? ResultRefusals.Secretary
-                : request.State is not (ResultState.Confirmed or ResultState.Returned) ? Rulebook.Invalid
+                : request.State is not (ResultState.Confirmed or ResultState.Returned) ? CommonRefusals.Invalid
                 : result.State == request.State || result.State == ResultState.Returned ? ResultRefusals.Decided
                 : reason is null ? ResultRefusals.Reason
                 : new Changes()
@@ -165,7 +165,7 @@ public sealed class ResultService(
     public async Task<Refusal?> Leave(Actor actor, string id) =>
         await database.First<int>($"select count(*) from result_person where result = {id} and member = {actor.Member}")
         == 0
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : await commands.Run(
                 new Changes()
                     .Push(actor.Member, Notice, id)

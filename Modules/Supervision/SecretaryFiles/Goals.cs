@@ -113,7 +113,7 @@ public sealed class Goals(
             Sql count = $"select count(*) from goal where member = {member} and year = {request.Year}";
             if ((await terms.Of(actor, member)).LastOrDefault(it => it.Node == request.Node) is not { } term)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (id, text, proof) = (Ids.New("go-"), Texts.Required(() => request.Text), proofs.Parse(request.Proof));
@@ -134,17 +134,17 @@ public sealed class Goals(
                 || TermOf(goal, await terms.Of(actor, goal.Member)) is not { } term
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var text = Texts.Required(() => request.Text);
             var refusal =
-                request.Step is not { } step ? Rulebook.Invalid
+                request.Step is not { } step ? CommonRefusals.Invalid
                 : goal.Version != request.Version ? AssessmentRefusals.Second
                 : Validate(actor, goal, term, step)
                     ?? (
                         step is not (GoalStep.Agree or GoalStep.Withdraw) && text is null ? AssessmentRefusals.Text
-                        : step is GoalStep.Mark or GoalStep.CorrectMark && request.Mark is null ? Rulebook.Invalid
+                        : step is GoalStep.Mark or GoalStep.CorrectMark && request.Mark is null ? CommonRefusals.Invalid
                         : null
                     );
             Sql same = $"where id = {id} and version = {goal.Version}";

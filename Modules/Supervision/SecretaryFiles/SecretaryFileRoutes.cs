@@ -65,7 +65,7 @@ public sealed class SecretaryFileRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await files.Read(acting, id, year, cancellation) is not { } file
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : showing.WithAccessLog(file, file.IsOwn ? null : id, $"{file.Year}");
 
     private static async Task<IResult> Debrief(
@@ -82,7 +82,7 @@ public sealed class SecretaryFileRoutes : IRoutes
     {
         var file = await files.Read(acting, id, year, cancellation);
         var refusal =
-            file is not { IsSecretary: true } ? Rulebook.NotFound
+            file is not { IsSecretary: true } ? CommonRefusals.NotFound
             : file.Debrief is null ? SecretaryFileRefusals.DebriefEarly
             : file.IsOwn ? await service.Fetched(file)
             : null;

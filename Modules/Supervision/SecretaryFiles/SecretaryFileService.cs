@@ -26,7 +26,7 @@ public sealed class SecretaryFileService(
             var (refusal, held) = await Own(actor, member, request.Year);
             var text = Texts.Optional(() => request.Text);
             return refusal is not null ? refusal
-                : held.All(static it => it.Role != Role.Secretary) || request.Part is null ? Rulebook.Invalid
+                : held.All(static it => it.Role != Role.Secretary) || request.Part is null ? CommonRefusals.Invalid
                 : !files.IsDrafted(request.Year) ? SecretaryFileRefusals.DebriefEarly
                 : text is null ? YearEndRefusals.Text with { Rule = AssessmentRefusals.Text.Rule }
                 : new Changes()
@@ -61,7 +61,7 @@ public sealed class SecretaryFileService(
             var (refusal, held) = await Own(actor, member, request.Year);
             var id = Ids.New("fo-");
             return refusal is not null ? refusal
-                : request.Figure is null ? Rulebook.Invalid
+                : request.Figure is null ? CommonRefusals.Invalid
                 : held[^1] is { Role: Role.Secretary } last && Rights.IsRoot(last.Path)
                     ? SecretaryFileRefusals.ObjectionAtRoot
                 : Texts.Required(() => request.Text) is not { } text ? AssessmentRefusals.Text
@@ -87,7 +87,7 @@ public sealed class SecretaryFileService(
         commands.Run(actor.Member, request.RequestId, $"answer {id}", async now => await files.Objections($"j.id = {id}")
                 is not [var it]
             || (await terms.Of(actor, it.Member)).FirstOrDefault(held => held.Node == it.Node) is not { } term
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : Approval.Bars(actor, it.Member) ? RightRefusals.SuperiorOnly
             : it.Answer is not null ? AssessmentRefusals.Second
             : ApprovalOf(term, await EnteredBy(it)).Check(actor) is { } refusal ? refusal
@@ -233,9 +233,9 @@ public sealed class SecretaryFileService(
     private async Task<(Refusal? Refusal, FileTerm[] Held)> Own(Actor actor, string member, int year)
     {
         var all = await terms.Of(actor, member);
-        return all.Length == 0 ? (Rulebook.NotFound, [])
+        return all.Length == 0 ? (CommonRefusals.NotFound, [])
             : member != actor.Member ? (SecretaryFileRefusals.FileOwnOnly, [])
             : files.Years(all).Contains(year) ? (null, files.In(all, year))
-            : (Rulebook.Invalid, []);
+            : (CommonRefusals.Invalid, []);
     }
 }

@@ -35,7 +35,7 @@ public sealed class Candidates(
             var member = request.Member is null ? null : await organisation.Actor(request.Member, default);
             return OfficerScope.NodesOf(actor).Length == 0 ? RightRefusals.PersonnelOnly
                 : request.Member is not null && (member is null || Rights.AuthorizePersonnel(actor, member.Path) is not null)
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                 : Approval.Bars(actor, request.Member) ? SelectionRefusals.Self
                 : new Changes()
                     .Audit(SelectionActions.Recommend, id)
@@ -121,7 +121,7 @@ public sealed class Candidates(
     {
         if (await store.One(id) is not { } selection)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var (application, link) = (Ids.New("ap-"), member is null ? PersonalLink.Hash(request.Link) : null);
@@ -134,9 +134,9 @@ public sealed class Candidates(
             : $"selection = {id} and member = {member.Member}";
         var refusal =
             !selection.TakesApplications(now) ? SelectionRefusals.Closed
-            : member is null && !PersonalLink.IsSound(request.Link) ? Rulebook.Invalid
+            : member is null && !PersonalLink.IsSound(request.Link) ? CommonRefusals.Invalid
             : name is null ? ContactRefusals.Name
-            : phone is null ? Rulebook.PhoneShape
+            : phone is null ? CommonRefusals.PhoneShape
             : member is not null
             && (Parties.IsAbove(member, selection.Path) || selection.PartOf(member.Member) is not null)
                 ? SelectionRefusals.Self

@@ -50,7 +50,7 @@ public sealed class RefusedCandidates(HubDatabase database, SelectionStore store
                 1
             )
                 is not []
-            ? Rulebook.AppealUndo
+            ? CommonRefusals.AppealUndo
             : (await store.Step(it, member.Member, now))
                 .Must(SelectionReopening.OpenAgain(it.Id))
                 .May(

@@ -70,7 +70,7 @@ public sealed class SelectionAmendments(CommandRunner commands, SelectionStore s
     ) => commands.Run(actor.Member, request, $"{id} {action} {requested}", async now => await store.One(id) is not { } it
             || !await store.IsRunBy(actor, it)
             || await store.Application(it, requested) is not { } application
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : it.State != SelectionState.Open ? SelectionRefusals.EndedSince
             : (await store.Step(it, application.Member, now))
                 .Push(actor.Member, Parties.Notice, id)

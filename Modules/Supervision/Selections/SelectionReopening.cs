@@ -19,7 +19,7 @@ public sealed class SelectionReopening(
         {
             if (await store.One(id) is not { } it || !await store.IsRunBy(actor, it))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (await Check(it, now) is { } refusal)

@@ -31,7 +31,7 @@ public sealed class SelectionRoutes : IRoutes
                 Candidates candidates
             ) =>
                 throttle.Count(Throttle.AddressOf(context)) is { } wait
-                    ? Answers.Refused(Rulebook.TooMany, wait)
+                    ? Answers.Refused(CommonRefusals.TooMany, wait)
                     : Answers.Done(await candidates.Apply(null, id, request))
         );
         open.MapLazyPost("/applicant", async Task<Answer<OwnApplication>> (ByLink request, SelectionQueries selections) =>
@@ -118,7 +118,7 @@ public sealed class SelectionRoutes : IRoutes
         Showing showing
     ) =>
         await selections.Desk(acting, id) is not { } desk
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : showing.WithAccessLog(desk, desk.Candidates.Length > 0 ? id : null);
 }
 

@@ -29,7 +29,7 @@ public sealed class SelectionService(
             var (id, today) = (Ids.New("sl-"), calendar.DateOf(now));
             return await registry.One(request.Enterprise) is not { } enterprise
                 || !Rights.IsOfficerOf(actor, enterprise.NodePath)
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                 : !Parties.IsAbove(actor, enterprise.NodePath) ? RightRefusals.SuperiorOnly
                 : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                 : !HasOrganisation(enterprise) ? SelectionRefusals.Organisation
@@ -69,10 +69,10 @@ public sealed class SelectionService(
         {
             string? Examiner(ScorePart part) => part == request.Part ? request.Member : it.Examiner(part);
             return it.State != SelectionState.Open ? SelectionRefusals.Step
-                : request.Part is not (ScorePart.First or ScorePart.Second or ScorePart.Third) ? Rulebook.Invalid
+                : request.Part is not (ScorePart.First or ScorePart.Second or ScorePart.Third) ? CommonRefusals.Invalid
                 : await organisation.Actor(request.Member ?? "", default) is not { } examiner
                 || Rights.AuthorizePersonnel(actor, examiner.Path) is not null
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                 : it.PartOf(examiner.Member) is not null || await store.HasEntered(examiner.Member, id)
                     ? SelectionRefusals.Examiner
                 : (await store.Step(it, null, now))
@@ -96,7 +96,7 @@ public sealed class SelectionService(
                 request.Application
             )
                 is not { } application
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : application.StageIn(it) != CandidateStage.Test || it.Questions.Length > 0 ? SelectionRefusals.Step
             : await Score(actor, it, application, ScorePart.Test, request.Score, now));
 
@@ -106,13 +106,13 @@ public sealed class SelectionService(
                 is not { } it
             || it.PartOf(actor.Member) is not { } part
             || await store.Application(it, request.Application) is not { } application
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : !application.Awaits(it, actor.Member) ? SelectionRefusals.Step
             : await Score(actor, it, application, part, request.Score, now));
 
     public Task<Refusal?> Answer(Actor actor, string id, AnswerScoreDispute request) =>
         ByCommittee(actor, id, request.RequestId, $"dispute {request.Application} {request.Part}", async (it, now) =>
-            await store.Application(it, request.Application) is not { } application ? Rulebook.NotFound
+            await store.Application(it, request.Application) is not { } application ? CommonRefusals.NotFound
             : application.ScoresFor(it, actor.Member).FirstOrDefault(given => given.Part == request.Part)
                 is not { IsDisputed: true } score
                 ? SelectionRefusals.Step
@@ -132,7 +132,7 @@ public sealed class SelectionService(
 
     public Task<Refusal?> Decide(Actor actor, string id, DecideCandidate request) =>
         ByCommittee(actor, id, request.RequestId, $"decide {request.Application} {request.Yes}", async (it, now) =>
-            await store.Application(it, request.Application) is not { } application ? Rulebook.NotFound
+            await store.Application(it, request.Application) is not { } application ? CommonRefusals.NotFound
             : application.CommitteeYes is not null || !IsShortlisted(it, application) ? SelectionRefusals.Step
             : (await store.Step(it, application.Member, now))
                 .Audit(SelectionActions.Decide, id, application.Id)
@@ -144,7 +144,7 @@ public sealed class SelectionService(
             await store.Where($"s.enterprise = {contact.Enterprise} and s.state = 'Open'", 1) is not [var it]
             || await store.Application(it, request.Application) is not { } application
             || !IsShortlisted(it, application)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : application.EnterpriseYes is not null ? SelectionRefusals.Step
             : (await store.Step(it, application.Member, now))
                 .Audit(SelectionActions.Decide, it.Node, application.Id)
@@ -163,7 +163,7 @@ public sealed class SelectionService(
                 : now < it.ClosesAt ? SelectionRefusals.Public
                 : !it.IsRunning ? EnterpriseRefusals.Ended
                 : chosen?.StageIn(it) != CandidateStage.Agreed ? SelectionRefusals.Yeses
-                : request.Result is not (SelectionResult.Appointment or SelectionResult.Candidacy) ? Rulebook.Invalid
+                : request.Result is not (SelectionResult.Appointment or SelectionResult.Candidacy) ? CommonRefusals.Invalid
                 : request
                     is {
                         Result: SelectionResult.Appointment,
@@ -272,6 +272,6 @@ public sealed class SelectionService(
         commands.Run(actor.Member, request, $"{id} {subject}", async now =>
             await store.One(id) is { } it && await store.IsRunBy(actor, it)
                 ? new Changes().Push(actor.Member, Parties.Notice, id).Then(await decide(it, now))
-                : Rulebook.NotFound
+                : CommonRefusals.NotFound
         );
 }

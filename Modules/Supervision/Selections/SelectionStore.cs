@@ -89,7 +89,7 @@ public sealed class SelectionStore(HubDatabase database, Parties parties) : IFea
 
     /// <summary>Nobody answers the dispute of a score that they gave.</summary>
     internal static Refusal? CheckReviewer(Actor actor, Selection selection, GivenScore score) =>
-        Flow.ScoreDispute.Check(actor, officer => !Parties.IsAbove(officer, selection.Path) ? Rulebook.NotFound
+        Flow.ScoreDispute.Check(actor, officer => !Parties.IsAbove(officer, selection.Path) ? CommonRefusals.NotFound
             : Approval.Bars(officer, score.GivenBy) ? SelectionRefusals.OwnScore
             : null);
 

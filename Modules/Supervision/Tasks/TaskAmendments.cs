@@ -103,7 +103,7 @@ public sealed class TaskAmendments(
     ) => commands.Run(actor.Member, request, $"{action} {id}", async now => await tasks.Measures($"m.id = {id}")
                 is not [var it]
             || !TaskQueries.Sees(actor, it)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : (await books.Issued(actor, it.Book)).Book is null ? TaskRefusals.IssuerOnly
             : Oversight.Notify([it.BookNode, it.Node]).Audit(action, it.Node, id).Then(await decide(it, now)));
 }

@@ -64,7 +64,7 @@ public sealed class TaskRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await tasks.Read(acting, id, cancellation) is not { } view
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : showing.WithAccessLog(view, view.Book.Node, id);
 
     private static Download Template(TaskSheet sheet)

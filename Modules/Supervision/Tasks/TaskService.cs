@@ -31,7 +31,7 @@ public sealed class TaskService(
                     it.Node == node && Rights.AuthorizePersonnel(actor with { Offices = [it] }, it.Path) is null
                 )
                 .MinBy(static it => it.Role);
-            return await oversight.Open(actor, node) is null ? Rulebook.NotFound
+            return await oversight.Open(actor, node) is null ? CommonRefusals.NotFound
                 : post is null ? RightRefusals.PersonnelOnly
                 : Texts.Required(() => request.Title) is not { } title ? AssessmentRefusals.Text
                 : new Changes()
@@ -49,7 +49,7 @@ public sealed class TaskService(
                 (
                     forbidden
                     ?? (
-                        request.Measures is not { Length: > 0 } ? Rulebook.Invalid
+                        request.Measures is not { Length: > 0 } ? CommonRefusals.Invalid
                         : request.Measures.Length > MaxMeasures ? TaskRefusals.BookSize
                         : null
                     )
@@ -131,20 +131,20 @@ public sealed class TaskService(
         {
             if (await tasks.Measures($"m.id = {id}") is not [var it] || !TaskQueries.Sees(actor, it))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (text, moves) = (Texts.Required(() => request.Text), request.Step == MeasureStep.Move);
             var held = await holders.Of([it.Path, it.BookPath]);
             var refusal =
-                request.Step is not { } step ? Rulebook.Invalid
+                request.Step is not { } step ? CommonRefusals.Invalid
                 : it.Version != request.Version ? AssessmentRefusals.Second
                 : TaskRules.Validate(actor, it, TaskQueries.StateOf(it, (await tasks.Evidence([it]))[0]), step, held)
                     ?? (
                         text is null && step != MeasureStep.Accept ? AssessmentRefusals.Text
                         : !moves ? null
                         : ValidateDeadline(request.Day, calendar.DateOf(now))
-                            ?? (request.Day == it.Deadline ? Rulebook.Invalid : null)
+                            ?? (request.Day == it.Deadline ? CommonRefusals.Invalid : null)
                     );
             if (refusal is not null)
             {
@@ -198,7 +198,7 @@ public sealed class TaskService(
         await tasks.Book(id) is not { } book
         || !Oversight.Reads(actor, book.Path)
         || await oversight.Node(book.Node) is null
-            ? (Rulebook.NotFound, null)
+            ? (CommonRefusals.NotFound, null)
         : (await holders.Of([book.Path])).Holds(actor, book.Path, book.Role) ? (null, book)
         : (TaskRefusals.IssuerOnly, null);
 

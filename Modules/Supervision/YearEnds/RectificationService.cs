@@ -68,7 +68,7 @@ public sealed class RectificationService(
         {
             if (await Open(actor, id, forOwner: false) is not { } it)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var stored = request with { Problem = it.Problem, Measure = it.Measure, Member = it.Member, Due = it.Due };
@@ -101,7 +101,7 @@ public sealed class RectificationService(
     public Task<Refusal?> Finish(Actor actor, string id, FinishRectification request) =>
         commands.Run(actor.Member, request.RequestId, $"finish {id}", async now => await Open(actor, id, forOwner: true)
                 is not { } it
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : it.State != RectificationState.Open ? YearEndRefusals.State
             : Texts.Required(() => request.Result) is not { } result ? YearEndRefusals.Result
             : request.Day is not { } day || day.Year < it.Year || day > calendar.DateOf(now) ? YearEndRefusals.DoneOn
@@ -111,7 +111,7 @@ public sealed class RectificationService(
     public Task<Refusal?> Reopen(Actor actor, string id, TakeStepBack request) =>
         commands.Run(actor.Member, request.RequestId, $"reopen {id}", async now => await Open(actor, id, forOwner: true)
                 is not { } it
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : it.State == RectificationState.Open ? YearEndRefusals.State
             : Update(it, $"state = 'Open', result = '', done_on = null")
                 .Then(Record(AmendmentKind.RectificationReopened, it, it.Result).By(actor, request.Reason, now)));
@@ -119,7 +119,7 @@ public sealed class RectificationService(
     public Task<Refusal?> Withdraw(Actor actor, string id, TakeStepBack request) =>
         commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now => await Open(actor, id, forOwner: false)
                 is not { } it
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : it.State == RectificationState.Withdrawn ? YearEndRefusals.State
             : Update(it, $"state = 'Withdrawn'")
                 .Then(Record(AmendmentKind.RectificationWithdrawn, it, "").By(actor, request.Reason, now)));

@@ -76,9 +76,9 @@ public sealed class SelfReviewRoutes : IRoutes
         MediaStore media,
         Showing showing
     ) =>
-        await reviews.Open(acting, id) is not { Media: not null } review ? Answers.Refused(Rulebook.NotFound)
+        await reviews.Open(acting, id) is not { Media: not null } review ? Answers.Refused(CommonRefusals.NotFound)
         : (await showing.Of(review)).Media is not { } file ? Answers.Refused(AccountRefusals.Unconfirmed)
-        : await media.FindAsync(file) is not { } row ? Answers.Refused(Rulebook.NotFound)
+        : await media.FindAsync(file) is not { } row ? Answers.Refused(CommonRefusals.NotFound)
         : await MediaRoutes.Serve(
             showing.WithAccessLog(row, review.Member == acting.Actor.Member ? null : review.Member),
             context,

@@ -72,7 +72,7 @@ public sealed class SelfReviewService(
             await reviews.Find(actor.Member, request.Year) is { } stored
                 ? await accounts.CheckEarlier(actor.Member, stored.At)
                     ?? Replace(actor, request.Year, stored, request.FileOnly ? stored.Text : "", null, now)
-                : Rulebook.NotFound
+                : CommonRefusals.NotFound
         );
 
     /// <summary>Each person at most once a day. Answers how many were reminded.</summary>

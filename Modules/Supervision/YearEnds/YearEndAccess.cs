@@ -39,7 +39,7 @@ public sealed class YearEndAccess(NodeArchive archive, HubDatabase database, Hub
 
     public async Task<(Refusal? Refusal, OpenYear? Year)> Open(Actor actor, string node, int? year) =>
         await archive.Open(actor, node) is not { } place || DataRights.AuthorizeRolls(place.Reader, place.Node.Path) is not null
-            ? (Rulebook.NotFound, null)
+            ? (CommonRefusals.NotFound, null)
         : place.Node.Kind == NodeKind.Group ? (YearEndRefusals.NoBranch, null)
         : Years.Contains(year ?? Years[0]) ? (null, new OpenYear(place, year ?? Years[0]))
         : (YearEndRefusals.Year, null);

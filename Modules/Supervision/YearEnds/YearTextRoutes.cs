@@ -57,7 +57,7 @@ public sealed class YearTextRoutes : IRoutes
         var (refusal, open) = await door.Open(acting, id, year);
         if (open is null || PaperOf(paper ?? "summary", open.Year) is not var (title, write))
         {
-            return Answers.Refused(refusal ?? Rulebook.Invalid);
+            return Answers.Refused(refusal ?? CommonRefusals.Invalid);
         }
 
         var book = await reader.WithYears(acting, open.Place, open.Span, cancellation);

@@ -70,7 +70,7 @@ public sealed class YearPlanService(
     internal static int MinutesFor(MeetingNeed[] duties, DateOnly day, DutyVersions versions) =>
         Math.Max(UsualMinutes, versions.ShortestMinutes(day, _ => duties.Select(static it => it.Rule.Id)));
 
-    internal async Task<GatheringCharter[]> Withdrawable(Actor actor, YearPlan plan)
+    internal async Task<GatheringInfo[]> Withdrawable(Actor actor, YearPlan plan)
     {
         var found = await gatherings.Some(
             [.. plan.Meetings.Where(static it => it.InYearPlan).Select(static it => it.Id)],
@@ -79,8 +79,8 @@ public sealed class YearPlanService(
         return
         [
             .. found
-                .Where(it => it.Charter.IsAhead(it.Terms, clock.Now()) && PlanRules.MayArrange(it.Charter, actor))
-                .Select(static it => it.Charter),
+                .Where(it => it.Info.IsAhead(it.Terms, clock.Now()) && PlanRules.MayArrange(it.Info, actor))
+                .Select(static it => it.Info),
         ];
     }
 
@@ -92,7 +92,7 @@ public sealed class YearPlanService(
             {
                 _ when request.Year - calendar.DateOf(now).Year is not (0 or 1) => YearPlanRefusals.Year,
                 { Meetings: null or [] } => YearPlanRefusals.Empty,
-                _ when request.Meetings.Any(static it => it is null) => Rulebook.Invalid,
+                _ when request.Meetings.Any(static it => it is null) => CommonRefusals.Invalid,
                 _ when place is null => GatheringRefusals.MeetingPlace,
                 _ => null,
             };

@@ -61,7 +61,7 @@ internal sealed class SecretBoxGrain(
             || choices.Any(choice => choice < SecretBox.Skipped || choice >= box.Options)
         )
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (box.ClosedAt is not null)

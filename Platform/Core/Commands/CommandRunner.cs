@@ -37,7 +37,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     {
         if (request is null || !RequestId.IsValid(request))
         {
-            return new CommandOutcome(Rulebook.Invalid, "");
+            return new CommandOutcome(CommonRefusals.Invalid, "");
         }
 
         for (var attempt = 1; ; attempt++)
@@ -55,7 +55,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
                 now,
                 changes
             );
-            if (refusal != Rulebook.Overtaken || attempt == Attempts)
+            if (refusal != CommonRefusals.Overtaken || attempt == Attempts)
             {
                 // Sent twice at once: what refuses the second may be what the first has done.
                 return changes.Refusal is not null && await Before(member, request, subject) is { } meanwhile
@@ -106,7 +106,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     private async Task<CommandOutcome?> Before(string member, string request, string subject) =>
         await commands.Recall(member, request) is not { } done ? null
         : done.Subject == subject ? new CommandOutcome(null, done.Result)
-        : new CommandOutcome(Rulebook.Conflict, "");
+        : new CommandOutcome(CommonRefusals.Conflict, "");
 
     /// <summary>
     /// What is due by itself. Where it was overtaken or cannot be stored now, it is still due at the next turn.
@@ -131,7 +131,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
                 JobTurn.CommitFailed(writes.FaultId);
             }
 
-            return Rulebook.Of(outcome) with
+            return CommonRefusals.Of(outcome) with
             {
                 FaultId = writes.FaultId,
             };

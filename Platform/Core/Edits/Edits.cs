@@ -48,7 +48,7 @@ public static class Edits
 
         if (clashes.Count > 0)
         {
-            return Rulebook.EditClash with { Stored = new FieldValues(clashes.ToJsonString()) };
+            return CommonRefusals.EditClash with { Stored = new FieldValues(clashes.ToJsonString()) };
         }
 
         merged = was is null ? sent : mine.Deserialize<T>(Options)!;

@@ -32,7 +32,7 @@ public sealed class ResumableUploads(HubDatabase database, MediaStore media, Tim
     {
         var received = await Received(member, upload, cancellation);
         var refusal =
-            offset < 0 || part.Length == 0 ? Rulebook.Invalid
+            offset < 0 || part.Length == 0 ? CommonRefusals.Invalid
             : offset > MaxFile - part.Length ? MediaRefusals.LessonSize
             : await UsedToday(member, cancellation) + part.Length > MaxDay ? MediaRefusals.Day
             : null;

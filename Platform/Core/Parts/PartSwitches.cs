@@ -72,7 +72,7 @@ public sealed class PartSwitches(
 
             if (request is not { Part: { } part, On: { } on } || !Enum.IsDefined(part))
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             var changes = new Changes()

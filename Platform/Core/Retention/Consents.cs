@@ -46,7 +46,7 @@ public sealed class Consents(HubDatabase database, CommandRunner commands, IEnum
         {
             if (request.Field is not { } field || !Enum.IsDefined(field))
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             var changes = new Changes().Audit(RetentionActions.Withdraw, actor.Member);

@@ -47,7 +47,7 @@ public sealed class RetentionPolicies(HubDatabase database, CommandRunner comman
     {
         var refusal = await commands.Run(await Decide(request), caller.Id);
         // The runner decides again only what has a request id.
-        return refusal == Rulebook.Overtaken ? await commands.Run(await Decide(request), caller.Id) : refusal;
+        return refusal == CommonRefusals.Overtaken ? await commands.Run(await Decide(request), caller.Id) : refusal;
     }
 
     private async Task<Changes> Decide(SetRetention request)

@@ -81,7 +81,7 @@ public interface IAppealable
     Task<IReadOnlyList<Decision>> Against(string member);
 
     /// <summary>
-    /// Puts back what the decision took away, or opens again what it refused. <see cref="Rulebook.AppealUndo"/> where
+    /// Puts back what the decision took away, or opens again what it refused. <see cref="CommonRefusals.AppealUndo"/> where
     /// something else stands there now.
     /// </summary>
     Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now);

@@ -19,7 +19,7 @@ public sealed record Refusal(
     [Id(4), JsonIgnore]
     public string? FaultId { get; init; }
 
-    /// <summary>Of <see cref="Rulebook.EditClash"/>: what the fields that clash hold now.</summary>
+    /// <summary>Of <see cref="CommonRefusals.EditClash"/>: what the fields that clash hold now.</summary>
     [Id(5), JsonIgnore]
     public FieldValues? Stored { get; init; }
 

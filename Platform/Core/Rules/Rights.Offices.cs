@@ -109,7 +109,7 @@ public static partial class Rights
     public static Refusal? AuthorizeDesk(Actor actor, string node) =>
         actor.TrustedOffices.Any(o => o.Node == node && DeskRoles.Contains(o.Role) && !OutsideTree.IsOutside(o.Path))
             ? null
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     /// <summary>
     /// Whether an officer of a desk may hand over what another has in hand: its secretary and deputy.

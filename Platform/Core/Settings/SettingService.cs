@@ -76,7 +76,7 @@ public sealed class SettingService(
         request.Edits is not { Count: > 0 and <= MaxEdits }
         || request.Edits.Any(static edit => edit is not { Key: not null, Value: not null })
         || request.Edits.DistinctBy(static edit => edit.Key).Count() < request.Edits.Count
-            ? Task.FromResult<Refusal?>(Rulebook.Invalid)
+            ? Task.FromResult<Refusal?>(CommonRefusals.Invalid)
             : Run(
                 actorId,
                 request.RequestId,
@@ -163,7 +163,7 @@ public sealed class SettingService(
         {
             if (!known.TryGetValue(edit.Key, out var it))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (it.Setting.IsSecret)
@@ -196,7 +196,7 @@ public sealed class SettingService(
         }
 
         // What is saved here must never keep a hub from starting.
-        return saved.Count == 0 ? Rulebook.NotFound
+        return saved.Count == 0 ? CommonRefusals.NotFound
             : saved
                 .Select(it => SectionOf(it.Setting))
                 .Distinct()

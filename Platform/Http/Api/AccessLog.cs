@@ -17,8 +17,8 @@ public sealed class AccessLog(IJournal journal, TimeProvider clock) : IWebFeatur
         return (subjects.Count == 0 ? Commit.Done : await journal.AppendAsync(writes)) switch
         {
             Commit.Done => null,
-            Commit.DiskFull => Rulebook.Unrecordable,
-            _ => Rulebook.Unavailable,
+            Commit.DiskFull => CommonRefusals.Unrecordable,
+            _ => CommonRefusals.Unavailable,
         };
     }
 }

@@ -112,7 +112,7 @@ public sealed class Refused(Refusal refusal, TimeSpan? retryAfter, IReadOnlyDict
         var said = faults
             .Select(static it => it.Fault)
             .Append(refusal)
-            .Where(static it => it != Rulebook.Invalid)
+            .Where(static it => it != CommonRefusals.Invalid)
             .ToArray();
         var (zh, en) = (said.Select(static it => it.Zh), said.Select(static it => it.En));
         return new(refusal with { Zh = string.Concat(zh), En = string.Join(' ', en) }, retryAfter, named);

@@ -15,7 +15,7 @@ public static class Answers
 
     /// <summary>What is not there and what is not for the caller both come as null.</summary>
     public static Answer<T> Found<T>(T? value)
-        where T : class => value is null ? Rulebook.NotFound : Ok(value);
+        where T : class => value is null ? CommonRefusals.NotFound : Ok(value);
 
     public static Answer<T> Either<T>((Refusal? Refusal, T? Value) outcome)
         where T : class => outcome.Refusal ?? Found(outcome.Value);
@@ -33,7 +33,7 @@ public static class Answers
 
     /// <summary>Refuses an input of which several fields may be wrong; the first one's rule stands for all.</summary>
     public static Refused Refused(IReadOnlyDictionary<string, Refusal> fields) =>
-        new(fields.Count == 1 ? fields.Values.First() : Rulebook.Invalid, null, fields);
+        new(fields.Count == 1 ? fields.Values.First() : CommonRefusals.Invalid, null, fields);
 
     /// <summary>Refuses, and says of a field what is to be better.</summary>
     public static Refused Refused(Refusal refusal, string field, Refusal advice) =>
@@ -57,7 +57,7 @@ public static class Answers
             if (
                 attempt == Attempts
                 || answer is not IAnswer { Refused.Refusal: var refusal }
-                || refusal != Rulebook.Overtaken
+                || refusal != CommonRefusals.Overtaken
             )
             {
                 return answer;

@@ -34,23 +34,23 @@ public sealed class Faults(RequestDelegate next, ILogger<Faults> logger)
         }
         catch (BadHttpRequestException fault) when (fault.InnerException is UnnamedValueException unnamed)
         {
-            await Answers.Refused(Rulebook.Invalid, unnamed.Field, Rulebook.NoSuchChoice).ExecuteAsync(context);
+            await Answers.Refused(CommonRefusals.Invalid, unnamed.Field, CommonRefusals.NoSuchChoice).ExecuteAsync(context);
         }
         catch (BadHttpRequestException fault)
         {
             var refusal =
-                fault.StatusCode == StatusCodes.Status413PayloadTooLarge ? Rulebook.TooLarge : Rulebook.Invalid;
+                fault.StatusCode == StatusCodes.Status413PayloadTooLarge ? CommonRefusals.TooLarge : CommonRefusals.Invalid;
             await Answers.Write(context, refusal, fault.StatusCode);
         }
         catch (DbException fault) when (fault.SqlState == NoText)
         {
             // A text with the sign U+0000, which PostgreSQL cannot hold: an id or a word that nothing here is called.
-            await Answers.Write(context, Rulebook.Invalid);
+            await Answers.Write(context, CommonRefusals.Invalid);
         }
         catch (InvalidDataException)
         {
             // A multipart body that breaks its own rules.
-            await Answers.Write(context, Rulebook.Invalid);
+            await Answers.Write(context, CommonRefusals.Invalid);
         }
         catch (Exception fault)
         {
@@ -78,9 +78,9 @@ public sealed class Faults(RequestDelegate next, ILogger<Faults> logger)
                 || HttpMethods.IsHead(context.Request.Method)
                 || context.Request.Path.StartsWithSegments("/api/search");
             var refusal =
-                DiskSpace.IsExhausted(fault) ? Rulebook.DiskFull
-                : asksOnly ? Rulebook.Unreadable(faultId)
-                : Rulebook.Uncertain;
+                DiskSpace.IsExhausted(fault) ? CommonRefusals.DiskFull
+                : asksOnly ? CommonRefusals.Unreadable(faultId)
+                : CommonRefusals.Uncertain;
             await Answers.Write(context, refusal with { FaultId = faultId });
         }
     }
@@ -93,7 +93,7 @@ public sealed class Faults(RequestDelegate next, ILogger<Faults> logger)
         && context.Request.Path.StartsWithSegments("/api")
             ? Answers.Write(
                 context,
-                response.StatusCode == StatusCodes.Status413PayloadTooLarge ? Rulebook.TooLarge : Rulebook.Invalid,
+                response.StatusCode == StatusCodes.Status413PayloadTooLarge ? CommonRefusals.TooLarge : CommonRefusals.Invalid,
                 response.StatusCode
             )
             : Task.CompletedTask;

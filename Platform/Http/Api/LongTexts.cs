@@ -35,7 +35,7 @@ public static class LongTexts
         {
             null or ValueType => [],
             string typed => declared?.Excess(declared.Clean(typed)) is > 0 and var excess
-                ? [(path, Rulebook.TextTooLongIn(path, declared!.MaxLength, excess))]
+                ? [(path, CommonRefusals.TextTooLongIn(path, declared!.MaxLength, excess))]
                 : [],
             IDictionary map => map.Keys.Cast<object>().SelectMany(key => Find(map[key], $"{path}.{key}", declared)),
             IEnumerable list => list.Cast<object?>().SelectMany((item, nth) => Find(item, $"{path}[{nth}]", declared)),

@@ -19,7 +19,7 @@ internal static class RefusalPage
     public static Task Write(HttpContext context, Refusal refusal)
     {
         var (link, label, refresh) = ("/", "回到首页 Home", "");
-        if (refusal == Rulebook.NotSignedIn)
+        if (refusal == CommonRefusals.NotSignedIn)
         {
             link = $"/sign-in?to={Uri.EscapeDataString(context.Request.Path + context.Request.QueryString)}";
             (label, refresh) = ("登录 Sign in", $"""<meta http-equiv="refresh" content="0;url={link}">""");

@@ -30,7 +30,7 @@ public static class Repeats
             return answer;
         }
 
-        var refusal = Rulebook.ContentChanged;
+        var refusal = CommonRefusals.ContentChanged;
         var view = new ChangedRepeat(refusal.Rule, refusal.Zh, refusal.En, (answer as IAnswer)?.Value);
         return Results.Json(view, ApiJson.Options, statusCode: refusal.Status);
     }

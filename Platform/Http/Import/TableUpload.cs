@@ -94,7 +94,7 @@ public static class TableUpload
             return (
                 file.Length > bytesMost ? tooLarge
                 : IsWhole(choices) ? null
-                : Rulebook.Invalid,
+                : CommonRefusals.Invalid,
                 choices ?? TableChoices.None
             );
         }
@@ -105,7 +105,7 @@ public static class TableUpload
         catch (Exception fault)
             when (fault is JsonException or InvalidDataException || (fault is IOException && boundary is not null))
         {
-            return (Rulebook.Invalid, TableChoices.None);
+            return (CommonRefusals.Invalid, TableChoices.None);
         }
     }
 

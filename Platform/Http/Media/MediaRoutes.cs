@@ -65,7 +65,7 @@ public sealed class MediaRoutes : IRoutes
         var member = context.User.Member();
         if (new[] { gathering, consultation, transfer }.Count(static place => place is { Length: > 0 }) != 1)
         {
-            return Answers.Refused(Rulebook.Invalid);
+            return Answers.Refused(CommonRefusals.Invalid);
         }
 
         var place = new MediaPlace(OrNull(gathering), OrNull(consultation), OrNull(transfer));
@@ -210,7 +210,7 @@ public sealed class MediaRoutes : IRoutes
             || !await owner.MaySeeAsync(row, member, cancellation)
         )
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         await owner.ServedAsync(row, member);
@@ -244,7 +244,7 @@ public sealed class MediaRoutes : IRoutes
         if (await media.OpenAsync(row, cancellation) is not { } bytes)
         {
             headers.Remove("ETag");
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         // A player asks for a part of a recording; a picture is read whole.

@@ -63,7 +63,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
         {
             if (parts >= MaxParts)
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             if (await TakeAsync(section, cancellation) is { } refusal)
@@ -80,7 +80,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
         return File is not null
             ? Picture is null && Clip is null
                 ? null
-                : Rulebook.Invalid
+                : CommonRefusals.Invalid
             : Clip is not null
                 ? Picture is null
                 && Seconds > 0
@@ -88,7 +88,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
                     ? null
                     : MediaRefusals.ClipSize
                 : Picture is null
-                    ? Rulebook.Invalid
+                    ? CommonRefusals.Invalid
                     : null;
     }
 
@@ -170,7 +170,7 @@ public sealed class PictureUpload(Spool spools, MediaConverter converter, string
                 // What the file itself says is believed instead.
                 return null;
             default:
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
         }
     }
 }

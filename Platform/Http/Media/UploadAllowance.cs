@@ -55,7 +55,7 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
 
         if (Begin(member, bytes) is not { } running)
         {
-            return new Turn(Rulebook.TooMany, null);
+            return new Turn(CommonRefusals.TooMany, null);
         }
 
         try

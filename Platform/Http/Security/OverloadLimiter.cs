@@ -115,7 +115,7 @@ public sealed class OverloadLimiter(TimeProvider time, LiveMeter meter, int core
     {
         meter.TurnedAway("overload");
         CountRefusals(1);
-        return Answers.Write(context, Rulebook.Busy, retryAfter: LongWait);
+        return Answers.Write(context, CommonRefusals.Busy, retryAfter: LongWait);
     }
 
     // A count that is lost between two threads does no harm.

@@ -23,7 +23,7 @@ public sealed partial class OwnOrigin(RequestDelegate next, ILogger<OwnOrigin> l
     private readonly ConcurrentDictionary<string, bool> _told = new(StringComparer.OrdinalIgnoreCase);
 
     public Task InvokeAsync(HttpContext context) =>
-        Allowed(context.Request) ? next(context) : Answers.Write(context, Rulebook.Origin);
+        Allowed(context.Request) ? next(context) : Answers.Write(context, CommonRefusals.Origin);
 
     private bool Allowed(HttpRequest request)
     {

@@ -64,7 +64,7 @@ public sealed class Addresses(
                 $"select at {Since(2)} order by at desc limit {Limits[2].Most}"
             );
             return (
-                Rulebook.TooMany,
+                CommonRefusals.TooMany,
                 Limits
                     .Where(limit => requested.Count >= limit.Most)
                     .Select(limit => requested[limit.Most - 1] + limit.Within - now)
@@ -75,7 +75,7 @@ public sealed class Addresses(
 
         if (channel == DeliveryChannel.Sms && await sms.Left() == 0)
         {
-            return (Rulebook.TooMany, calendar.At(calendar.DateOf(now).AddDays(1), TimeOnly.MinValue) - now);
+            return (CommonRefusals.TooMany, calendar.At(calendar.DateOf(now).AddDays(1), TimeOnly.MinValue) - now);
         }
 
         var sent =
@@ -122,7 +122,7 @@ public sealed class Addresses(
                 .Then(also),
             member
         );
-        return refusal == Rulebook.Overtaken ? AccountRefusals.AddressCode : refusal;
+        return refusal == CommonRefusals.Overtaken ? AccountRefusals.AddressCode : refusal;
     }
 
     /// <summary>

@@ -23,7 +23,7 @@ public sealed class InboxRoutes : IRoutes
                             request.Until is { } shown ? DateTimeOffset.FromUnixTimeMilliseconds(shown) : null
                         )
                     )
-                    : Rulebook.Invalid
+                    : CommonRefusals.Invalid
         );
         api.MapLazyGet(
             "/me/phone",

@@ -142,7 +142,7 @@ public sealed class InboxService(
     /// <summary>From now on the member's phone is silent at these minutes of the day; the same twice: never.</summary>
     public async Task<Refusal?> Silence(string member, int starts, int ends) =>
         starts is < 0 or >= DayMinutes || ends is < 0 or >= DayMinutes
-            ? Rulebook.Invalid
+            ? CommonRefusals.Invalid
             : await commands.Run(
                 new Changes()
                     .Must(

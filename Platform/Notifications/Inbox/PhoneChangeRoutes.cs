@@ -30,7 +30,7 @@ public sealed class PhoneChangeRoutes : IRoutes
         var member = context.User.Member();
         if (request.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var hash = (await accounts.Load(member, cancellation))?.Hash ?? "";

@@ -23,7 +23,7 @@ public sealed class ResetRoutes : IRoutes
     {
         if (RosterWords.ToTypedPhone(request.Phone) is not { } phone)
         {
-            return Answers.Refused(Rulebook.PhoneShape);
+            return Answers.Refused(CommonRefusals.PhoneShape);
         }
 
         if (throttle.Count(Throttle.AddressOf(context)) is { } wait)
@@ -50,7 +50,7 @@ public sealed class ResetRoutes : IRoutes
     {
         if (RosterWords.ToTypedPhone(request.Phone) is not { } phone)
         {
-            return Answers.Refused(Rulebook.PhoneShape);
+            return Answers.Refused(CommonRefusals.PhoneShape);
         }
 
         using var place = await throttle.PlaceAsync(Throttle.AddressOf(context), device: null, cancellation);
@@ -62,7 +62,7 @@ public sealed class ResetRoutes : IRoutes
         using var turn = await throttle.TurnAsync(known: false, cancellation);
         if (!turn.IsAcquired)
         {
-            return Answers.Refused(Rulebook.Busy);
+            return Answers.Refused(CommonRefusals.Busy);
         }
 
         // Judged first without the member, so that a password which is weak for anybody costs none of the five tries.

@@ -89,7 +89,7 @@ public sealed class WebPush(
     {
         if (!IsSound(browser))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         return await commands.Run(

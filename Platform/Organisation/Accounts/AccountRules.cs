@@ -11,7 +11,7 @@ public static class AccountRules
     /// </summary>
     public static Refusal? AuthorizeCode(Actor actor, Actor member) =>
         Approval.Bars(actor, member.Member) ? AccountRefusals.Own
-        : Rights.AuthorizePersonnel(actor, member.Path) is not null ? Rulebook.NotFound
+        : Rights.AuthorizePersonnel(actor, member.Path) is not null ? CommonRefusals.NotFound
         : member.Offices.All(office =>
             OutsideTree.IsOutside(office.Path)
             || Rights.AuthorizeSuperior(actor, office.Path) is null

@@ -145,7 +145,7 @@ public sealed class Identities(
             var refusal =
                 await organisation.Actor(member, default) is not { } actor
                 || Rights.AuthorizePersonnel(caller, actor.Path) is not null
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                 : AccountRules.AuthorizeCode(caller, actor) is not null ? AccountRefusals.StaffNumberAbove
                 : staffNumber is null && !string.IsNullOrWhiteSpace(edit.StaffNumber) ? AccountRefusals.StaffNumberShape
                 : IdentityCard.IsWholeIn(staffNumber ?? "") ? AccountRefusals.StaffNumberIdentityCard

@@ -92,14 +92,14 @@ public sealed class MessagePolicies(HubDatabase database, CommandRunner commands
             );
             var refusal = Rights.AuthorizePolicy(actor)
                 ?? (
-                    reason is null || source is null ? Rulebook.PolicyReason
+                    reason is null || source is null ? CommonRefusals.PolicyReason
                     : request.Founded is < 0 or > MessagePolicy.MaxFounded
                     || request.Sms < 0
                     || request.ProofMonths is < 1 or > MessagePolicy.MaxProofMonths
                     || request.OutsideDays is < 1 or > MessagePolicy.MaxOutsideDays
                     || request.FactorOver < 0
                     || !Moments.Is(request.Since)
-                        ? Rulebook.Invalid
+                        ? CommonRefusals.Invalid
                     : request.Version != last.Version ? OfficeRefusals.VotePolicyVersion
                     : null
                 );

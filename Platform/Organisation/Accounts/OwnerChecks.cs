@@ -83,12 +83,12 @@ public sealed class OwnerChecks(
                 || await organisation.Actor(check.Member, default) is not { } owner
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (request.Confirmed is not { } isConfirmed)
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             if (isConfirmed == check.IsConfirmed)

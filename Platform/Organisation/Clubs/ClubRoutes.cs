@@ -56,7 +56,7 @@ public sealed class ClubRoutes : IRoutes
 
         if (await nodes.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         var calendar = new HubCalendar();

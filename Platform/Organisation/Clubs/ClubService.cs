@@ -153,7 +153,7 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
         && TreeRules.InTree(branch.Kind)
         && (Rights.Belongs(actor, branch.Path) || Rights.IsOfficerOf(actor, branch.Path) || Leads(actor, club.Id))
             ? null
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     /// <summary>Kinds that have an activity of their own to count.</summary>
     private static bool Takes(NodeKind kind) =>

@@ -13,7 +13,7 @@ public sealed class EnterpriseReopening(TreeService tree, TreeQueries nodes, Ent
         {
             if (await registry.One(id) is not { } enterprise || !Rights.IsOfficerOf(actor, enterprise.NodePath))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             return TreeRules.AuthorizeBelow(actor, enterprise.NodePath) is { } refusal ? refusal

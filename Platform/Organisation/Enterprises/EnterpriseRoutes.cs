@@ -74,7 +74,7 @@ public sealed class EnterpriseRoutes : IRoutes
             || !Choice<UnitCover>(cover, out var covered)
         )
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var top = string.IsNullOrEmpty(node)
@@ -87,7 +87,7 @@ public sealed class EnterpriseRoutes : IRoutes
 
         if (await tree.One(top, cancellation) is not { Path: var path } || !Rights.IsOfficerOf(acting, path))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var filter = new EnterpriseFilter(wanted, covered, seated == true, (q ?? "").Trim(), Page);

@@ -94,12 +94,12 @@ public sealed class EnterpriseService(
             {
                 if (!RequestId.IsValid(request.Id))
                 {
-                    return Rulebook.Invalid;
+                    return CommonRefusals.Invalid;
                 }
 
                 if (await nodes.Seen(actor, request.Node) is not { } node)
                 {
-                    return Rulebook.NotFound;
+                    return CommonRefusals.NotFound;
                 }
 
                 var id = request.Id!;
@@ -110,7 +110,7 @@ public sealed class EnterpriseService(
                             ? EnterpriseRefusals.Id
                             : fields.Validate()
                     )
-                    ?? (await registry.One(id) is not null ? Rulebook.Conflict : null)
+                    ?? (await registry.One(id) is not null ? CommonRefusals.Conflict : null)
                     ?? await CheckCover(id, node, cover)
                     ?? await CheckName(id, fields, node.Path);
                 return refusal is not null
@@ -193,7 +193,7 @@ public sealed class EnterpriseService(
             {
                 if (await nodes.One(request.Node) is not { } node)
                 {
-                    return Rulebook.NotFound;
+                    return CommonRefusals.NotFound;
                 }
 
                 var stays = node.Id == enterprise.Node;
@@ -230,7 +230,7 @@ public sealed class EnterpriseService(
                     || category is Category.SeatHolder or Category.Guest or Category.Instructor
                 )
                 {
-                    return Rulebook.Invalid;
+                    return CommonRefusals.Invalid;
                 }
 
                 var (member, refusal) = await Person(request.Number, name);
@@ -270,7 +270,7 @@ public sealed class EnterpriseService(
             $"withdraw {id} {request.Id}",
             async (enterprise, change) =>
                 (await registry.Declared(id)).FirstOrDefault(d => d.Id == request.Id) is not { } declared
-                    ? Rulebook.NotFound
+                    ? CommonRefusals.NotFound
                     : TreeService
                         .Touch(enterprise.Node)
                         .Must(
@@ -340,7 +340,7 @@ public sealed class EnterpriseService(
                         || TreeRules.AuthorizeBelow(actor, into.NodePath) is not null
                     )
                     {
-                        return Rulebook.NotFound;
+                        return CommonRefusals.NotFound;
                     }
 
                     if (into.State != EnterpriseState.Active)
@@ -403,7 +403,7 @@ public sealed class EnterpriseService(
         {
             if (await registry.One(request.Enterprise) is not { } enterprise)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var cover = request.Kind == NodeKind.JointBranch ? UnitCover.Joint : UnitCover.Own;
@@ -495,7 +495,7 @@ public sealed class EnterpriseService(
         Func<Enterprise, TreeEvent, Task<Changes>> decide
     ) => tree.Run(actor, request, action, subject, async change => await registry.One(id) is not { } enterprise
             || !Rights.IsOfficerOf(actor, enterprise.NodePath)
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : TreeRules.AuthorizeBelow(actor, enterprise.NodePath) is { } refusal ? refusal
             : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
             : await decide(enterprise, change));
@@ -595,7 +595,7 @@ public sealed class EnterpriseService(
             new(PlainText.Clean(name), PlainText.Clean(region), PlainText.Clean(industry), staff ?? 0);
 
         public Refusal? Validate() =>
-            !Enum.IsDefined(Kind ?? UnitKind.Company) ? Rulebook.Invalid
+            !Enum.IsDefined(Kind ?? UnitKind.Company) ? CommonRefusals.Invalid
             : PlainText.CodePoints(Name) is 0 or > RosterPath.MaxName ? EnterpriseRefusals.Name
             : PlainText.CodePoints(Region) > MaxField
             || PlainText.CodePoints(Industry) > MaxField

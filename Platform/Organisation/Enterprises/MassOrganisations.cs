@@ -35,7 +35,7 @@ public sealed class MassOrganisations(
                 || Rights.AuthorizePersonnel(actor, enterprise.NodePath) is not null
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var changes = new Changes()

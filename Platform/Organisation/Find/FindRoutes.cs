@@ -68,7 +68,7 @@ public sealed class FindRoutes : IRoutes
             || (last is null && !string.IsNullOrEmpty(after))
         )
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var search = new FindSearch(Shape.Short(q).Trim(), place, acting.Actor.Path, last, Page)
@@ -84,7 +84,7 @@ public sealed class FindRoutes : IRoutes
             _ => null,
         };
         return hits is null
-            ? Rulebook.Invalid
+            ? CommonRefusals.Invalid
             : new FoundPageView(
                 [
                     .. hits.Select(hit => new FoundView(
@@ -138,7 +138,7 @@ public sealed class FindRoutes : IRoutes
 
         if (await tree.One(id, cancellation) is not { } node || node.Id == OutsideFounded.Node)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var actor = acting.Actor;

@@ -46,7 +46,7 @@ public sealed class ClaimService(CommandRunner commands, HubDatabase database, N
         {
             if (request is not { Claims.Length: > 0 and <= AtOnce, Confirm: { } confirm })
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             var chosen = (await Judged(actor, node.Path, now)).FindAll(it => request.Claims.Contains(it.Claim.Id));

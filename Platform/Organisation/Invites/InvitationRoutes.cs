@@ -97,7 +97,7 @@ public sealed class InvitationRoutes : IRoutes
             || members.Any(string.IsNullOrEmpty)
         )
         {
-            return refusal ?? Rulebook.Invalid;
+            return refusal ?? CommonRefusals.Invalid;
         }
 
         var codes = members.Distinct().ToDictionary(static it => it, static _ => InitialCode.Create());
@@ -139,7 +139,7 @@ public sealed class InvitationRoutes : IRoutes
         Actor actor,
         CancellationToken cancellation
     ) =>
-        await access.OpenAsync(id, actor, cancellation) is not { Node: var node } ? (Rulebook.NotFound, null)
+        await access.OpenAsync(id, actor, cancellation) is not { Node: var node } ? (CommonRefusals.NotFound, null)
         : Rights.AuthorizePersonnel(actor, node.Path) is { } refusal ? (refusal, null)
         : (null, node);
 }

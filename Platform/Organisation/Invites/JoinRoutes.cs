@@ -74,7 +74,7 @@ public sealed class JoinRoutes : IRoutes
 
         if (request.Ticket is not { Length: >= MinTicket and <= MaxTicket } ticket)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (RosterWords.ToName(Texts.Required(() => request.Name) ?? "") is not { Length: > 0 } name)
@@ -84,7 +84,7 @@ public sealed class JoinRoutes : IRoutes
 
         if (RosterWords.ToTypedPhone(request.Phone) is not { } phone)
         {
-            return Rulebook.PhoneShape;
+            return CommonRefusals.PhoneShape;
         }
 
         // Judged by what was typed: advice that came from the roster would tell who is on it.
@@ -109,13 +109,13 @@ public sealed class JoinRoutes : IRoutes
         var address = Throttle.AddressOf(context);
         if (throttle.IsSpent(address))
         {
-            return Answers.Refused(Rulebook.TooMany);
+            return Answers.Refused(CommonRefusals.TooMany);
         }
 
         var claim = await claims.Find(request.Ticket ?? "");
         return throttle.Allows(claim is null ? address : $"claim {request.Ticket}")
             ? Answers.Found(claim)
-            : Answers.Refused(Rulebook.TooMany);
+            : Answers.Refused(CommonRefusals.TooMany);
     }
 
     private static async Task<Answer<MeView>> Enter(
@@ -131,5 +131,5 @@ public sealed class JoinRoutes : IRoutes
                 await service.AdmitAsync(context, opened.Member, opened.Hash, request.Device),
                 cancellation
             )
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 }

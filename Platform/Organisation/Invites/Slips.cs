@@ -33,7 +33,7 @@ public sealed class Slips(
         var refusal = ids.Select(id =>
                 members.TryGetValue(id, out var it) && it.Path.StartsWith(node.Path, StringComparison.Ordinal)
                     ? AccountRules.AuthorizeCode(actor, it)
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
             )
             .FirstOrDefault(static it => it is not null);
         if ((refusal ?? (await AnyJoined(ids) ? InvitationRefusals.Joined : null)) is { } refused)
@@ -82,7 +82,7 @@ public sealed class Slips(
             .Then(await news.Around(holder.Member.Path))
             .Audit(InvitationActions.Join, member);
         var refusal = await commands.Run(changes, member);
-        return refusal == Rulebook.Overtaken ? InvitationRefusals.Slip : refusal;
+        return refusal == CommonRefusals.Overtaken ? InvitationRefusals.Slip : refusal;
     }
 
     // Case, spaces and dashes do not matter, as in a sign-in code.

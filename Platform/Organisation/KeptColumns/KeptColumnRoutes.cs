@@ -34,7 +34,7 @@ public sealed class KeptColumnRoutes : IRoutes
     {
         if (await columns.Read(acting, id, cancellation) is not { } view)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var isLook = acting.Actor.Member != id && view.Values.Count > 0;

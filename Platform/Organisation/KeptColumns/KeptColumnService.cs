@@ -73,11 +73,11 @@ public sealed class KeptColumnService(
         {
             if (await organisation.Actor(id, default) is not { } member || !await Keeps(actor, member))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (heading, text) = (PlainText.Clean(request.Heading), PlainText.Clean(request.Text));
-            if ((request.Text is null ? Rulebook.Invalid : ValidateText(text, KeptValue.MaxText)) is { } refusal)
+            if ((request.Text is null ? CommonRefusals.Invalid : ValidateText(text, KeptValue.MaxText)) is { } refusal)
             {
                 return refusal;
             }
@@ -91,7 +91,7 @@ public sealed class KeptColumnService(
             if (Edits.Merge(request, request with { Text = stored }, out var edit) is not null)
             {
                 // Without the stored value, because a look at a person's file is audited.
-                return Rulebook.EditClash;
+                return CommonRefusals.EditClash;
             }
 
             text = PlainText.Clean(edit.Text);
@@ -110,11 +110,11 @@ public sealed class KeptColumnService(
         {
             if (await organisation.Node(id, default) is not { } node || DataRights.AuthorizeRolls(actor, node.Path) is not null)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (heading, renamed) = (PlainText.Clean(request.Heading), PlainText.Clean(request.NewHeading));
-            if ((request.NewHeading is null ? Rulebook.Invalid : ValidateText(renamed, KeptValue.MaxHeading)) is { } refusal)
+            if ((request.NewHeading is null ? CommonRefusals.Invalid : ValidateText(renamed, KeptValue.MaxHeading)) is { } refusal)
             {
                 return refusal;
             }

@@ -28,7 +28,7 @@ public sealed class BirthdayRoutes : IRoutes
                         || await access.OpenAsync(id, acting.Actor.Member, cancellation) is not { } place
                     )
                     {
-                        return month is < 1 or > 12 ? Rulebook.Invalid : Rulebook.NotFound;
+                        return month is < 1 or > 12 ? CommonRefusals.Invalid : CommonRefusals.NotFound;
                     }
 
                     if (Rights.AuthorizePersonnel(acting, place.Node.Path) is { } refusal)

@@ -24,7 +24,7 @@ public sealed class CodeRoutes : IRoutes
     {
         if (await organisation.Actor(id, cancellation) is not { } member)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         if (AccountRules.AuthorizeCode(acting, member) is { } refusal)

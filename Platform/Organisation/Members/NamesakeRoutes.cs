@@ -17,7 +17,7 @@ public sealed class NamesakeRoutes : IRoutes
     {
         var ids = (members ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries);
         return ids.Length > MaxMembers || !ids.All(static id => Shape.Id(id))
-            ? Rulebook.Invalid
+            ? CommonRefusals.Invalid
             : new NamesakeHintsView(await namesakes.Of(acting, ids));
     }
 }

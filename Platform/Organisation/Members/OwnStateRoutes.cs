@@ -25,14 +25,14 @@ public sealed class OwnStateRoutes : IRoutes
             async Task<Answer> (OwnDraftRequest request, HttpContext context, IGrainFactory grains) =>
                 Shape.Id(request.Place)
                     ? Answers.Done(await Of(context, grains).Draft(request.Place, Shape.Short(request.Text)))
-                    : Rulebook.Invalid
+                    : CommonRefusals.Invalid
         );
         api.MapLazyPost(
             "/me/own/muted",
             async Task<Answer> (OwnMuteRequest request, HttpContext context, IGrainFactory grains) =>
                 Shape.Id(request.Place) && request.Muted is { } muted
                     ? Answers.Done(await Of(context, grains).Mute(request.Place, muted))
-                    : Rulebook.Invalid
+                    : CommonRefusals.Invalid
         );
         api.MapLazyPost("/me/own/read", Mark);
         // What is seen only grows, so a position that can never be reached would stay for good.
@@ -41,7 +41,7 @@ public sealed class OwnStateRoutes : IRoutes
             async Task<Answer> (OwnSeenRequest request, HttpContext context, IGrainFactory grains) =>
                 request.Points is >= 0 and <= MaxPoints
                     ? Answers.Done(await Of(context, grains).See(request.Points))
-                    : Rulebook.Invalid
+                    : CommonRefusals.Invalid
         );
     }
 
@@ -49,7 +49,7 @@ public sealed class OwnStateRoutes : IRoutes
     {
         if (!Shape.Id(request.Place) || request.Seq < 0)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var own = Of(context, grains);

@@ -47,7 +47,7 @@ public sealed class PeopleSearch(
                 || DataRights.AuthorizeRolls(actor, node.Path) is not null
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             paths = [node.Path];

@@ -51,7 +51,7 @@ public sealed class PrivacyRoutes : IRoutes
     {
         if (await access.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var files = DataRights.AuthorizeRolls(place.Actor, place.Node.Path) is null;

@@ -50,7 +50,7 @@ public sealed class PrivacyService(CommandRunner commands, HubDatabase database,
             || typed.Contains(null)
         )
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (

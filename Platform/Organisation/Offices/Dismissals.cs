@@ -27,7 +27,7 @@ public sealed class Dismissals(HubDatabase database, IOrganisationStore organisa
     {
         if (await organisation.Node(decision.Id, default) is not { } node)
         {
-            return Rulebook.AppealUndo;
+            return CommonRefusals.AppealUndo;
         }
 
         var role = Enum.Parse<Role>(decision.What);
@@ -59,7 +59,7 @@ public sealed class Dismissals(HubDatabase database, IOrganisationStore organisa
             !isFree
             || OfficeRules.AuthorizeHolder(reviewer, role, node.Kind, node.Path, member.Category, member.Relation, isInReach)
                 is not null
-            ? Rulebook.AppealUndo
+            ? CommonRefusals.AppealUndo
             : Notify(node.Id, member.Member)
                 .Then(Promotion.Of(member.Member, node.Id, role))
                 .Must(

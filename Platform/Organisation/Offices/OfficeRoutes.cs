@@ -41,7 +41,7 @@ public sealed class OfficeRoutes : IRoutes
     {
         if (await access.OpenOnRecordAsync(id, acting, cancellation) is not { } place)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         var now = clock.Now();

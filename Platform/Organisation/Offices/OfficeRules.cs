@@ -8,19 +8,19 @@ public static class OfficeRules
     {
         if (request.Role is not { } role || string.IsNullOrEmpty(request.Member))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (node is null || (Rights.AuthorizeAppoint(actor, role, node.Kind, node.Path) is not null && !IsThere(actor, node)))
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         return Rights.AuthorizeAppoint(actor, role, node.Kind, node.Path)
             ?? (
                 !Has(node.Kind, role) ? OfficeRefusals.Role
                 : request.Years is < OfficeService.MinYears or > OfficeService.MaxYears ? OfficeRefusals.Term
-                : holder is null ? Rulebook.NotFound
+                : holder is null ? CommonRefusals.NotFound
                 : Approval.Bars(actor, holder.Member) ? OfficeRefusals.Self
                 : AuthorizeHolder(
                     actor,
@@ -66,16 +66,16 @@ public static class OfficeRules
     {
         if (request.Role is not { } role || string.IsNullOrEmpty(request.Member))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var own = actor.Member == request.Member;
-        return node is null ? Rulebook.NotFound
+        return node is null ? CommonRefusals.NotFound
             : !own && Rights.AuthorizeAppoint(actor, role, node.Kind, node.Path) is { } notYours
                 ? IsThere(actor, node) ? notYours
-                    : Rulebook.NotFound
+                    : CommonRefusals.NotFound
             : running is null
-                ? own && !Rights.Belongs(actor, node.Path) ? Rulebook.NotFound
+                ? own && !Rights.Belongs(actor, node.Path) ? CommonRefusals.NotFound
                     : OfficeRefusals.Ended
             : Texts.Read(() => request.Reason, required: !own) is null ? OfficeRefusals.Reason
             : null;

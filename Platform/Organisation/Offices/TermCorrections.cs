@@ -26,12 +26,12 @@ public sealed class TermCorrections(
         {
             if (request is not { Role: { } role, BeganOn: not null, Member: { } member })
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             if (await organisation.Node(id, default) is not { } node || !OfficeRules.IsThere(actor, node))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var post = (await offices.Running(id, now)).FirstOrDefault(it => it.Member == member && it.Role == role);

@@ -74,10 +74,10 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
         );
 
     private static Refusal? Validate(Actor actor, SetVotePolicy request, NodeRow? node, long version, long now) =>
-        node is null || !node.Path.StartsWith("/b-", StringComparison.Ordinal) ? Rulebook.NotFound
+        node is null || !node.Path.StartsWith("/b-", StringComparison.Ordinal) ? CommonRefusals.NotFound
         : DataRights.AuthorizeVotes(actor, node.Kind, node.Path) is { } notYours
             ? Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path) ? notYours
-                : Rulebook.NotFound
+                : CommonRefusals.NotFound
         : Texts.Required(() => request.Reason) is null ? OfficeRefusals.VotePolicyReason
         : !Moments.Is(request.Since)
         || !Moments.Is(request.Until)

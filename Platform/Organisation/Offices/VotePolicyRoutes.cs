@@ -33,7 +33,7 @@ public sealed class VotePolicyRoutes : IRoutes
     {
         if (await access.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         var policy = await policies.Latest(id, cancellation);

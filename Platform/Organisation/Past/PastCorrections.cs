@@ -32,7 +32,7 @@ public sealed class PastCorrections(
                 || await KeptBranch(actor, stored) is not { } branch
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var asStored = request with { FirstDay = entry.FirstDay, LastDay = entry.LastDay, NextDay = entry.NextDay };
@@ -72,7 +72,7 @@ public sealed class PastCorrections(
                 || await KeptBranch(actor, stored) is not { } branch
             )
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             Sql deletion = $"delete from {TableOf(entry)} where id = {id}";

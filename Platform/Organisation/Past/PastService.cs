@@ -53,7 +53,7 @@ public sealed class PastService(
         {
             if (await KeptBranch(actor, node) is not { } branch)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (CheckDays(request.FirstDay, request.LastDay, request.NextDay, calendar.DateOf(now)) is { } refusal)
@@ -80,7 +80,7 @@ public sealed class PastService(
         {
             if (await KeptBranch(actor, node) is not { } branch)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (CheckDays(request.FirstDay, request.LastDay, null, calendar.DateOf(now)) is { } refusal)

@@ -42,7 +42,7 @@ public sealed class PointRoutes : IRoutes
             : null;
         if (before is < 1 || (date is { Length: > 0 } && day is null))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var (member, today) = (context.User.Member(), calendar.DateOf(clock.Now()));

@@ -47,7 +47,7 @@ public sealed class AppealableWithdrawals(IEnumerable<IAppealable> features, IOr
     )
     {
         var undone = await feature.Undo(decision with { Decider = null }, member, officer, now);
-        return undone.Refusal == Rulebook.AppealUndo ? RemedyRefusals.Replaced
+        return undone.Refusal == CommonRefusals.AppealUndo ? RemedyRefusals.Replaced
             : undone.Refusal is null && undone.Writes.Count == 0 ? RemedyRefusals.Lapsed
             : undone;
     }

@@ -28,7 +28,7 @@ public sealed class WithdrawalRoutes : IRoutes
     {
         if (await withdrawals.List(acting, id) is not { } decisions)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         return showing.WithAccessLog(new WithdrawableView(decisions), decisions.Length > 0 ? id : null);

@@ -27,7 +27,7 @@ public sealed class WithdrawalService(
         {
             if (await Find(actor, member) is not { } all)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (Texts.Required(() => request.Reason) is not { } reason)

@@ -31,7 +31,7 @@ internal static class EditedValues
         if (Edits.Merge(request, stored, out var edit) is not null)
         {
             // Without the stored values, because a look at a person's file is audited.
-            return (Rulebook.EditClash, []);
+            return (CommonRefusals.EditClash, []);
         }
 
         (RosterChangeKind Kind, string? Typed, Refusal Refusal)[] fields =
@@ -42,8 +42,8 @@ internal static class EditedValues
             (RosterChangeKind.Arrived, edit.Arrived, RosterChangeRefusals.Arrived),
             (RosterChangeKind.Confirmed, edit.Confirmed, RosterChangeRefusals.Confirmed),
             (RosterChangeKind.Department, edit.Department, RosterChangeRefusals.Department),
-            (RosterChangeKind.Category, edit.Category?.ToString(), Rulebook.Invalid),
-            (RosterChangeKind.Relation, edit.Relation?.ToString(), Rulebook.Invalid),
+            (RosterChangeKind.Category, edit.Category?.ToString(), CommonRefusals.Invalid),
+            (RosterChangeKind.Relation, edit.Relation?.ToString(), CommonRefusals.Invalid),
         ];
         var values = new List<(RosterChangeKind, string)>();
         foreach (var (kind, typed, refusal) in fields.Where(static it => it.Typed is not null))

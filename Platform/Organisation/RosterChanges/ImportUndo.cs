@@ -171,7 +171,7 @@ public sealed class ImportUndo(
     {
         if (await Imports($"i.id = {id}") is not [var import] || DataRights.AuthorizeRolls(actor, import.Path) is not null)
         {
-            return (Rulebook.NotFound, null);
+            return (CommonRefusals.NotFound, null);
         }
 
         if (import.UndoneAt is not null || import.At <= now - Window)

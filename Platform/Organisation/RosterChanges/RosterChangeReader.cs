@@ -33,7 +33,7 @@ public sealed class RosterChangeReader(
     {
         if (await Kept(actor, id, cancellation) is not { } node)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var from = Math.Max(0, offset ?? 0);
@@ -50,7 +50,7 @@ public sealed class RosterChangeReader(
     {
         if (await Kept(actor, id, cancellation) is not { } node)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var from = Math.Max(0, offset ?? 0);
@@ -62,7 +62,7 @@ public sealed class RosterChangeReader(
     }
 
     public async Task<Answer<RecentImport[]>> Imports(Actor actor, string id, CancellationToken cancellation) =>
-        await Kept(actor, id, cancellation) is { } node ? await imports.Recent(actor, node) : Rulebook.NotFound;
+        await Kept(actor, id, cancellation) is { } node ? await imports.Recent(actor, node) : CommonRefusals.NotFound;
 
     public async Task<Answer<ImportPreview>> Preview(Actor actor, string id)
     {

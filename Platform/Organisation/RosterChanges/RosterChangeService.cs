@@ -23,7 +23,7 @@ public sealed class RosterChangeService(
         {
             if (await entries.KeptBy(actor, member) is not [var entry])
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (refusal, values) = EditedValues.Of(request, entry, calendar.DateOf(now));
@@ -65,7 +65,7 @@ public sealed class RosterChangeService(
         {
             if (await entries.KeptBy(actor, member) is not [var entry])
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (Texts.Required(() => request.Reason) is not { } reason)
@@ -103,7 +103,7 @@ public sealed class RosterChangeService(
         {
             if (request.Why is not { } why || !Enum.IsDefined(why))
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             if (Texts.Read(() => request.Reason, required: why == EndReason.Other) is not { } reason)
@@ -146,7 +146,7 @@ public sealed class RosterChangeService(
         {
             if (await entries.KeptBy(actor, member, request.Into) is not { } people)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             return people is not [var duplicate, var kept] ? RosterChangeRefusals.Same
@@ -176,7 +176,7 @@ public sealed class RosterChangeService(
             DataRights.Rolls(actor).Count == 0 ? RightRefusals.DataRolls
             : members is not { Length: > 0 and <= MaxPeople } ? RosterChangeRefusals.People
             : await entries.KeptBy(actor, members) is { } people ? await decide(people, now)
-            : Rulebook.NotFound
+            : CommonRefusals.NotFound
         );
 
     /// <summary>Those that need nobody's confirmation hold at once, and the others wait.</summary>

@@ -19,7 +19,7 @@ public sealed class RosterDecisions(
         {
             if (await Find(id) is not { } change || await organisation.Node(change.Node, default) is not { } home)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var isConcerned = change.People.Contains(actor.Member);
@@ -28,14 +28,14 @@ public sealed class RosterDecisions(
             var reason = Texts.Read(() => request.Reason, required: request.Confirm == false && !isConcerned);
             if (!isConcerned && !Rights.IsOfficerOf(actor, home.Path))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var officers = await entries.OfficersOver(entry.Path);
             var approval = RosterChangeRules.ApprovalOf(change, entry, officers, await branches.TargetOf(change));
             var refusal = approval.Settled
                 ?? approval.Check(actor)
-                ?? (request.Confirm is null ? Rulebook.Invalid : null)
+                ?? (request.Confirm is null ? CommonRefusals.Invalid : null)
                 ?? (reason is null ? RosterChangeRefusals.Reason : null);
             if (refusal is not null)
             {
@@ -74,7 +74,7 @@ public sealed class RosterDecisions(
         {
             if (await Find(id) is not { } change)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var entry = (await entries.Of([change.Member]))[change.Member];
@@ -122,7 +122,7 @@ public sealed class RosterDecisions(
         var change = (await Find(decision.Id))!;
         var draft = new RosterDraft(reviewer, now);
         await effects.Undo(draft, change, (await entries.Of([change.Member]))[change.Member], "", action: null);
-        return draft.Finish() is { Refusal: null } undone ? undone.Answer("") : Rulebook.AppealUndo;
+        return draft.Finish() is { Refusal: null } undone ? undone.Answer("") : CommonRefusals.AppealUndo;
     }
 
     /// <summary>Null: the officer may withdraw or undo it.</summary>
@@ -132,7 +132,7 @@ public sealed class RosterDecisions(
     /// <param name="home">Where the person stands, or stood before they left.</param>
     internal static Refusal? AuthorizeUndo(Actor actor, RosterChange change, RosterEntry entry, NodeRow? home) =>
         home is null || DataRights.AuthorizeRolls(actor, home.Path) is not null
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : change.State switch
             {
                 // Nobody withdraws what another officer has asked about them.

@@ -33,7 +33,7 @@ public sealed class ExportRolls(
             || !NodeAccess.Opens(actor, node.Path)
         )
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         if (

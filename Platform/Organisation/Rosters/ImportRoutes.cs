@@ -79,7 +79,7 @@ public sealed class ImportRoutes : IRoutes
         var refusal =
             by.Officer is { } officer && DataRights.Rolls(officer).Count == 0 ? RightRefusals.DataRolls
             : region is < 100_000 or > 999_999 ? ImportRefusals.Region
-            : work is null ? Rulebook.Invalid
+            : work is null ? CommonRefusals.Invalid
             : null;
         if (refusal is not null)
         {
@@ -87,7 +87,7 @@ public sealed class ImportRoutes : IRoutes
         }
 
         await using var spool = context.RequestServices.GetRequiredService<Spool>().Create();
-        var (unreadable, choices) = await TableUpload.Receive(context, spool, MaxFile, Rulebook.TooLarge);
+        var (unreadable, choices) = await TableUpload.Receive(context, spool, MaxFile, CommonRefusals.TooLarge);
         if (unreadable is not null)
         {
             return Answers.Refused(unreadable);
@@ -115,7 +115,7 @@ public sealed class ImportRoutes : IRoutes
         {
             context.RequestServices.GetRequiredService<ILogger<ImportService>>().Fault(fault, "Importing a roster");
             // The transaction may have been committed when the connection broke: the client asks.
-            await lines.RefuseAsync(Rulebook.Uncertain);
+            await lines.RefuseAsync(CommonRefusals.Uncertain);
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {

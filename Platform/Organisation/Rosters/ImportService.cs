@@ -92,7 +92,7 @@ public sealed class ImportService(
 
     private static Task RepeatAsync(ImportCounts stored, ImportLines lines) =>
         SentContent.IsChangedRepeat
-            ? lines.RefuseAsync(Rulebook.ContentChanged)
+            ? lines.RefuseAsync(CommonRefusals.ContentChanged)
             : lines.WriteAsync(new ImportLine("done") { Counts = stored });
 
     private async Task WriteAsync(

@@ -80,7 +80,7 @@ public sealed class SetupRoutes : IRoutes
     private static async Task<IResult> IntoRootAsync(SetupService setup, Func<Importer, Task<IResult>> work) =>
         await setup.Root() is { } root
             ? await work(new Importer(Officer: null, root.Id))
-            : Answers.Refused(Rulebook.Invalid);
+            : Answers.Refused(CommonRefusals.Invalid);
 
     private static async Task<Answer> Finish(
         FirstSecretaryRequest request,
@@ -94,7 +94,7 @@ public sealed class SetupRoutes : IRoutes
     {
         if (await members.Profile(request.Member ?? "", cancellation) is not { } profile)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var (refused, hash) = await passwords.HashAsync(context, request.Password, (policy, password) =>

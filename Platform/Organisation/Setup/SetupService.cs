@@ -41,7 +41,7 @@ public sealed class SetupService(
     {
         if (request.Kind is not (NodeKind.Branch or NodeKind.Committee))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (TreeRules.Name(request.Name) is not { Length: > 0 } name)
@@ -114,7 +114,7 @@ public sealed class SetupService(
     {
         if (await Root() is not { } root || await organisation.Actor(member, default) is not { } first)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var now = clock.Now();
@@ -127,7 +127,7 @@ public sealed class SetupService(
                 .Then(root.Kind == NodeKind.Branch ? Prepare(root.Id, now) : new Changes())
                 .Audit(SetupActions.Finish, member)
         );
-        return refusal == Rulebook.Overtaken ? SetupRefusals.Link : refusal;
+        return refusal == CommonRefusals.Overtaken ? SetupRefusals.Link : refusal;
     }
 
     private Changes Prepare(string branch, DateTimeOffset now) =>

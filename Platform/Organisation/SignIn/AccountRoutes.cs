@@ -69,7 +69,7 @@ public sealed class AccountRoutes : IRoutes
         var refusal =
             request.Provider is { } provider && Enum.IsDefined(provider)
                 ? await identities.Unlink(context.User.Member(), provider, context.User.Session())
-                : Rulebook.Invalid;
+                : CommonRefusals.Invalid;
         sessions.ForgetMember(context.User.Member());
         return Answers.Done(refusal);
     }
@@ -91,7 +91,7 @@ public sealed class AccountRoutes : IRoutes
             {
                 Department = await identities.DepartmentOf(id, cancellation),
             }
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 }
 
 /// <summary>The member's 工号, and the outside identities that sign them in.</summary>

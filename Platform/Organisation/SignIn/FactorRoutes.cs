@@ -80,7 +80,7 @@ public sealed class FactorRoutes : IRoutes
     {
         if (request.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (
@@ -163,7 +163,7 @@ public sealed class FactorRoutes : IRoutes
     )
     {
         var refusal = await organisation.Actor(id, cancellation) is not { } member
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : AccountRules.AuthorizeCode(acting, member) ?? (await factors.IsOn(id) ? null : AccountRefusals.FactorNone);
         if (refusal is null)
         {

@@ -23,7 +23,7 @@ public sealed class FirstPasswords(Passwords passwords, PasswordPolicy policy, S
         }
 
         using var turn = await throttle.TurnAsync(known: false, context.RequestAborted);
-        return !turn.IsAcquired ? (Answers.Refused(Rulebook.Busy), "")
+        return !turn.IsAcquired ? (Answers.Refused(CommonRefusals.Busy), "")
             : advise(policy, password ?? "") is { } advice
                 ? (Answers.Refused(AccountRefusals.PasswordWeak, "password", advice), "")
             : (null, passwords.Hash(password!));

@@ -28,7 +28,7 @@ public sealed class HandOverRoutes : IRoutes
     private static async Task<Answer<HandOverView>> Offer(HttpRequest request, HandOvers handOvers) =>
         !request.IsHttps && request.ReadCookie(SessionCookie.Name) is { } token
             ? new HandOverView(await handOvers.Offer(token))
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     private static async Task<Answer> Take(
         HandOverRequest request,

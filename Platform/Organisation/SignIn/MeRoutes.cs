@@ -24,7 +24,7 @@ public sealed class MeRoutes : IRoutes
                     )
                         is { } view
                         ? view
-                        : Rulebook.NotFound
+                        : CommonRefusals.NotFound
             )
             .Shows(Shown.Office)
             .RequireAuthorization(Caller.EvenMustChange);
@@ -46,7 +46,7 @@ public sealed class MeRoutes : IRoutes
     {
         if (await organisation.Actor(context.User.Member(), cancellation) is not { } actor)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var now = clock.Now();
@@ -130,7 +130,7 @@ public sealed class MeReader(
 
         if (await sessions.FindAsync(outcome.Session!, cancellation) is not { } session)
         {
-            return Rulebook.NotSignedIn;
+            return CommonRefusals.NotSignedIn;
         }
 
         var mustEnrol = !session.MustChange && session.FactorDueAt <= clock.Now();

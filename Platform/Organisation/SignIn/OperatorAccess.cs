@@ -12,7 +12,7 @@ public sealed class OperatorAccess(IOrganisationStore organisation) : IWebFeatur
     /// <summary>Null: may look. Else the rule that refuses.</summary>
     public async Task<Refusal?> AuthorizeAsync(HttpContext context, CancellationToken cancellation) =>
         (await context.AuthenticateAsync(Caller.OperatorScheme)).Principal?.IsInRole(nameof(Duty.System)) == true ? null
-        : context.User.Identity?.IsAuthenticated != true ? Rulebook.NotSignedIn
+        : context.User.Identity?.IsAuthenticated != true ? CommonRefusals.NotSignedIn
         : context.User.MustChange() ? AccountRefusals.PasswordMustChange
         : await organisation.Actor(context.User.Member(), cancellation) is { } actor ? Rights.AuthorizeOperator(actor)
         : RightRefusals.OperatorOnly;

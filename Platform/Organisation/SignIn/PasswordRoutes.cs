@@ -36,7 +36,7 @@ public sealed class PasswordRoutes : IRoutes
             || (current.Length == 0 && !await accounts.MaySetFirstPassword(session, cancellation))
         )
         {
-            return Answers.Refused(Rulebook.Invalid);
+            return Answers.Refused(CommonRefusals.Invalid);
         }
 
         var hash = (await accounts.Load(member, cancellation))?.Hash ?? "";
@@ -49,7 +49,7 @@ public sealed class PasswordRoutes : IRoutes
         using var turn = await throttle.TurnAsync(known: true, cancellation);
         if (!turn.IsAcquired)
         {
-            return Answers.Refused(Rulebook.Busy);
+            return Answers.Refused(CommonRefusals.Busy);
         }
 
         if (next == current)

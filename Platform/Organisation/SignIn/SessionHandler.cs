@@ -47,13 +47,13 @@ public sealed class SessionHandler(
     }
 
     protected override Task HandleChallengeAsync(AuthenticationProperties properties) =>
-        Answers.Write(Context, Rulebook.NotSignedIn);
+        Answers.Write(Context, CommonRefusals.NotSignedIn);
 
     protected override Task HandleForbiddenAsync(AuthenticationProperties properties) =>
         Answers.Write(
             Context,
             Context.User.MustEnrol() ? AccountRefusals.FactorRequired
                 : Context.User.MustChange() ? AccountRefusals.PasswordMustChange
-                : Rulebook.NotFound
+                : CommonRefusals.NotFound
         );
 }

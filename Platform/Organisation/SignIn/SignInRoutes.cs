@@ -29,7 +29,7 @@ public sealed class SignInRoutes : IRoutes
     {
         if (request.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
         {
-            return Answers.Refused(Rulebook.Invalid);
+            return Answers.Refused(CommonRefusals.Invalid);
         }
 
         var number = RosterWords.ToTypedPhone(request.Number);

@@ -60,7 +60,7 @@ public sealed class SignInService(
 
         if (await VerifyAsync(hash, password, known is not null, cancellation) is not { } verdict)
         {
-            return new SignInOutcome(Rulebook.Busy);
+            return new SignInOutcome(CommonRefusals.Busy);
         }
 
         if (!verdict.Right)
@@ -100,7 +100,7 @@ public sealed class SignInService(
         using var turn = await throttle.TurnAsync(known: true, cancellation);
         if (!turn.IsAcquired || !passwords.Check(hash, password).Right)
         {
-            return Answers.Refused(turn.IsAcquired ? AccountRefusals.PasswordWrong : Rulebook.Busy);
+            return Answers.Refused(turn.IsAcquired ? AccountRefusals.PasswordWrong : CommonRefusals.Busy);
         }
 
         throttle.Right(member, session);

@@ -126,7 +126,7 @@ public sealed class SignInThrottle : IDisposable
     {
         if (await StandInLineAsync(device ?? address, cancellation) is not { IsAcquired: true } lease)
         {
-            return new SignInPlace(null, Rulebook.Busy, PlaceWait);
+            return new SignInPlace(null, CommonRefusals.Busy, PlaceWait);
         }
 
         return Count(address) is { } wait

@@ -32,9 +32,9 @@ public sealed class CatalogueRoutes : IRoutes
         Catalogue catalogue,
         CancellationToken cancellation
     ) =>
-        await access.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
+        await access.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? CommonRefusals.NotFound
         : !place.Officer ? RightRefusals.OfficerOnly
-        : Period.Parse(period) is not { } requested ? Rulebook.Invalid
+        : Period.Parse(period) is not { } requested ? CommonRefusals.Invalid
         : await catalogue.Figures(place.Node, requested, cancellation);
 
     private static async Task<Answer<FigureParts>> Parts(
@@ -47,9 +47,9 @@ public sealed class CatalogueRoutes : IRoutes
         Catalogue catalogue,
         CancellationToken cancellation
     ) =>
-        await access.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? Rulebook.NotFound
+        await access.OpenOnRecordAsync(id, acting, cancellation) is not { } place ? CommonRefusals.NotFound
         : !place.Officer ? RightRefusals.OfficerOnly
         : Period.Parse(period) is not { } requested || catalogue.Find(figure) is not { } definition || offset < 0
-            ? Rulebook.Invalid
+            ? CommonRefusals.Invalid
         : await catalogue.Parts(definition, place.Node, requested, offset ?? 0, cancellation);
 }

@@ -27,7 +27,7 @@ public sealed class CoverageAccess(IOrganisationStore organisation, StatisticsAc
                 || await figures.OpenAsync(top.Id, actor.Member, Line.Sector, cancellation) is { Officer: true }
             )
                 ? (top, null)
-            : (null, Rulebook.NotFound);
+            : (null, CommonRefusals.NotFound);
     }
 
     /// <summary>A look that the route declares is noted at the node.</summary>

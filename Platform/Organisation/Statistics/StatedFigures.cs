@@ -97,7 +97,7 @@ public sealed class StatedFigures(
         said.KeySince < FirstYear
         || said.KeySince > calendar.DateOf(clock.Now()).Year
         || (said.Family is { } family && !Enum.IsDefined(family))
-            ? Rulebook.Invalid
+            ? CommonRefusals.Invalid
             : await commands.Run(
                 new Changes().Must(
                     $"""

@@ -52,11 +52,11 @@ public sealed class StatisticsRoutes : IRoutes
         StatisticsService statistics,
         CancellationToken cancellation
     ) =>
-        LineOf(line) is not { } requested ? Rulebook.Invalid
+        LineOf(line) is not { } requested ? CommonRefusals.Invalid
         : await access.OpenAsync(id, context.User.Member(), requested, cancellation) is { } place
         && await statistics.Figures(place.Actor, place.Node, requested, place.Names, cancellation) is { } figures
             ? figures
-        : Rulebook.NotFound;
+        : CommonRefusals.NotFound;
 
     private static async Task<Answer<PeopleView>> Names(
         string id,
@@ -76,12 +76,12 @@ public sealed class StatisticsRoutes : IRoutes
             || (!string.IsNullOrEmpty(after) && !Shape.Id(after))
         )
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (await access.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is not { } place)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         if (!place.Names)
@@ -105,7 +105,7 @@ public sealed class StatisticsRoutes : IRoutes
         await access.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
         && await statistics.Coverage(place.Node, cancellation) is { } coverage
             ? coverage
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     private static async Task<Answer<RosterGrowth>> Growth(
         string id,
@@ -115,10 +115,10 @@ public sealed class StatisticsRoutes : IRoutes
         int months = 12,
         CancellationToken cancellation = default
     ) =>
-        months is < 1 or > MaxMonths ? Rulebook.Invalid
+        months is < 1 or > MaxMonths ? CommonRefusals.Invalid
         : await access.OpenAsync(id, context.User.Member(), Line.Territorial, cancellation) is { } place
             ? await statistics.Growth(place.Node, months, cancellation)
-        : Rulebook.NotFound;
+        : CommonRefusals.NotFound;
 
     private static async Task<Answer<RecountState>> Recount(
         HttpContext context,

@@ -28,12 +28,12 @@ public sealed class StatisticsTable(
     {
         if (StatisticsRoutes.LineOf(line) is not { } requested)
         {
-            return Answers.Refused(Rulebook.Invalid);
+            return Answers.Refused(CommonRefusals.Invalid);
         }
 
         if (await access.OpenAsync(id, context.User.Member(), requested, cancellation) is not { } place)
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         if (!place.Officer)
@@ -51,7 +51,7 @@ public sealed class StatisticsTable(
             || await statistics.Coverage(place.Node, cancellation) is not { } coverage
         )
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         var rows = Rows(figures, requested == Line.Territorial ? coverage : null);

@@ -117,7 +117,7 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
         );
         return refusal is null
             ? (null, new ShownOnce(secret))
-            : (refusal == Rulebook.Overtaken ? TokenRefusals.Max : refusal, null);
+            : (refusal == CommonRefusals.Overtaken ? TokenRefusals.Max : refusal, null);
     }
 
     public Task<Refusal?> Revoke(Actor actor, string id) =>
@@ -165,7 +165,7 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
 
     private async Task<Refusal?> Revoke(string actorId, Sql which) =>
         await database.First<ApiToken>($"{Tokens} where {which}") is not { } token
-            ? Rulebook.NotFound
+            ? CommonRefusals.NotFound
             : await commands.Run(
                 new Changes()
                     .May($"delete from api_token where id = {token.Id}")

@@ -14,7 +14,7 @@ public sealed class NodeKinds(HubDatabase database, TreeService tree, TreeQuerie
         {
             if (await nodes.Seen(actor, id) is not { } node)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (TreeRules.AuthorizeNode(actor, node.Path) is { } refusal)
@@ -29,7 +29,7 @@ public sealed class NodeKinds(HubDatabase database, TreeService tree, TreeQuerie
 
             if (edit.Kind is not { } kind || !TreeRules.InTree(kind))
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             return kind == node.Kind ? TreeRefusals.Same

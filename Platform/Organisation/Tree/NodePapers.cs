@@ -23,7 +23,7 @@ public sealed class NodePapers(CommandRunner commands, HubDatabase database, Nod
         {
             if (await archive.Open(actor, id) is not { Node: var node } || !Rights.IsOfficerOf(actor, node.Path))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (TreeRules.AuthorizeNode(actor, node.Path) is { } refusal)

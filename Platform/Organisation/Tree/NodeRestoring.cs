@@ -27,7 +27,7 @@ public sealed class NodeRestoring(
         {
             if (await archive.Open(actor, id) is not { Node: var node } || !Rights.IsOfficerOf(actor, node.Path))
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             if (

@@ -81,7 +81,7 @@ public sealed class TreeRoutes : IRoutes
             || name is { Length: > MaxName }
         )
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (string.IsNullOrEmpty(parent))
@@ -93,7 +93,7 @@ public sealed class TreeRoutes : IRoutes
 
         if (await tree.Seen(acting, parent, cancellation) is not { } node)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var found = string.IsNullOrWhiteSpace(q)
@@ -164,7 +164,7 @@ public sealed class TreeRoutes : IRoutes
             || await ForOfficer(acting, id, archive, cancellation) is not { Node: { EndedAt: not null } ended }
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var line = await tree.Line(ended.Path, cancellation);
@@ -206,7 +206,7 @@ public sealed class TreeRoutes : IRoutes
             {
                 Posts = await nodes.Officers(id, clock.Now(), cancellation),
             }
-            : Rulebook.NotFound;
+            : CommonRefusals.NotFound;
 
     private static async Task<Answer<NodeChangesView>> History(
         string id,
@@ -220,7 +220,7 @@ public sealed class TreeRoutes : IRoutes
     {
         if (await tree.Seen(acting, id, cancellation) is null && await ForOfficer(acting, id, archive, cancellation) is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var changes = await past.Changes(id, before, Page, cancellation);
@@ -242,7 +242,7 @@ public sealed class TreeRoutes : IRoutes
     {
         if (At(day, calendar, clock) is not { } at)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         // Names follow the territorial line alone: a sector's officer sees nodes there, not people.
@@ -251,7 +251,7 @@ public sealed class TreeRoutes : IRoutes
             || Rights.AuthorizeOfficer(reader, node.Path) is not null
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         // The last day of an ended node stands for its last moment.
@@ -281,7 +281,7 @@ public sealed class TreeRoutes : IRoutes
     {
         if (At(day, calendar, clock) is not { } at)
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         if (
@@ -290,7 +290,7 @@ public sealed class TreeRoutes : IRoutes
             || !await names.Shows(acting, id)
         )
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         return showing.WithAccessLog(new PastPlaceView(day!, await past.PlaceOf(id, at, cancellation)), id, day);

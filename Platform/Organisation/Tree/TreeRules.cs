@@ -62,7 +62,7 @@ public static class TreeRules
     /// Whether the officer may put a node of that kind on the line of this sector. Both sides have to be theirs.
     /// </summary>
     internal static Refusal? AuthorizeSector(Actor actor, NodeKind kind, TreeNode? sector) =>
-        sector is null ? Rulebook.NotFound
+        sector is null ? CommonRefusals.NotFound
         : kind == NodeKind.Group || !LeadsSector(sector.Kind) ? TreeRefusals.Sector
         : AuthorizeBelow(actor, sector.Path);
 

@@ -53,19 +53,19 @@ public sealed class TreeService(
         {
             if (request.Kind is not { } kind)
             {
-                return Rulebook.Invalid;
+                return CommonRefusals.Invalid;
             }
 
             if (await tree.Seen(actor, request.Parent) is not { } parent)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var (id, sector) = (Ids.New("b-"), request.SectorParent ?? "");
             var refusal = TreeRules.AuthorizeBelow(actor, parent.Path)
                 ?? (
                     name.Length == 0 ? TreeRefusals.Name
-                    : !TreeRules.InTree(kind) || region is null ? Rulebook.Invalid
+                    : !TreeRules.InTree(kind) || region is null ? CommonRefusals.Invalid
                     : !RosterPath.MayStand(kind, parent.Kind) ? TreeRefusals.Kind
                     : TreeRules.Depth(parent.Path) + 1 > TreeRules.MaxDepth ? TreeRefusals.Depth
                     : sector.Length > 0 ? TreeRules.AuthorizeSector(actor, kind, await tree.One(sector))
@@ -100,7 +100,7 @@ public sealed class TreeService(
                 id
             )
                 is not { } node
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
             : TreeRules.AuthorizeNode(actor, node.Path) is { } refusal ? refusal
             : name.Length == 0 ? TreeRefusals.Name
             : Edits.Merge(request, request with { Name = node.Name }, out var edit) is { } clash ? clash
@@ -114,7 +114,7 @@ public sealed class TreeService(
         {
             if (await tree.Seen(actor, id) is not { } node || await tree.One(request.Parent) is not { } parent)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var refusal = TreeRules.AuthorizeNode(actor, node.Path)
@@ -151,7 +151,7 @@ public sealed class TreeService(
     public Task<OrganisationAnswer> Dissolve(Actor actor, string id, DissolveNode request) =>
         RunWith(request.Paper, id, actor, request.RequestId, TreeActions.Dissolve, $"dissolve {id} {request.To}", async change =>
             !string.IsNullOrEmpty(request.To) ? await Fold(actor, id, request.To, "dissolved", change)
-            : await tree.Seen(actor, id) is not { } node ? Rulebook.NotFound
+            : await tree.Seen(actor, id) is not { } node ? CommonRefusals.NotFound
             : TreeRules.AuthorizeNode(actor, node.Path) is { } refusal ? refusal
             : node.Parent is null ? TreeRefusals.Root
             : await Reach(node) is not { Own: 0, Children: 0, SectorChildren: 0 } || await IsNeeded(id)
@@ -166,7 +166,7 @@ public sealed class TreeService(
         {
             if (await tree.Seen(actor, id) is not { } node)
             {
-                return Rulebook.NotFound;
+                return CommonRefusals.NotFound;
             }
 
             var clash = Edits.Merge(request, request with { Sector = node.SectorParent }, out var edit);
@@ -230,7 +230,7 @@ public sealed class TreeService(
     {
         if (await tree.Seen(actor, id) is not { } node || await tree.One(to) is not { } into)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var refusal = TreeRules.AuthorizeNode(actor, node.Path)

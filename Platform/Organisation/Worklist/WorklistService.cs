@@ -110,7 +110,7 @@ public sealed class WorklistService(
             if (
                 (
                     request.Days is < 0 or > MaxDays ? WorklistRefusals.PutOffDays
-                    : line is [] ? Rulebook.NotFound
+                    : line is [] ? CommonRefusals.NotFound
                     : request.Days > 0 && due <= now ? WorklistRefusals.PutOffLate
                     : null
                 ) is

@@ -130,7 +130,7 @@ internal static class SiteScenes
     public static async Task<Meeting> MeetAsync(this StoredHub hub)
     {
         var (id, now) = (Ids.New("g-"), hub.Clock.Now());
-        var charter = new GatheringCharter(
+        var info = new GatheringInfo(
             id,
             Provision.Node,
             "/",
@@ -145,7 +145,7 @@ internal static class SiteScenes
             now
         );
         await hub.Database.Execute(
-            GatheringStore.Insert(charter, new GatheringTerms(GatheringState.Closed, now, now, now, 0), "e")
+            GatheringStore.Insert(info, new GatheringTerms(GatheringState.Closed, now, now, now, 0), "e")
         );
         await hub.Database.Execute(
             $"insert into message (gathering, seq, kind, at, body) values ({id}, 1, 'Message', {now}, {Said})"

@@ -52,7 +52,7 @@ public sealed class PausedOfficerTests(HubServer hub) : IClassFixture<HubServer>
         {
             var actor = await hub.ActorAsync(it.Secretary);
             var node = new NodeRow(it.Id, Tenant.Root, NodeKind.Branch, it.Name, actor.Branch.Path);
-            var meeting = hub.Services.GetRequiredService<Summoning>().Charter(actor, node, GatheringType.BranchMeeting);
+            var meeting = hub.Services.GetRequiredService<Summoning>().BuildInfo(actor, node, GatheringType.BranchMeeting);
             Assert.True(RosterScope.MayChair(meeting, actor));
             return
             [
@@ -82,7 +82,7 @@ public sealed class PausedOfficerTests(HubServer hub) : IClassFixture<HubServer>
         var it = await GroupedBranch.AddAsync(hub, isAlone: true);
         await LeaveAsync(it.Secretary, it.Colleague);
         Assert.False((await hub.ReadAsync(it.First, "/api/consultations")).TryGetProperty("desk", out _));
-        await DecideAsync(it.Colleague, it.Secretary, reads: true, Rulebook.NotFound.Rule);
+        await DecideAsync(it.Colleague, it.Secretary, reads: true, CommonRefusals.NotFound.Rule);
         using var system = await hub.OperatorAsync(Duty.System);
         var listed = await system.GetAsync("/api/admin/directory");
         Assert.Contains(it.Secretary.Id, listed.Json.Each("officers", "member"));

@@ -14,7 +14,7 @@ public sealed class CollisionTests
     [Fact]
     public async Task A_command_that_another_change_overtook_is_decided_again()
     {
-        var answer = await DecideAsync(() => _tries < 4 ? Answers.Refused(Rulebook.Overtaken) : Results.NoContent());
+        var answer = await DecideAsync(() => _tries < 4 ? Answers.Refused(CommonRefusals.Overtaken) : Results.NoContent());
         Assert.IsType<NoContent>(answer);
         Assert.Equal(4, _tries);
     }
@@ -22,9 +22,9 @@ public sealed class CollisionTests
     [Fact]
     public async Task Any_other_refusal_is_told_at_once_and_one_that_never_ends_is_told_too()
     {
-        await DecideAsync(static () => Answers.Refused(Rulebook.Busy));
+        await DecideAsync(static () => Answers.Refused(CommonRefusals.Busy));
         Assert.Equal(1, _tries);
-        await DecideAsync(static () => Answers.Refused(Rulebook.Overtaken));
+        await DecideAsync(static () => Answers.Refused(CommonRefusals.Overtaken));
         Assert.InRange(_tries, 3, 20);
     }
 

@@ -630,7 +630,7 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
             _scene.Get<CardService>()
         );
         var requested = new PayDues(PayChannel.Wallet, June, 50_00, Host: host.Id);
-        Assert.Equal(Rulebook.NotFound, (await _scene.Dues.Pay(_member, requested, "")).Item1);
+        Assert.Equal(CommonRefusals.NotFound, (await _scene.Dues.Pay(_member, requested, "")).Item1);
         Done(await cards.Request(_member, new(NewId(), card, host.Id, June.AddMonths(3))));
         Done(await cards.Give(_scene.Branch.Secretary, card, new(NewId())));
         await Bank.Pay((await _scene.Dues.Pay(await _scene.ActorAsync(_member.Member), requested, "")).Item2!.Id);

@@ -72,7 +72,7 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
 
         await Import($"日期,类型,应到/实到,缺席人员,缺席原因\n2026-03-05,党课,8/7,乔木,{reason}");
 
-        var meeting = Assert.Single(await Meetings()).Charter.Id;
+        var meeting = Assert.Single(await Meetings()).Info.Id;
         Assert.Equal(
             [reason],
             await Get<HubDatabase>().Query<string>($"select reason from excuse where gathering = {meeting}")
@@ -89,7 +89,7 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
     {
         var read = await Import($"日期,类型,主题,年度,参加人员\n2026-01-09,{cells},全体");
 
-        Assert.Equal(year, Assert.Single(await Meetings()).Charter.ForYear);
+        Assert.Equal(year, Assert.Single(await Meetings()).Info.ForYear);
         Assert.Contains(read.Preview.Notes, it => it.Kind == note);
     }
 
@@ -148,7 +148,7 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
         await Import("52");
         Assert.Null(await Get<BackfillBatches>().Sign(_by, _batch!));
         var meeting = (await Meetings())[1];
-        var id = meeting.Charter.Id;
+        var id = meeting.Info.Id;
         await Get<DutyUpdater>().Settle();
         Assert.Equal(
             $"{DutyIds.BranchMeeting} {DutyIds.ThemeDay}",
@@ -203,7 +203,7 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
     {
         await Import(source);
         var content = (
-            await hub.ReadAsync(Secretary!, $"/api/gatherings/{(await Meetings())[0].Charter.Id}/minutes")
+            await hub.ReadAsync(Secretary!, $"/api/gatherings/{(await Meetings())[0].Info.Id}/minutes")
         ).GetProperty("content");
         Assert.Equal("闻人夏", $"{content.GetProperty("chairs")[0]}");
         Assert.Equal(lecturer, content.TryGetProperty("lecturer", out var name) ? $"{name}" : null);
@@ -283,10 +283,10 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
     private async Task<string> Described(GatheringSummary it)
     {
         var note = (await Get<Backfills>().Among([it])).Values.Single();
-        var (from, to) = (it.Charter.OpensAt.UtcDateTime.AddHours(8), it.Terms.ClosesAt.UtcDateTime.AddHours(8));
-        var heads = await Get<FigureQueries>().Of(it.Charter.Id);
+        var (from, to) = (it.Info.OpensAt.UtcDateTime.AddHours(8), it.Terms.ClosesAt.UtcDateTime.AddHours(8));
+        var heads = await Get<FigureQueries>().Of(it.Info.Id);
         var away = (await Get<MinutesRoll>().Of(it)).Where(static one => one.Presence != Presence.Present);
-        return $"{it.Charter.Type} {from:MM-dd}{(note.NoStart is null ? $" {from:HH:mm}" : "")}{(note.NoEnd is null ? $"-{to:HH:mm}" : "")}"
+        return $"{it.Info.Type} {from:MM-dd}{(note.NoStart is null ? $" {from:HH:mm}" : "")}{(note.NoEnd is null ? $"-{to:HH:mm}" : "")}"
             + $" {heads.Present}/{heads.Expected}{(it.IsCounted ? " counted" : "")}"
             + string.Concat(away.Select(static one => $" {one.Name}{one.Presence}"));
     }

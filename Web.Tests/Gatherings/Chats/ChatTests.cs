@@ -146,7 +146,7 @@ public sealed partial class ChatTests : IClassFixture<HubServer>
         } while (notice.GetProperty("kind").GetString() != "chat");
         Assert.Equal(seen, leaving.Log.Last);
         Assert.Equal("not-inside", Rule(await leaving.PostAsync(Id(), "听得见吗")).Split('.')[^1]);
-        Assert.Equal(Rulebook.NotFound.Rule, Rule(await leaving.Hub.Ask("Join", chat, null, null)));
+        Assert.Equal(CommonRefusals.NotFound.Rule, Rule(await leaving.Hub.Ask("Join", chat, null, null)));
         using var caller = await _hub.CallAsync(Tenant.Member);
         (await caller.GetAsync($"/api/chats/{chat}/log")).Expect(HttpStatusCode.NotFound);
         (await caller.GetAsync($"/api/chats/{chat}/files")).Expect(HttpStatusCode.NotFound);
@@ -253,7 +253,7 @@ public sealed partial class ChatTests : IClassFixture<HubServer>
 
         using var above = await _hub.CallAsync(Tenant.OfficerAbove);
         Assert.Equal(
-            Rulebook.NotFound.Rule,
+            CommonRefusals.NotFound.Rule,
             Rule(await (await RoomClient.ConnectAsync(_hub, Tenant.OfficerAbove)).Hub.Ask("Join", Branch, null, null))
         );
         (await above.GetAsync($"/api/chats/{Branch}/log")).Expect(HttpStatusCode.NotFound);

@@ -34,7 +34,7 @@ public sealed partial class MeetingRecordTests(HubServer hub) : IClassFixture<Hu
     private async Task<string> Call(GatheringType type = GatheringType.Flash, TimeSpan ahead = default)
     {
         var (id, actor) = (TestGatherings.NewId(), await As(Secretary));
-        var charter = new GatheringCharter(
+        var info = new GatheringInfo(
             id,
             actor.Node,
             actor.Path,
@@ -55,7 +55,7 @@ public sealed partial class MeetingRecordTests(HubServer hub) : IClassFixture<Hu
         var plan = Proceedings.None with { Agenda = [new AgendaItem("通报")] };
         Assert.Null(
             (
-                await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Summon(actor, charter, TimeSpan.FromHours(1), plan)
+                await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Summon(actor, info, TimeSpan.FromHours(1), plan)
             ).Refusal
         );
         return id;

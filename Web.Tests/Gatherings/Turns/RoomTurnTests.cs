@@ -53,7 +53,7 @@ public sealed class RoomTurnTests(FaultyHub hub) : IClassFixture<FaultyHub>
                     acknowledged.TryAdd(id, answer.Seq);
                     Assert.Equal(acknowledged[id], answer.Seq);
                 }
-                else if (answer.Refusal.Rule == Rulebook.Uncertain.Rule)
+                else if (answer.Refusal.Rule == CommonRefusals.Uncertain.Rule)
                 {
                     uncertain.Add(id);
                 }
@@ -197,7 +197,7 @@ public sealed class RoomTurnTests(FaultyHub hub) : IClassFixture<FaultyHub>
         }
         catch (Exception fault) when (fault is InvalidOperationException or Orleans.Runtime.OrleansException)
         {
-            return Array.ConvertAll(ids, static _ => new RoomAnswer(Rulebook.Uncertain));
+            return Array.ConvertAll(ids, static _ => new RoomAnswer(CommonRefusals.Uncertain));
         }
     }
 

@@ -141,12 +141,12 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         async Task<string> MeetAsync()
         {
             var node = await Hub.Services.GetRequiredService<IOrganisationStore>().Node(Tenant.Branch, default);
-            var blank = Hub.Services.GetRequiredService<Summoning>().Charter(chair, node!, type);
-            var charter = blank with { Id = TestGatherings.NewId(), Topic = "研究工作", Guests = type.TakesGuests() };
-            var grain = Hub.GrainFactory.GetGrain<IGatheringGrain>(charter.Id);
-            Assert.Null((await grain.Summon(chair, charter, TimeSpan.FromMinutes(30))).Refusal);
-            await Hub.SubmitAsync(charter.Id, new Enter(chair, "d-1"), new Post(chair, "c-1", $"{type}", null, null));
-            return charter.Id;
+            var blank = Hub.Services.GetRequiredService<Summoning>().BuildInfo(chair, node!, type);
+            var info = blank with { Id = TestGatherings.NewId(), Topic = "研究工作", Guests = type.TakesGuests() };
+            var grain = Hub.GrainFactory.GetGrain<IGatheringGrain>(info.Id);
+            Assert.Null((await grain.Summon(chair, info, TimeSpan.FromMinutes(30))).Refusal);
+            await Hub.SubmitAsync(info.Id, new Enter(chair, "d-1"), new Post(chair, "c-1", $"{type}", null, null));
+            return info.Id;
         }
 
         async Task AssertReadsAsync(string room, bool may)
@@ -184,7 +184,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         var (secretary, room) = (await Hub.AddSecretaryAsync(), TestGatherings.NewId());
         var chair = await Hub.ActorAsync(secretary);
         var node = await Hub.Services.GetRequiredService<IOrganisationStore>().Node(secretary.Node, default);
-        var blank = Hub.Services.GetRequiredService<Summoning>().Charter(chair, node!, GatheringType.BranchMeeting);
+        var blank = Hub.Services.GetRequiredService<Summoning>().BuildInfo(chair, node!, GatheringType.BranchMeeting);
         var grain = Hub.GrainFactory.GetGrain<IGatheringGrain>(room);
         await grain.Summon(chair, blank with { Id = room, Topic = "研究工作" }, TimeSpan.FromMinutes(30));
         await Hub.SubmitAsync(room, new Enter(chair, "d-1"));

@@ -132,7 +132,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
             ).Expect(HttpStatusCode.Forbidden, "account.other-witness");
         }
 
-        await ConfirmAsync(Tenant.OffRoster, check, refused: Rulebook.NotFound.Rule);
+        await ConfirmAsync(Tenant.OffRoster, check, refused: CommonRefusals.NotFound.Rule);
         Assert.True((await hub.ActorAsync(_owner)).AwaitsConfirmation);
     }
 
@@ -147,7 +147,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
         hub.Clock.Advance(TimeSpan.FromDays(1));
 
         Assert.Empty(await ChecksAsync(_peer));
-        await ConfirmAsync(_peer, check, confirmed: false, refused: Rulebook.NotFound.Rule);
+        await ConfirmAsync(_peer, check, confirmed: false, refused: CommonRefusals.NotFound.Rule);
     }
 
     [Fact]

@@ -65,7 +65,7 @@ public sealed class EndedOrganisationTests(HubServer hub) : IClassFixture<HubSer
             role = "clerk",
             years = 3,
         };
-        await hub.DoAsync(Above, $"/api/nodes/{old.Node}/offices", appoint, Rulebook.NotFound.Rule);
+        await hub.DoAsync(Above, $"/api/nodes/{old.Node}/offices", appoint, CommonRefusals.NotFound.Rule);
     }
 
     [Fact]
@@ -262,7 +262,7 @@ public sealed class EndedOrganisationTests(HubServer hub) : IClassFixture<HubSer
                 change = seq,
                 paper,
             },
-            Rulebook.NotFound.Rule
+            CommonRefusals.NotFound.Rule
         );
         await hub.DoAsync(
             Above,

@@ -294,7 +294,7 @@ public sealed partial class StudyTests(HubServer hub) : IClassFixture<HubServer>
     public async Task A_week_at_the_end_of_the_calendar_is_refused()
     {
         using var editor = await hub.CallAsync(Tenant.Officer);
-        Assert.Equal(Rulebook.Invalid, StudyRules.ValidateWeek(DateOnly.MaxValue));
+        Assert.Equal(CommonRefusals.Invalid, StudyRules.ValidateWeek(DateOnly.MaxValue));
         (await editor.GetAsync("/api/study?week=0001-01-01")).Expect(HttpStatusCode.BadRequest);
         (await editor.GetAsync($"/api/nodes/{Tenant.Branch}/study?week=9999-12-31")).Expect(HttpStatusCode.BadRequest);
     }

@@ -9,7 +9,7 @@ public sealed partial class ActivityHub
     public Task<IHubAnswer> Arrive(string? gathering, ArriveRequest? request) =>
         Shape.Id(gathering) && IsSoundForm(request?.Listen)
             ? Me().Move(() => WaitAndEnter(gathering, request))
-            : Task.FromResult<IHubAnswer>(new Joined { Refusal = Rulebook.Invalid });
+            : Task.FromResult<IHubAnswer>(new Joined { Refusal = CommonRefusals.Invalid });
 
     private async Task<IHubAnswer> WaitAndEnter(string gathering, ArriveRequest? request)
     {
@@ -17,7 +17,7 @@ public sealed partial class ActivityHub
         await line.TurnOf(me.Actor, gathering, Lane.Seat);
         if (me.Gone)
         {
-            return new Joined { Refusal = Rulebook.Busy };
+            return new Joined { Refusal = CommonRefusals.Busy };
         }
 
         // First, so that its failure leaves no seat of which the caller knows nothing.

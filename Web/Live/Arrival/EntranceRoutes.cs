@@ -31,12 +31,12 @@ public sealed class EntranceRoutes : IRoutes
     {
         if (!throttle.Allows(context.User.Session()))
         {
-            return Answers.Refused(Rulebook.TooMany, TimeSpan.FromSeconds(1));
+            return Answers.Refused(CommonRefusals.TooMany, TimeSpan.FromSeconds(1));
         }
 
         if (await actors.Of(context.User.Member()) is not { } actor)
         {
-            return Rulebook.NotSignedIn;
+            return CommonRefusals.NotSignedIn;
         }
 
         var turn = line.TurnOf(actor, id, Lane.Page, HandshakeWait.Take(context));
@@ -48,7 +48,7 @@ public sealed class EntranceRoutes : IRoutes
 
         return await reader.ReadAsync(actor.Member, mustChange: false, mustEnrol: false, cancellation) is { } me
             ? new TurnView(me)
-            : Rulebook.NotSignedIn;
+            : CommonRefusals.NotSignedIn;
     }
 }
 

@@ -35,7 +35,7 @@ public sealed class FeedAccess(
         async Task<Refusal?> Ask() =>
             await sessions.FindAsync(session, CancellationToken.None) is null
             || await actors.Of(member) is not { } actor
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : (await rooms.Submit(id, new SeeFeeds(actor))).Refusal;
     }
 
@@ -48,10 +48,10 @@ public sealed class FeedAccess(
                 CancellationToken.None
             )
                 is null
-                ? Rulebook.NotFound
+                ? CommonRefusals.NotFound
                 : await gatherings.Open(id, member, CancellationToken.None) switch
                 {
-                    null => Rulebook.NotFound,
+                    null => CommonRefusals.NotFound,
                     { Officer: false } => RightRefusals.OfficerOnly,
                     { Gathering.Terms.State: not GatheringState.Open } => GatheringRefusals.NotOpen,
                     _ => await logs.Authorize(id, member),
@@ -69,7 +69,7 @@ public sealed class FeedAccess(
     public async Task<FeedPass?> ForScreen(HttpContext context) =>
         context.Request.ReadCookie(HallRoutes.Cookie) is { } token && await screens.Find(token) is { Gathering: { } id }
             ? new FeedPass(id, token, NoSeat, async () =>
-                (await screens.Find(token))?.Gathering == id ? null : Rulebook.NotFound
+                (await screens.Find(token))?.Gathering == id ? null : CommonRefusals.NotFound
             )
             {
                 IsHall = true,

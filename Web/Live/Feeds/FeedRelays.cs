@@ -28,7 +28,7 @@ public sealed class FeedRelays(
     /// <param name="list">Of a poll: the tag of the last list that it has.</param>
     public async Task<IResult> Serve(HttpContext context, FeedPass? pass, string? after, string? list)
     {
-        if ((pass is null ? Rulebook.NotFound : await pass.Renew(time.Milliseconds())) is { } refusal)
+        if ((pass is null ? CommonRefusals.NotFound : await pass.Renew(time.Milliseconds())) is { } refusal)
         {
             return Answers.Refused(refusal);
         }
@@ -42,7 +42,7 @@ public sealed class FeedRelays(
         var viewer = new PollViewer(pass!) { Told = list };
         if (!viewer.TryStartAfter(after))
         {
-            return Answers.Refused(Rulebook.Invalid);
+            return Answers.Refused(CommonRefusals.Invalid);
         }
 
         using var timeout = new CancellationTokenSource(MaxPoll, time);

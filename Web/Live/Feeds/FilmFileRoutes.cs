@@ -55,7 +55,7 @@ public sealed class FilmFileRoutes : IRoutes
         && await screens.Find(token) is { Gathering: { } id }
         && (await rooms.Read(id))?.State.Proceedings.Film?.Id == film
             ? await files.Serve(await films.Find(id, film), QualityOf(sound, small), isHall: true, context)
-            : Answers.Refused(Rulebook.NotFound);
+            : Answers.Refused(CommonRefusals.NotFound);
 
     private static FilmQuality QualityOf(bool sound, bool small) =>
         sound ? FilmQuality.Sound
@@ -74,7 +74,7 @@ public sealed class FilmFiles(MediaStore media, TrafficBudget budget, TimeProvid
             || await media.OpenAsync(row, context.RequestAborted) is not { } file
         )
         {
-            return Answers.Refused(Rulebook.NotFound);
+            return Answers.Refused(CommonRefusals.NotFound);
         }
 
         context.Response.Headers.ContentSecurityPolicy = SecurityHeaders.Sandbox;

@@ -71,5 +71,5 @@ public sealed class ViewerRoutes : IRoutes
     ) =>
         throttle.Allows(pass is null ? Throttle.AddressOf(context) : $"see {pass.Holder}")
             ? await relays.Serve(context, pass, after, list)
-            : Answers.Refused(Rulebook.TooMany);
+            : Answers.Refused(CommonRefusals.TooMany);
 }

@@ -79,13 +79,13 @@ public sealed class GatewayListener(
         // First, so that a connection made from here on reads anew, and one made before is pushed to below.
         running.Forget();
         var only = news.Only is { } some ? new HashSet<string>(some, StringComparer.Ordinal) : null;
-        var invited = await running.Invited(news.Gathering.Charter, connections.All.Select(static it => it.Member));
+        var invited = await running.Invited(news.Gathering.Info, connections.All.Select(static it => it.Member));
         var encoded = new Dictionary<Mine, ReadyMessage>();
         using var batch = SendBatch.Gather();
         foreach (var connection in connections.ForNews())
         {
             if (
-                NewsScope.Of(news.Gathering.Charter, news.Gathering.Terms, connection.Actor, invited) is not { } mine
+                NewsScope.Of(news.Gathering.Info, news.Gathering.Terms, connection.Actor, invited) is not { } mine
                 || (only is not null && !only.Contains(connection.Member) && !mine.Officer)
             )
             {

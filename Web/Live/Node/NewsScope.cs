@@ -12,17 +12,17 @@ public static class NewsScope
     /// <summary>How the member stands to it; null where it is not for this member.</summary>
     /// <param name="invited">For kinds that span units: <see cref="GatheringQueries.Invited"/>.</param>
     public static Mine? Of(
-        GatheringCharter charter,
+        GatheringInfo info,
         GatheringTerms terms,
         Actor actor,
         Dictionary<string, bool>? invited
     )
     {
-        var officer = RosterScope.IsOfficer(charter, actor);
+        var officer = RosterScope.IsOfficer(info, actor);
         var expected =
             invited is not null && invited.TryGetValue(actor.Member, out var counts)
                 ? counts
-                : RosterScope.Covers(charter, actor);
+                : RosterScope.Covers(info, actor);
         return expected is not null || officer || actor.Member == terms.Proceedings.Recorder?.Member
             ? new Mine(expected == true, null, officer)
             : null;

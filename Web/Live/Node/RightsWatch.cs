@@ -96,7 +96,7 @@ public sealed class RightsWatch(
     private async Task FollowTree()
     {
         await branches.Locate();
-        foreach (var rooms in relays.All.GroupBy(static relay => relay.Room.Charter!.Node))
+        foreach (var rooms in relays.All.GroupBy(static relay => relay.Room.Info!.Node))
         {
             if (await organisation.Node(rooms.Key, CancellationToken.None) is not { } node)
             {

@@ -37,11 +37,11 @@ public sealed class RunningGatheringsCache(
         foreach (var brief in live)
         {
             if (
-                NewsScope.Of(brief.Charter, brief.Terms, actor, await Invited(brief.Charter, [actor.Member])) is
+                NewsScope.Of(brief.Info, brief.Terms, actor, await Invited(brief.Info, [actor.Member])) is
                 { } standing
             )
             {
-                var counts = relays.Find(brief.Charter.Id)?.Room.Counts ?? brief.Counts;
+                var counts = relays.Find(brief.Info.Id)?.Room.Counts ?? brief.Counts;
                 mine.Add(new LiveBrief(brief with { Counts = counts }, standing));
             }
         }
@@ -52,11 +52,11 @@ public sealed class RunningGatheringsCache(
     /// <summary>
     /// Who is invited, for the kinds where only the database knows. Null for other kinds, and while it is away.
     /// </summary>
-    public async ValueTask<Dictionary<string, bool>?> Invited(GatheringCharter charter, IEnumerable<string> members)
+    public async ValueTask<Dictionary<string, bool>?> Invited(GatheringInfo info, IEnumerable<string> members)
     {
         try
         {
-            return charter.InvitesByList() ? await gatherings.Invited(charter.Id, [.. members.Distinct()]) : null;
+            return info.InvitesByList() ? await gatherings.Invited(info.Id, [.. members.Distinct()]) : null;
         }
         catch (DbException)
         {
@@ -76,8 +76,8 @@ public sealed class RunningGatheringsCache(
     private async Task<IReadOnlyList<GatheringBrief>> Briefs(Task<IReadOnlyList<GatheringSummary>> reading)
     {
         var live = await reading;
-        var heads = await figures.Of([.. live.Select(static it => it.Charter.Id)]);
-        return [.. live.Select(it => new GatheringBrief(it.Charter, it.Terms, heads[it.Charter.Id].Counts()))];
+        var heads = await figures.Of([.. live.Select(static it => it.Info.Id)]);
+        return [.. live.Select(it => new GatheringBrief(it.Info, it.Terms, heads[it.Info.Id].Counts()))];
     }
 
     private async Task<IReadOnlyList<GatheringBrief>> Read()

@@ -67,7 +67,7 @@ public sealed class CommandBatcher(
         {
             if (_waiting.Count >= MaxWaiting)
             {
-                return Task.FromResult(new RoomAnswer(Rulebook.Busy));
+                return Task.FromResult(new RoomAnswer(CommonRefusals.Busy));
             }
 
             _waiting.Enqueue(waiter);
@@ -109,7 +109,7 @@ public sealed class CommandBatcher(
             Interlocked.Exchange(ref _answered, null)?.Invoke();
             for (var i = 0; i < batch.Length; i++)
             {
-                batch[i].SetResult(i < answers.Length ? answers[i] : new RoomAnswer(Rulebook.Busy));
+                batch[i].SetResult(i < answers.Length ? answers[i] : new RoomAnswer(CommonRefusals.Busy));
             }
 
             if (MaxRest > TimeSpan.Zero)
@@ -146,7 +146,7 @@ public sealed class CommandBatcher(
             }
             catch (DiskFullException)
             {
-                return [.. Enumerable.Repeat(new RoomAnswer(Rulebook.DiskFull), batch.Length)];
+                return [.. Enumerable.Repeat(new RoomAnswer(CommonRefusals.DiskFull), batch.Length)];
             }
             catch (Exception fault)
             {
@@ -154,7 +154,7 @@ public sealed class CommandBatcher(
             }
         }
 
-        var refusal = faultId is null ? Rulebook.Busy : Rulebook.BrokenOff(faultId);
+        var refusal = faultId is null ? CommonRefusals.Busy : CommonRefusals.BrokenOff(faultId);
         return [.. Enumerable.Repeat(new RoomAnswer(refusal), batch.Length)];
     }
 

@@ -8,8 +8,8 @@ public sealed class LiveRooms(RelayDirectory relays, HubConnections connections)
 {
     public Task<RoomAnswer> Submit(string gathering, RoomCommand command) => relays.Gate(gathering).Submit(command);
 
-    public async Task<(GatheringCharter Charter, RoomState State)?> Read(string gathering) =>
-        await relays.Open(gathering) is { Room: { Charter: { } charter } room } ? (charter, room.State()) : null;
+    public async Task<(GatheringInfo Charter, RoomState State)?> Read(string gathering) =>
+        await relays.Open(gathering) is { Room: { Info: { } info } room } ? (info, room.State()) : null;
 
     public Proceedings? SeatedIn(string gathering, string member) =>
         relays.Find(gathering) is { Room: { IsClosed: false } room }

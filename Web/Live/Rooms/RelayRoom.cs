@@ -37,13 +37,13 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     private readonly RosterChanges _roster = new();
     private readonly SortedList<long, RoomFrame> _early = [];
     private RoomFold? _fold;
-    private GatheringCharter? _charter;
+    private GatheringInfo? _charter;
     private DateTimeOffset? _openedAt;
     private DateTimeOffset? _closedAt;
     private long _countsHead;
 
     public string Gathering { get; } = gathering;
-    public GatheringCharter? Charter => _charter;
+    public GatheringInfo? Info => _charter;
     public string Epoch { get; private set; } = "";
     public long Incarnation { get; private set; }
 
@@ -77,13 +77,13 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     {
         lock (_gate)
         {
-            (Incarnation, _charter) = (snapshot.Incarnation, snapshot.Charter);
+            (Incarnation, _charter) = (snapshot.Incarnation, snapshot.Info);
             if (_fold is null || snapshot.Epoch != Epoch || snapshot.State.Head - _ring.Head > RelayRing.MaxEntries)
             {
                 Generation++;
                 Epoch = snapshot.Epoch;
                 _fold = new RoomFold(snapshot.State);
-                _openedAt = snapshot.Charter.OpensAt;
+                _openedAt = snapshot.Info.OpensAt;
                 _ring.Reset(snapshot.State.Head);
                 _snapshot = null;
                 LastRetraction = Target = snapshot.State.Head;
@@ -315,10 +315,10 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     }
 
     /// <summary>False while the room is not known.</summary>
-    public bool ReadsReasons(Actor actor) => _charter is { } charter && RosterScope.ReadsReasons(charter, actor);
+    public bool ReadsReasons(Actor actor) => _charter is { } info && RosterScope.ReadsReasons(info, actor);
 
     public Refusal? AuthorizeRoster(Actor actor) =>
-        _charter is { } charter ? RosterScope.AuthorizeRoster(charter, actor) : RightRefusals.OfficerOnly;
+        _charter is { } info ? RosterScope.AuthorizeRoster(info, actor) : RightRefusals.OfficerOnly;
 
     private void TakeRoster(RosterStatus[] lines)
     {

@@ -29,7 +29,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
     /// <summary>Asks again for everybody if the room's organisation has been moved to this path.</summary>
     public void FollowTree(string path)
     {
-        if (path != relay.Room.Charter!.NodePath)
+        if (path != relay.Room.Info!.NodePath)
         {
             relay.Room.Move(path);
             _moving = grains.Room(Id).Moved(path);
@@ -82,7 +82,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
     private async Task Review(RelaySeat seat)
     {
         var device = seat.Connection;
-        var isOfficer = !RoomId.IsGroup(Id) && RosterScope.IsOfficer(relay.Room.Charter!, device.Actor);
+        var isOfficer = !RoomId.IsGroup(Id) && RosterScope.IsOfficer(relay.Room.Info!, device.Actor);
         var hasOtherRights = !device.Actor.HasRightsOf(seat.GivenTo);
         seat.IsOutdated |= isOfficer != seat.Officer;
         (seat.Officer, seat.GivenTo) = (isOfficer, device.Actor);
@@ -119,7 +119,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
             Session = device.Session,
         };
         var refusal = (await batcher.Submit(enter)).Refusal;
-        var isShutOut = refusal?.Rule == Rulebook.NotFound.Rule || refusal?.Rule == RightRefusals.ResetAccount.Rule;
+        var isShutOut = refusal?.Rule == CommonRefusals.NotFound.Rule || refusal?.Rule == RightRefusals.ResetAccount.Rule;
         var mustGo = isShutOut || refusal?.Rule == RightRefusals.OfficerOnly.Rule;
         if (mustGo)
         {

@@ -36,7 +36,7 @@ public sealed partial class ActivityHub
             !seat.Officer
             && relay.Room.Proceedings?.Round is { Stage: RoundStage.Published } notice
             && notice.Number == round
-            ? await rounds.ReadSeated(me.Actor, relay.Room.Charter!, round)
+            ? await rounds.ReadSeated(me.Actor, relay.Room.Info!, round)
             : await rounds.Read(await actors.Of(me), gathering, round);
     }
 
@@ -46,8 +46,8 @@ public sealed partial class ActivityHub
         return
             Shape.Id(gathering)
             && me.Seats.Find(gathering) is not null
-            && relays.Find(gathering)?.Room.Charter is { } charter
-            ? await rounds.FindSeated(me.Actor, charter, opinion)
+            && relays.Find(gathering)?.Room.Info is { } info
+            ? await rounds.FindSeated(me.Actor, info, opinion)
             : new OpinionRead(GatheringRefusals.NotInside);
     }
 
@@ -69,7 +69,7 @@ public sealed partial class ActivityHub
     public Task<IHubAnswer> JudgeOpinion(string? gathering, int round, string? opinion, string? stance, bool more) =>
         StanceOf(stance) is { } known
             ? Move(gathering, me => new JudgeOpinion(me, round, Shape.Short(opinion), known, more))
-            : Task.FromResult<IHubAnswer>(new Dealt(Rulebook.Invalid));
+            : Task.FromResult<IHubAnswer>(new Dealt(CommonRefusals.Invalid));
 
     private static Stance? StanceOf(string? word) =>
         word switch

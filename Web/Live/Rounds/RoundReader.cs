@@ -65,20 +65,20 @@ public sealed class RoundReader(GatheringAccess access, RoundResults results, Sh
                 entrance.Reader,
                 results.Page(gathering, round, OpinionList.Leading, 0, entrance.Officer, Leading)
             )
-            : new RoundRead(Rulebook.NotFound);
+            : new RoundRead(CommonRefusals.NotFound);
 
     /// <summary>A published result for somebody in the room who is no officer. The seat shows that they may read.</summary>
-    public Task<RoundRead> ReadSeated(Actor actor, GatheringCharter charter, int round) =>
-        Shown(Seated(actor, charter), _published.OfAsync($"{charter.Id}/{round}"));
+    public Task<RoundRead> ReadSeated(Actor actor, GatheringInfo info, int round) =>
+        Shown(Seated(actor, info), _published.OfAsync($"{info.Id}/{round}"));
 
     /// <summary>One opinion as members are shown it, for somebody in the room.</summary>
-    public async Task<OpinionRead> FindSeated(Actor actor, GatheringCharter charter, string? opinion) =>
-        Shape.Id(opinion) && await results.Find(charter.Id, opinion, isOfficer: false) is { } found
-            ? new OpinionRead(null, await shown.To(Seated(actor, charter), found))
+    public async Task<OpinionRead> FindSeated(Actor actor, GatheringInfo info, string? opinion) =>
+        Shape.Id(opinion) && await results.Find(info.Id, opinion, isOfficer: false) is { } found
+            ? new OpinionRead(null, await shown.To(Seated(actor, info), found))
             : new OpinionRead(null);
 
-    private static ListReader Seated(Actor actor, GatheringCharter charter) =>
-        RosterScope.ReaderOf(charter, actor) with
+    private static ListReader Seated(Actor actor, GatheringInfo info) =>
+        RosterScope.ReaderOf(info, actor) with
         {
             WasInRoom = true,
         };
@@ -86,5 +86,5 @@ public sealed class RoundReader(GatheringAccess access, RoundResults results, Sh
     private async Task<RoundRead> Shown(ListReader reader, Task<RoundView?> reading) =>
         await reading is { } page
             ? new RoundRead(null, await shown.To(reader, page))
-            : new RoundRead(Rulebook.NotFound);
+            : new RoundRead(CommonRefusals.NotFound);
 }

@@ -84,6 +84,6 @@ public sealed class AdmissionMiddleware(
     private Task TurnAway(HttpContext context, string reason)
     {
         meter.TurnedAway(reason);
-        return Answers.Write(context, Rulebook.Busy, retryAfter: SocketAdmission.RetryAfter());
+        return Answers.Write(context, CommonRefusals.Busy, retryAfter: SocketAdmission.RetryAfter());
     }
 }

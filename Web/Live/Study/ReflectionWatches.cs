@@ -20,7 +20,7 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
     {
         if (await reflections.Officer(actor, item) is null)
         {
-            return Rulebook.NotFound;
+            return CommonRefusals.NotFound;
         }
 
         var head =

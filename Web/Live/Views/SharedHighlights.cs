@@ -38,7 +38,7 @@ public sealed class SharedHighlights(HighlightsReader reader, TimeProvider time)
                 var state = room.State();
                 var pins = state.Proceedings.Pins ?? [];
                 var answer = Task.Run(async () =>
-                    Highlighted.Of(await reader.Read(room.Charter!, state.Head, pins, state.Questions, default))
+                    Highlighted.Of(await reader.Read(room.Info!, state.Head, pins, state.Questions, default))
                 );
                 reading = new Reading(state.Head, pins, time.Milliseconds(), answer);
                 _readings.AddOrUpdate(room, reading);

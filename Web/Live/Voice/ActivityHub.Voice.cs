@@ -59,7 +59,7 @@ public sealed partial class ActivityHub
     {
         if (!Shape.Id(gathering) || !IsSoundForm(form))
         {
-            return Rulebook.Invalid;
+            return CommonRefusals.Invalid;
         }
 
         var me = Me();

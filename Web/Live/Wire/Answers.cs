@@ -65,7 +65,7 @@ public sealed record Ack(
 {
     public static Ack Of(RoomAnswer answer, string? clientId) =>
         answer.Repeat == Platform.Core.Repeat.Changed
-            ? new(answer.Refusal ?? Rulebook.ContentChanged, ClientId: answer.ClientId ?? clientId)
+            ? new(answer.Refusal ?? CommonRefusals.ContentChanged, ClientId: answer.ClientId ?? clientId)
             : new(answer.Refusal, answer.Seq, answer.At, answer.ClientId ?? clientId, answer.Worth, answer.Repeat);
 
     public void WriteTo(Utf8JsonWriter writer)
@@ -262,7 +262,7 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
         writer.WriteStartArray("live"u8);
         foreach (var (brief, mine) in Live)
         {
-            BriefJson.Write(writer, brief.Charter, brief.Terms, brief.Counts, mine);
+            BriefJson.Write(writer, brief.Info, brief.Terms, brief.Counts, mine);
         }
 
         writer.WriteEndArray();

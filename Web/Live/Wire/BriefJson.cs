@@ -10,36 +10,36 @@ public static class BriefJson
 {
     public static void Write(
         Utf8JsonWriter writer,
-        GatheringCharter charter,
+        GatheringInfo info,
         GatheringTerms terms,
         Counts counts,
         Mine? mine
     )
     {
         writer.WriteStartObject();
-        writer.WriteString("id"u8, charter.Id);
-        writer.WriteString("node"u8, charter.Node);
-        writer.WriteString("nodeName"u8, charter.NodeName);
-        writer.WriteBoolean("subtree"u8, charter.Subtree);
-        writer.WriteString("type"u8, EnumNames.Of(charter.Type));
-        writer.WriteString("topic"u8, charter.Topic);
+        writer.WriteString("id"u8, info.Id);
+        writer.WriteString("node"u8, info.Node);
+        writer.WriteString("nodeName"u8, info.NodeName);
+        writer.WriteBoolean("subtree"u8, info.Subtree);
+        writer.WriteString("type"u8, EnumNames.Of(info.Type));
+        writer.WriteString("topic"u8, info.Topic);
         writer.WriteString("state"u8, EnumNames.Of(terms.State));
-        writer.WriteString("summoner"u8, charter.SummonerName);
-        writer.WriteNumber("opensAt"u8, charter.OpensAt.ToUnixTimeMilliseconds());
+        writer.WriteString("summoner"u8, info.SummonerName);
+        writer.WriteNumber("opensAt"u8, info.OpensAt.ToUnixTimeMilliseconds());
         Time(writer, "openedAt"u8, terms.OpenedAt);
         writer.WriteNumber("closesAt"u8, terms.ClosesAt.ToUnixTimeMilliseconds());
         Time(writer, "closedAt"u8, terms.ClosedAt);
-        if (charter.Place.Length > 0)
+        if (info.Place.Length > 0)
         {
-            writer.WriteString("place"u8, charter.Place);
+            writer.WriteString("place"u8, info.Place);
         }
 
-        if (charter.Guests)
+        if (info.Guests)
         {
             writer.WriteBoolean("guests"u8, true);
         }
 
-        if (charter.Trial)
+        if (info.Trial)
         {
             writer.WriteBoolean("trial"u8, true);
         }
@@ -49,7 +49,7 @@ public static class BriefJson
             writer.WriteBoolean("voided"u8, true);
         }
 
-        if (charter.RepliesClosed(terms))
+        if (info.RepliesClosed(terms))
         {
             writer.WriteBoolean("repliesClosed"u8, true);
         }

@@ -79,7 +79,7 @@ public static class Events
             writer.WriteStartObject();
             writer.WriteString("kind"u8, of.news.Kind);
             writer.WritePropertyName("gathering"u8);
-            BriefJson.Write(writer, brief.Charter, brief.Terms, brief.Counts, of.mine);
+            BriefJson.Write(writer, brief.Info, brief.Terms, brief.Counts, of.mine);
             writer.WriteEndObject();
         });
 

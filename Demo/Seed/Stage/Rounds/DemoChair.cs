@@ -26,7 +26,7 @@ internal sealed class DemoChair(IServiceProvider services, DemoSeats seats, stri
     /// <summary>What happens in a second.</summary>
     public async Task StepAsync(GatheringSummary meeting)
     {
-        var id = meeting.Charter.Id;
+        var id = meeting.Info.Id;
         switch (meeting.Terms.Proceedings.Round)
         {
             case { Question: DemoOpinions.Question, Stage: RoundStage.Writing or RoundStage.Judging } round:
@@ -82,7 +82,7 @@ internal sealed class DemoChair(IServiceProvider services, DemoSeats seats, stri
     /// <summary>The leading ones get a reply, and so does what a visitor wrote.</summary>
     private async Task AnswerAsync(Actor chair, GatheringSummary meeting)
     {
-        var id = meeting.Charter.Id;
+        var id = meeting.Info.Id;
         var subjects = (await services.GetRequiredService<RoundResults>().Whole(id))[^1]
             .Opinions.GroupBy(static it => DemoOpinions.Find(it.Text)?.Subject ?? new(it.Id, null, null));
         var due = services.GetRequiredService<HubCalendar>().DateOf(Now).AddDays(DueInDays);
@@ -103,7 +103,7 @@ internal sealed class DemoChair(IServiceProvider services, DemoSeats seats, stri
     }
 
     private async Task<Actor> ChairAsync(GatheringSummary meeting) =>
-        (await seats.ActorsAsync([meeting.Terms.Proceedings.Chair?.Member ?? meeting.Charter.Summoner]))[0];
+        (await seats.ActorsAsync([meeting.Terms.Proceedings.Chair?.Member ?? meeting.Info.Summoner]))[0];
 
     private async Task<RoomAnswer> SubmitAsync(string id, RoomCommand command) =>
         (await services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(id).Submit(Device, [command]))[0];

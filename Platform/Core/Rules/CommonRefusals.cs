@@ -5,7 +5,7 @@ namespace Platform.Core;
 /// <summary>
 /// The refusals that any feature may give. A feature keeps its own in a public class of its folder.
 /// </summary>
-public static class Rulebook
+public static class CommonRefusals
 {
     public static readonly Refusal Invalid = new(
         "request.invalid",

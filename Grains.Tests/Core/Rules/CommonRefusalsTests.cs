@@ -4,7 +4,7 @@ using Modules.Dues;
 
 namespace Grains.Tests.Core;
 
-public sealed class RulebookTests
+public sealed class CommonRefusalsTests
 {
     [Fact]
     public void Every_rule_has_an_id_of_its_own_and_a_sentence_in_both_languages()
