@@ -95,7 +95,7 @@ public sealed class WarmRoutesTests(CrowdedHub hub) : IClassFixture<CrowdedHub>,
     [Fact]
     public async Task A_browser_whose_handshake_was_overdue_waits_without_the_app_and_keeps_its_place()
     {
-        hub.Handshake = new HandshakeWait(Turnstile.Overdue, default);
+        hub.Handshake = new HandshakeWait(AdmissionQueue.Overdue, default);
         hub.Door.Hold();
         try
         {
@@ -105,7 +105,7 @@ public sealed class WarmRoutesTests(CrowdedHub hub) : IClassFixture<CrowdedHub>,
             );
             Assert.Contains("正在等候入场", await page.TextAsync(), StringComparison.Ordinal);
 
-            hub.Handshake = new HandshakeWait(Turnstile.Overdue, default);
+            hub.Handshake = new HandshakeWait(AdmissionQueue.Overdue, default);
             await _phone.Page.RunAndWaitForRequestAsync(
                 () => _phone.Page.GotoAsync($"/room/{_room}", new() { WaitUntil = WaitUntilState.Commit }),
                 _ => _requests.Count > 1

@@ -61,7 +61,7 @@ public static class WebHosting
         services.AddHostedService<BackupMeter>();
         services.AddQuietLogs();
         services.AddSingleton<Throttle>();
-        services.AddSingleton<Anteroom>();
+        services.AddSingleton<WaitingPage>();
         services.AddSingleton(static provider => new OverloadLimiter(
             TimeProvider.System,
             provider.GetRequiredService<LiveMeter>(),
@@ -141,7 +141,7 @@ public static class WebHosting
         app.UseMiddleware<SchemeMiddleware>();
         app.UseMiddleware<SecurityHeaders>();
         app.Use(app.ApplicationServices.GetRequiredService<ClientFiles>().ServeHashed);
-        app.Use(app.ApplicationServices.GetRequiredService<Anteroom>().InvokeAsync);
+        app.Use(app.ApplicationServices.GetRequiredService<WaitingPage>().InvokeAsync);
         app.Use(app.ApplicationServices.GetRequiredService<OverloadLimiter>().ShedAsync);
         // The length of a compressed answer tells of what is in it: no foreign page may have the hub make one and look on.
         app.UseWhen(static context => OwnOrigin.IsOwnPage(context.Request), static own => own.UseResponseCompression());

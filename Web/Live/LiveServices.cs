@@ -76,7 +76,7 @@ public static class LiveServices
         services.AddSingleton<LivePolls>();
         services.AddSingleton<SocketAdmission>();
         services.AddSingleton(static p =>
-            Turnstile.OfThisNode(p.GetRequiredService<LiveOptions>(), p.GetRequiredService<Pace>())
+            AdmissionQueue.OfThisNode(p.GetRequiredService<LiveOptions>(), p.GetRequiredService<Pace>())
         );
         services.AddSingleton<WaitingLine>();
         services.AddSingleton<IVouchedLine, VouchedLine>();

@@ -8,7 +8,7 @@ using Web.Hosting;
 namespace Web.Live;
 
 /// <summary>
-/// Has a TLS connection wait at the <see cref="Turnstile"/> before anything is computed for it. It joins the line only when
+/// Has a TLS connection wait at the <see cref="AdmissionQueue"/> before anything is computed for it. It joins the line only when
 /// its greeting is whole, so a silent one takes nobody's turn.
 /// </summary>
 public static class HandshakeLine
@@ -16,11 +16,11 @@ public static class HandshakeLine
     /// <summary>To be called before TLS is added to an address.</summary>
     public static void Use(ListenOptions listen)
     {
-        var turnstile = listen.ApplicationServices.GetRequiredService<Turnstile>();
+        var admission = listen.ApplicationServices.GetRequiredService<AdmissionQueue>();
         listen.Use(tls =>
             async connection =>
             {
-                if (await WaitAsync(connection, listen, turnstile))
+                if (await WaitAsync(connection, listen, admission))
                 {
                     await tls(connection);
                 }
@@ -28,7 +28,7 @@ public static class HandshakeLine
         );
     }
 
-    private static async Task<bool> WaitAsync(ConnectionContext connection, ListenOptions listen, Turnstile turnstile)
+    private static async Task<bool> WaitAsync(ConnectionContext connection, ListenOptions listen, AdmissionQueue admission)
     {
         if (await FirstBytes.PeekAsync(connection, listen, ClientHello.LaneOf) is not { } lane)
         {
@@ -36,18 +36,18 @@ public static class HandshakeLine
         }
 
         var came = Stopwatch.GetTimestamp();
-        await turnstile.PassAsync(lane, connection.ConnectionClosed);
+        await admission.PassAsync(lane, connection.ConnectionClosed);
         connection.Features.Set(new HandshakeWait(Stopwatch.GetElapsedTime(came), connection.ConnectionClosed));
         return !connection.ConnectionClosed.IsCancellationRequested;
     }
 }
 
-/// <summary>How long a connection waited for its handshake, and then in the <see cref="Anteroom"/>.</summary>
+/// <summary>How long a connection waited for its handshake, and then in the <see cref="WaitingPage"/>.</summary>
 public sealed class HandshakeWait(TimeSpan length, CancellationToken closed)
 {
     private long _ticks = length.Ticks;
 
-    public bool WasOverdue { get; } = length >= Turnstile.Overdue;
+    public bool WasOverdue { get; } = length >= AdmissionQueue.Overdue;
     public CancellationToken Closed => closed;
 
     /// <summary>Its place in the anteroom, once it has one.</summary>

@@ -6,7 +6,7 @@ namespace Web.Live;
 /// Members on their way into a gathering. Each has one place on this node, which outlasts a reload or a lost connection, and
 /// waits only once for a gathering. Those who lead it do not wait.
 /// </summary>
-public sealed class WaitingLine(Turnstile turnstile, RelayDirectory relays, EntranceWaits waits, TimeProvider time)
+public sealed class WaitingLine(AdmissionQueue admission, RelayDirectory relays, EntranceWaits waits, TimeProvider time)
 {
     private readonly Dictionary<string, Place> _places = new(StringComparer.Ordinal);
 
@@ -25,7 +25,7 @@ public sealed class WaitingLine(Turnstile turnstile, RelayDirectory relays, Entr
             var place = _places.GetValueOrDefault(actor.Member);
             if (place is null || place.Turn.IsCompleted)
             {
-                var turn = place?.Gathering == gathering ? Task.CompletedTask : turnstile.PassAsync(lane);
+                var turn = place?.Gathering == gathering ? Task.CompletedTask : admission.PassAsync(lane);
                 _places[actor.Member] = place = new Place(gathering, NoteAfter(turn));
             }
 

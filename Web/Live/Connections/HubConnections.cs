@@ -203,7 +203,7 @@ public sealed partial class HubConnections(
     {
         foreach (var live in Each)
         {
-            Farewell(live, ByeCode.Draining, FarewellMilliseconds, Farewells.Soon());
+            Farewell(live, ByeCode.Draining, FarewellMilliseconds, ReconnectDelay.Soon());
         }
     }
 
@@ -213,7 +213,7 @@ public sealed partial class HubConnections(
         if (live.TryCutAt(time.Milliseconds() + within))
         {
             _leaving[live] = true;
-            live.Push(Events.Bye(code, returnAfter ?? Farewells.ReturnAfter(code)));
+            live.Push(Events.Bye(code, returnAfter ?? ReconnectDelay.ReturnAfter(code)));
         }
     }
 
@@ -300,7 +300,7 @@ public sealed partial class HubConnections(
         {
             try
             {
-                await outlet.WriteAsync(Events.Bye(code, Farewells.ReturnAfter(code)));
+                await outlet.WriteAsync(Events.Bye(code, ReconnectDelay.ReturnAfter(code)));
                 await Task.Delay((int)FarewellMilliseconds);
             }
             finally

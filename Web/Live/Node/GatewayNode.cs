@@ -31,7 +31,7 @@ public sealed class GatewayNode(
     ReadingReports readers,
     IHostApplicationLifetime lifetime,
     Pace pace,
-    Turnstile turnstile,
+    AdmissionQueue admission,
     LiveMeter meter,
     TimeProvider time,
     ILogger<GatewayNode> logger
@@ -76,7 +76,7 @@ public sealed class GatewayNode(
         for (var turn = 0L; ; turn++)
         {
             // Heavy work takes only what the rooms leave, so it is no reason to slow them.
-            pace.Adjust(Environment.CpuUsage.TotalTime - HeavyWork.Processor, turnstile.Waiting);
+            pace.Adjust(Environment.CpuUsage.TotalTime - HeavyWork.Processor, admission.Waiting);
             Try("sweep", connections.Sweep);
             // New items and reflections reach their readers within a second. A look at the latter may cost a send to thousands.
             below = below.IsCompleted && turn % 3 == 0 ? Try("reflections", reflections.Look) : below;

@@ -177,7 +177,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     }
 
     /// <summary>Updates the pace. Call it a few times a second with the node's total processor time.</summary>
-    /// <param name="waiting">At the <see cref="Turnstile"/>.</param>
+    /// <param name="waiting">At the <see cref="AdmissionQueue"/>.</param>
     public void Adjust(TimeSpan processor, int waiting = 0)
     {
         lock (_gate)

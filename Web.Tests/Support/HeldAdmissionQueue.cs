@@ -6,21 +6,21 @@ using Web.Live;
 namespace Web.Tests.Support;
 
 /// <summary>A turnstile before a node that has no time for anybody, for as long as a test says.</summary>
-public sealed class HeldTurnstile
+public sealed class HeldAdmissionQueue
 {
     private TaskCompletionSource? _work;
 
-    public HeldTurnstile() =>
+    public HeldAdmissionQueue() =>
         Turnstile = new(new LiveOptions { HandshakesPerCore = 0 }, TestDate.Clock, 1, () =>
             _work?.Task ?? Task.CompletedTask
         );
 
-    public Turnstile Turnstile { get; }
+    public AdmissionQueue Turnstile { get; }
 
     public static void AddTo(IServiceCollection services) =>
         services
-            .AddSingleton<HeldTurnstile>()
-            .AddSingleton(static it => it.GetRequiredService<HeldTurnstile>().Turnstile);
+            .AddSingleton<HeldAdmissionQueue>()
+            .AddSingleton(static it => it.GetRequiredService<HeldAdmissionQueue>().Turnstile);
 
     public void Hold()
     {
@@ -44,12 +44,12 @@ public sealed class HeldTurnstile
 /// <summary>A hub with its client, whose turnstile can be held.</summary>
 public sealed class CrowdedHub : HubServer, IStartupFilter
 {
-    public CrowdedHub() => Adjust = services => HeldTurnstile.AddTo(services.AddSingleton<IStartupFilter>(this));
+    public CrowdedHub() => Adjust = services => HeldAdmissionQueue.AddTo(services.AddSingleton<IStartupFilter>(this));
 
     /// <summary>Stands in for TLS: every request has come over a connection that waited so.</summary>
     public HandshakeWait? Handshake { get; set; }
 
-    public HeldTurnstile Door => Services.GetRequiredService<HeldTurnstile>();
+    public HeldAdmissionQueue Door => Services.GetRequiredService<HeldAdmissionQueue>();
 
     protected override bool ServesClient => true;
 

@@ -5,7 +5,7 @@ namespace Web.Live;
 /// <summary>
 /// When a client that is sent away may return: spread at random, so that thousands do not come back at once.
 /// </summary>
-public static class Farewells
+public static class ReconnectDelay
 {
     private const int MinMilliseconds = 1_000;
     private const int MaxMilliseconds = 10_000;

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Web.Live;
 
-/// <summary>The lanes of the <see cref="Turnstile"/>. Visits that are further on come first, so what is begun gets finished.</summary>
+/// <summary>The lanes of the <see cref="AdmissionQueue"/>. Visits that are further on come first, so what is begun gets finished.</summary>
 public enum Lane
 {
     /// <summary>The handshake of a browser that was here a moment ago, such as the chair's. It alternates with the next.</summary>
@@ -33,7 +33,7 @@ public enum Lane
 /// </remarks>
 /// <param name="time">Real time.</param>
 /// <param name="afterOtherWork">Completes once the work that is queued now has had its turn.</param>
-public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores, Func<Task> afterOtherWork)
+public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int cores, Func<Task> afterOtherWork)
 {
     /// <summary>Those who pass together share their reads and commits. With more, the chair would wait behind them.</summary>
     public const int PassesPerCore = 24;
@@ -46,7 +46,7 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
 
     /// <summary>
     /// Chromium gives a handshake up after 30 s. One that has waited this long goes before the loaded pages, and then waits
-    /// in the <see cref="Anteroom"/>, where nothing times out.
+    /// in the <see cref="WaitingPage"/>, where nothing times out.
     /// </summary>
     public static readonly TimeSpan Overdue = TimeSpan.FromSeconds(15);
 
@@ -66,7 +66,7 @@ public sealed class Turnstile(LiveOptions options, TimeProvider time, int cores,
 
     public int Waiting => _lanes.Sum(static lane => lane.Count);
 
-    public static Turnstile OfThisNode(LiveOptions options, Pace pace) =>
+    public static AdmissionQueue OfThisNode(LiveOptions options, Pace pace) =>
         new(options, TimeProvider.System, Environment.ProcessorCount, () => AfterOtherWorkAsync(pace));
 
     /// <summary>Completes when it is the caller's turn, and never fails.</summary>

@@ -3,17 +3,17 @@ using Web.Live;
 
 namespace Web.Tests.Live;
 
-public sealed class TurnstileTests
+public sealed class AdmissionQueueTests
 {
-    private const int Turn = Turnstile.PassesPerCore;
+    private const int Turn = AdmissionQueue.PassesPerCore;
     private readonly FakeClock _clock = new();
     private readonly LiveOptions _options = new() { HandshakesPerCore = 0 };
     private readonly Channel<TaskCompletionSource> _work = Channel.CreateUnbounded<TaskCompletionSource>();
-    private readonly Turnstile _turnstile;
+    private readonly AdmissionQueue _turnstile;
 
-    public TurnstileTests()
+    public AdmissionQueueTests()
     {
-        _turnstile = new Turnstile(_options, _clock, cores: 1, () =>
+        _turnstile = new AdmissionQueue(_options, _clock, cores: 1, () =>
         {
             var work = new TaskCompletionSource();
             _work.Writer.TryWrite(work);
@@ -51,12 +51,12 @@ public sealed class TurnstileTests
     public async Task A_handshake_that_the_browser_would_give_up_goes_before_most_pages_but_not_before_the_chair()
     {
         var (pages, handshakes) = (Come(Lane.Page), Come(Lane.New, 100));
-        _clock.Advance(Turnstile.Overdue);
+        _clock.Advance(AdmissionQueue.Overdue);
         var chair = Come(Lane.Returning, 1);
 
         await TurnAsync();
 
-        Assert.Equal((1, Turnstile.MaxPasses - 2, 1), (Passed(chair), Passed(handshakes), Passed(pages)));
+        Assert.Equal((1, AdmissionQueue.MaxPasses - 2, 1), (Passed(chair), Passed(handshakes), Passed(pages)));
     }
 
     [Fact]
@@ -73,7 +73,7 @@ public sealed class TurnstileTests
     public async Task Other_work_does_not_starve_the_queue()
     {
         var crowd = Come(Lane.New, 100);
-        _clock.Advance(40 * Turnstile.Slowest);
+        _clock.Advance(40 * AdmissionQueue.Slowest);
 
         await TurnAsync();
 

@@ -4,10 +4,10 @@ using Web.Hosting;
 namespace Web.Live;
 
 /// <summary>
-/// Where a browser waits on whose handshake went out of turn because it was <see cref="Turnstile.Overdue"/>. It gets a small
+/// Where a browser waits on whose handshake went out of turn because it was <see cref="AdmissionQueue.Overdue"/>. It gets a small
 /// page that reloads itself, and the room's when its turn has come. Sending the app to all of them would leave no time for seats.
 /// </summary>
-public sealed class Anteroom(Turnstile turnstile, ClientFiles files, TimeProvider time) : IMiddleware
+public sealed class WaitingPage(AdmissionQueue admission, ClientFiles files, TimeProvider time) : IMiddleware
 {
     private const string Page = "/waiting.html";
 
@@ -46,7 +46,7 @@ public sealed class Anteroom(Turnstile turnstile, ClientFiles files, TimeProvide
     private async Task QueueAsync(HandshakeWait wait)
     {
         var came = time.GetTimestamp();
-        await turnstile.PassAsync(Lane.Anteroom, wait.Closed);
+        await admission.PassAsync(Lane.Anteroom, wait.Closed);
         wait.Add(time.GetElapsedTime(came));
     }
 }
