@@ -18,7 +18,7 @@ return args switch
 {
     // The hub starts itself once more to confine a converter, and to work on a file that a member sent.
     [ToolLauncher.Argument, var required, .. { Length: > 0 } command] => ToolLauncher.Run(required, command),
-    [ConfinementTrial.Argument] => ConfinementTrial.Run(),
+    [ConfinementProbe.Argument] => ConfinementProbe.Run(),
     [TrackedChanges.Argument] => TrackedChanges.Run(),
     [SlideDrawer.Argument] => SlideDrawer.Run(),
     [ScanDrawer.Argument] => ScanDrawer.Run(),

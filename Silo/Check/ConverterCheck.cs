@@ -38,7 +38,7 @@ internal static class ConverterCheck
             var (spool, log) = (new Spool(scratch.FullName), new Complaints());
             var options = Options.Create(new UploadOptions { LibreOffice = libreOffice });
             using var office = new OfficeConverter(options, log);
-            using var slides = new SlideTrial(spool, office, log);
+            using var slides = new SlideProbe(spool, office, log);
             using var media = new MediaConverter(spool, options, TimeProvider.System, log);
             (Bilingual Subject, Func<CancellationToken, Task<Finding>> Run)[] trials =
             [
@@ -98,7 +98,7 @@ internal static class ConverterCheck
     }
 
     private static async Task<Finding> SlidesAsync(
-        SlideTrial trial,
+        SlideProbe trial,
         OfficeConverter office,
         string setting,
         CancellationToken limit

@@ -49,7 +49,7 @@ internal sealed class MerchantCheck(IServiceProvider services, RunSettings setti
         CancellationToken cancellation
     )
     {
-        using var trial = new MerchantTrial(merchant, acceptsSimulator, clock);
+        using var trial = new MerchantProbe(merchant, acceptsSimulator, clock);
         var errors = await trial.Run();
         List<Finding> findings =
         [

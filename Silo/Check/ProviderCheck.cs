@@ -82,15 +82,15 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
 
         var tried =
             provider is null || reached.Exists(static it => it.Verdict == Verdict.Fail)
-                ? Tried.Untried
-                : await provider.Try();
-        foreach (var finding in tried.WasCalled ? [Of(subject, tried, provider is IChannel or SmsTrial)] : reached)
+                ? ProbeResult.Untried
+                : await provider.Probe();
+        foreach (var finding in tried.WasCalled ? [Of(subject, tried, provider is IChannel or SmsProbe)] : reached)
         {
             yield return finding;
         }
     }
 
-    private static Finding Of(Bilingual subject, Tried tried, bool sends)
+    private static Finding Of(Bilingual subject, ProbeResult tried, bool sends)
     {
         Bilingual advice = new(
             $"请按 docs/operate/providers 中的说明，核对 {subject.En}:… 各项设置和服务商的管理后台",
@@ -133,12 +133,12 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         };
 
     // By name, because the other features need a database to be made.
-    private ITriable? Provider(string section) =>
+    private IProbeable? Provider(string section) =>
         HubModules.Types.FirstOrDefault(type =>
-            (type.Name == section || type.Name == $"{section}Trial") && type.IsAssignableTo(typeof(ITriable))
+            (type.Name == section || type.Name == $"{section}Probe") && type.IsAssignableTo(typeof(IProbeable))
         )
             is { } type
-            ? (ITriable)services.GetRequiredService(type)
+            ? (IProbeable)services.GetRequiredService(type)
             : null;
 
     /// <summary>For directories and syslog servers.</summary>

@@ -47,7 +47,7 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
     public async Task S8_hostile_text_in_every_route_is_text_or_refused(int third)
     {
         // This scene adds a past term, so it is set before counting.
-        await AssessmentScene.SetAsync(hub, static _ => true);
+        await AssessmentFixture.SetAsync(hub, static _ => true);
         var before = await ShapeAsync();
         var rows = Table.Rows.Where(static row => row.Contains("/api/", StringComparison.Ordinal));
         using var callers = new Callers(hub);

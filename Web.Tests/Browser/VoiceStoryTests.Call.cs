@@ -112,7 +112,7 @@ public sealed partial class VoiceStoryTests
         await member.ShootAsync("call-away");
         await chair.ShootAsync("call-console");
 
-        await StageScene.ShowAsync(hub, room, Tenant.Officer.Id);
+        await StageFixture.ShowAsync(hub, room, Tenant.Officer.Id);
         await member.TapAsync("call-return", "slide");
         await member.At("slide-enlarged").GetByTestId("microphone-open").ClickAsync();
         await Expect(member.At("slide-enlarged")).ToContainTextAsync(Heard);

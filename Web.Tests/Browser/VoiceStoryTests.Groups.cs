@@ -21,7 +21,7 @@ public sealed partial class VoiceStoryTests
         await chair.GoAsync($"/console/{room}");
         await EnterAsync(writer, room);
         await EnterAsync(member, room);
-        await StageScene.ShowAsync(hub, room, Tenant.Officer.Id);
+        await StageFixture.ShowAsync(hub, room, Tenant.Officer.Id);
         await SplitAsync(room);
         foreach (var person in new[] { writer, guest })
         {

@@ -25,7 +25,7 @@ public sealed partial class VoiceStoryTests
                 {
                     Name = "长图.png",
                     MimeType = "image/png",
-                    Buffer = StageScene.LongPicture(),
+                    Buffer = StageFixture.LongPicture(),
                 }
             );
         await chair.TapAsync("deck-show");

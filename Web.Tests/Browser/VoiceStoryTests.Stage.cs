@@ -125,7 +125,7 @@ public sealed partial class VoiceStoryTests
                 {
                     Name = "交接班.pdf",
                     MimeType = "application/pdf",
-                    Buffer = StageScene.Pdf(pages: 2),
+                    Buffer = StageFixture.Pdf(pages: 2),
                 }
             );
         await chair.TapAsync("deck-show");

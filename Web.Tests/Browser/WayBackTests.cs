@@ -31,11 +31,11 @@ public sealed class WayBackTests(SmallHub hub) : IClassFixture<SmallHub>, IAsync
     public async Task A_class_an_activity_an_award_and_a_selection_are_taken_back()
     {
         var (training, activity) = (
-            await TrainingScene.SetAsync(hub),
-            await ActivityScene.SetAsync(hub, static _ => true)
+            await TrainingFixture.SetAsync(hub),
+            await ActivityFixture.SetAsync(hub, static _ => true)
         );
-        await OrganisationScene.SetAsync(hub);
-        await ContactScene.SetAsync(hub);
+        await OrganisationFixture.SetAsync(hub);
+        await ContactFixture.SetAsync(hub);
         await Database.Execute($"update training_class set state = 'Cancelled', cancel_reason = '下雨'");
         await Database.Execute($"update activity set state = 'Cancelled', way = 'Bid', reason = '下雨'");
         await Database.Execute($"update selection set state = 'Closed', ended_at = {hub.Clock.Now()}");
@@ -43,7 +43,7 @@ public sealed class WayBackTests(SmallHub hub) : IClassFixture<SmallHub>, IAsync
         await TakeBackAsync($"/org/classes/{training.Id}", "classRestored");
         await TakeBackAsync($"/activities/all/{activity.Id}", "activityRestored");
         await TakeBackAsync($"/activities/all/{activity.Id}", "awardWithdrawn");
-        await TakeBackAsync($"/org/selections/{ContactScene.Id}", "selectionReopened");
+        await TakeBackAsync($"/org/selections/{ContactFixture.Id}", "selectionReopened");
         await Expect(_phone.At("amendment").Last).ToContainTextAsync("无人入选");
 
         using var member = await hub.SignInAsync(Tenant.Member);

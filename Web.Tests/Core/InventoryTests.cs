@@ -29,7 +29,7 @@ public sealed class InventoryTests(HubServer hub) : IClassFixture<HubServer>
             .. Lines("grain", GrainTypes()),
             .. Lines("job", hub.Services.GetServices<IJob>().Select(static it => it.Info.Id)),
             .. Lines("migration", MigrationFiles()),
-            .. Lines("provider-check", hub.Services.GetServices<ITriable>().Select(static it => it.GetType().Name)),
+            .. Lines("provider-check", hub.Services.GetServices<IProbeable>().Select(static it => it.GetType().Name)),
             .. Lines("refusal", refusals.Select(static it => $"{it.GetProperty("rule")}")),
             .. Lines("setting", Settings()),
         ];

@@ -43,10 +43,10 @@ public static class Rehearsals
     {
         var (method, path) = (row.Split(' ')[0], row.Split(' ')[1]);
         var verb = method != "ANY" ? new HttpMethod(method) : HttpMethod.Get;
-        var target = AssessmentScene.Target(path)
-            ?? OrganisationScene.Target(path)
-            ?? RosterScene.Target(path)
-            ?? ElectionScene.Target(path)
+        var target = AssessmentFixture.Target(path)
+            ?? OrganisationFixture.Target(path)
+            ?? RosterFixture.Target(path)
+            ?? ElectionFixture.Target(path)
             ?? scene.Cases.Target(path)
             ?? scene.Talk.Target(path)
             ?? scene.Lessons.Target(path)
@@ -54,7 +54,7 @@ public static class Rehearsals
             ?? scene.Votes.Target(path)
             ?? scene.Show.Target(path)
             ?? scene.Stage.Target(path)
-            ?? ContactScene.Target(path)
+            ?? ContactFixture.Target(path)
             ?? path switch
             {
                 "/api/me/sessions/{id}" => path.Replace(
@@ -172,19 +172,19 @@ public static class Rehearsals
             return Pictures.Upload(scene.Gathering, Pictures.Png(8, 8));
         }
 
-        var body = AssessmentScene.Body(row)
-            ?? OrganisationScene.Body(row)
-            ?? RosterScene.Body(row)
-            ?? ElectionScene.Body(row)
-            ?? CaseScene.Body(row)
-            ?? TalkScene.Body(row)
-            ?? LessonScene.Body(row)
-            ?? RecordsScene.Body(row)
+        var body = AssessmentFixture.Body(row)
+            ?? OrganisationFixture.Body(row)
+            ?? RosterFixture.Body(row)
+            ?? ElectionFixture.Body(row)
+            ?? CaseFixture.Body(row)
+            ?? TalkFixture.Body(row)
+            ?? LessonFixture.Body(row)
+            ?? RecordsFixture.Body(row)
             ?? scene.Training.Body(row)
-            ?? VoteScene.Body(row)
+            ?? VoteFixture.Body(row)
             ?? scene.Show.Body(row)
             ?? scene.Stage.Body(row)
-            ?? ContactScene.Body(row)
+            ?? ContactFixture.Body(row)
             ?? row switch
             {
                 "POST /api/chats/{id}/judge" => $$"""{"seq":{{scene.Flagged}},"stands":true}""",
@@ -192,7 +192,7 @@ public static class Rehearsals
                 _ when scene.Bookings.Body(row) is { } booking => booking,
                 "POST /api/sign-in" =>
                     $$"""{"number":"{{(person ?? Tenant.Member).Number}}","password":"{{Person.Password}}"}""",
-                _ when ServiceScene.Body(row) is { } request => request,
+                _ when ServiceFixture.Body(row) is { } request => request,
                 "POST /api/chats/{id}/messages" => $$"""{"clientId":"{{Moves.Request()}}","text":"收到"}""",
                 "POST /api/me/reading/goal" => """{"minutes":30}""",
                 "POST /api/password/reset/code" => """{"phone":"13800138000"}""",
@@ -480,7 +480,7 @@ public static class Rehearsals
             ],
             "DropPoll" or "OpenPoll" => [gathering, $"\"{Scene.PreparedPoll}\""],
             "ClosePoll" => [gathering, $"\"{Scene.OpenedPoll}\""],
-            "Cast" => [$"\"{scene.Votes.Meeting}\"", $"\"{VoteScene.Open}\"", "\"b-1\"", "[0]", "[]"],
+            "Cast" => [$"\"{scene.Votes.Meeting}\"", $"\"{VoteFixture.Open}\"", "\"b-1\"", "[0]", "[]"],
             "Vote" => [gathering, $"\"{Scene.OpenedPoll}\"", "\"b-1\"", "[0]"],
             _ => [gathering],
         };

@@ -39,19 +39,19 @@ public sealed record Scene(
     /// <summary>One that is not there, unless the scene is set.</summary>
     public string Census { get; init; } = CensusScenes.NewId();
     public string Transfer { get; init; } = "t-none";
-    public CaseScene Cases { get; init; } = new();
-    public LessonScene Lessons { get; init; } = new();
-    public TalkScene Talk { get; init; } = new([]);
-    public TrainingScene Training { get; init; } = TrainingScene.None;
+    public CaseFixture Cases { get; init; } = new();
+    public LessonFixture Lessons { get; init; } = new();
+    public TalkFixture Talk { get; init; } = new([]);
+    public TrainingFixture Training { get; init; } = TrainingFixture.None;
 
-    public ActivityScene Activities { get; init; } = ActivityScene.None;
-    public BookingScene Bookings { get; init; } = new();
-    public ServiceScene Requests { get; init; } = new();
-    public RecordsScene Records { get; init; } = new();
+    public ActivityFixture Activities { get; init; } = ActivityFixture.None;
+    public BookingFixture Bookings { get; init; } = new();
+    public ServiceFixture Requests { get; init; } = new();
+    public RecordsFixture Records { get; init; } = new();
 
-    public VoteScene Votes { get; init; } = new();
-    public StageScene Stage { get; init; } = new();
-    public ShowScene Show { get; init; } = new();
+    public VoteFixture Votes { get; init; } = new();
+    public StageFixture Stage { get; init; } = new();
+    public ShowFixture Show { get; init; } = new();
     public string Paper { get; init; } = "p-none";
     public string Scan { get; init; } = "p-none";
 
@@ -178,10 +178,10 @@ public sealed record Scene(
         string? row = null
     )
     {
-        await OrganisationScene.SetAsync(hub);
+        await OrganisationFixture.SetAsync(hub);
         if (Speaks("elections") || Speaks("/evaluations"))
         {
-            await ElectionScene.SetAsync(hub);
+            await ElectionFixture.SetAsync(hub);
         }
 
         if (Speaks("_verify_"))
@@ -190,11 +190,11 @@ public sealed record Scene(
             await File.WriteAllTextAsync(Path.Combine(folder.FullName, VerificationFile), "matrix");
         }
 
-        await (Speaks("/api/roster/") ? RosterScene.SetAsync(hub) : Task.CompletedTask);
-        await AssessmentScene.SetAsync(hub, Speaks);
-        if (row is null || ContactScene.IsOf(row))
+        await (Speaks("/api/roster/") ? RosterFixture.SetAsync(hub) : Task.CompletedTask);
+        await AssessmentFixture.SetAsync(hub, Speaks);
+        if (row is null || ContactFixture.IsOf(row))
         {
-            await ContactScene.SetAsync(hub);
+            await ContactFixture.SetAsync(hub);
         }
 
         // A room takes a dozen commands, so it is there only where the row asks for one.
@@ -211,20 +211,20 @@ public sealed record Scene(
             Virtual = founded ? await hub.FoundAsync() : "v-none",
             Census = Speaks("/censuses") ? await hub.CensusAsync() : CensusScenes.NewId(),
             Transfer = Speaks("/transfers") ? await hub.MoveAsync() : "t-none",
-            Cases = Speaks("/cases/") || Speaks("/appeals/") ? await CaseScene.SetAsync(hub) : new CaseScene(),
-            Lessons = await LessonScene.SetAsync(hub, Speaks),
-            Talk = await TalkScene.SetAsync(hub, Speaks),
-            Records = await RecordsScene.SetAsync(hub, Speaks),
-            Votes = await VoteScene.SetAsync(hub, Speaks),
-            Show = await ShowScene.SetAsync(hub, Speaks, async () => (await RoomAsync(hub, closed: false)).Gathering),
-            Stage = await StageScene.SetAsync(hub, Speaks, async () => (await RoomAsync(hub, closed: false)).Gathering),
-            Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : TrainingScene.None,
-            Activities = await ActivityScene.SetAsync(hub, Speaks),
-            Bookings = await BookingScene.SetAsync(hub, Speaks),
+            Cases = Speaks("/cases/") || Speaks("/appeals/") ? await CaseFixture.SetAsync(hub) : new CaseFixture(),
+            Lessons = await LessonFixture.SetAsync(hub, Speaks),
+            Talk = await TalkFixture.SetAsync(hub, Speaks),
+            Records = await RecordsFixture.SetAsync(hub, Speaks),
+            Votes = await VoteFixture.SetAsync(hub, Speaks),
+            Show = await ShowFixture.SetAsync(hub, Speaks, async () => (await RoomAsync(hub, closed: false)).Gathering),
+            Stage = await StageFixture.SetAsync(hub, Speaks, async () => (await RoomAsync(hub, closed: false)).Gathering),
+            Training = Speaks("/training") ? await TrainingFixture.SetAsync(hub) : TrainingFixture.None,
+            Activities = await ActivityFixture.SetAsync(hub, Speaks),
+            Bookings = await BookingFixture.SetAsync(hub, Speaks),
             Requests =
                 Speaks("/agencies/") || Speaks("/service-requests/")
-                    ? await ServiceScene.SetAsync(hub)
-                    : new ServiceScene(),
+                    ? await ServiceFixture.SetAsync(hub)
+                    : new ServiceFixture(),
             Paper = Speaks("/papers/{file}") ? await AddPaperAsync(hub, room.Gathering) : "p-none",
             Scan = Speaks("/record/photos/{file}") ? await AddScanAsync(hub, room.Gathering) : "p-none",
             Card = Speaks("/cards") ? await hub.AskCardAsync() : "c-none",

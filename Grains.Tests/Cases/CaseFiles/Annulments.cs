@@ -24,7 +24,7 @@ internal static class Annulments
         {
             var (refusal, id) = await appeals.File(
                 member,
-                new FileAppeal(StudyScene.Request(), it.Decision.Key, null, null, null)
+                new FileAppeal(StudyFixture.Request(), it.Decision.Key, null, null, null)
             );
             Assert.Null(refusal);
             var file = (await cases.Open(CaseCaller.Hub, id))!;
@@ -42,7 +42,7 @@ internal static class Annulments
                         reviewer,
                         id,
                         new TakeCaseStep(
-                            StudyScene.Request(),
+                            StudyFixture.Request(),
                             step,
                             null,
                             null,

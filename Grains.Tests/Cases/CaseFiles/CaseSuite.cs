@@ -40,7 +40,7 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
     private CaseLists _desk = null!;
     private CaseClock _clock = null!;
 
-    private static string NewId => StudyScene.Request();
+    private static string NewId => StudyFixture.Request();
     private DateTimeOffset Now => hub.Clock.Now();
 
     public async Task InitializeAsync()

@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Modules.Dues;
 using Platform.Core;
 using Platform.Notifications;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Dues;
 

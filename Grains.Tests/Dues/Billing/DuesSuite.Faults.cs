@@ -2,7 +2,7 @@ using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Modules.Dues;
 using Platform.Core;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Dues;
 

@@ -3,7 +3,7 @@ using Modules.Dues;
 using Modules.Registry;
 using Platform.Core;
 using Platform.Organisation;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Dues;
 

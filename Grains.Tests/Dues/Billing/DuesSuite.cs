@@ -4,7 +4,7 @@ using Modules.Dues;
 using Modules.Registry;
 using Platform.Core;
 using Platform.Organisation;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Dues;
 
@@ -18,7 +18,7 @@ public sealed class PostgresDuesTests(PostgresGrains hub) : DuesSuite(hub), ICla
 /// </summary>
 public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
-    private readonly DuesScene _scene = new(hub.Services, hub.Clock);
+    private readonly DuesFixture _scene = new(hub.Services, hub.Clock);
 
     private DuesUnit Branch => _scene.Branch;
 

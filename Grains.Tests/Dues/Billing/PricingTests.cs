@@ -1,5 +1,5 @@
 using Modules.Dues;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Dues;
 

@@ -1,6 +1,6 @@
 using Modules.Dues;
 using Platform.Core;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Dues;
 

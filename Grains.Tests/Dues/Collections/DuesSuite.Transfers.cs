@@ -1,7 +1,7 @@
 using System.Text;
 using Modules.Dues;
 using Platform.Core;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Dues;
 

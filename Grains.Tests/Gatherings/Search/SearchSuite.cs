@@ -19,7 +19,7 @@ public sealed class PostgresSearchTests(PostgresGrains hub) : SearchSuite(hub), 
 /// <summary>What is found, by whom, and how soon it is found no more.</summary>
 public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
-    private readonly StudyScene _scene = new(hub);
+    private readonly StudyFixture _scene = new(hub);
     private readonly VirtualWorld _world = new(hub);
     private Actor _member = null!;
     private string _chat = "";
@@ -157,7 +157,7 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(["冷库钥匙在保安室"], await FindAsync(_member, "保安"));
         await SubmitAsync(item, new TakeBack(_member, reflection));
         Assert.Empty(await LookAsync(_member, "一盏灯"));
-        Assert.Null(await _scene.Study.Withdraw(officer, item, new StepWhy(StudyScene.Request(), 1, "有误")));
+        Assert.Null(await _scene.Study.Withdraw(officer, item, new StepWhy(StudyFixture.Request(), 1, "有误")));
         Assert.Equal(["冷库钥匙在保安室"], await LookAsync(_member, "冷库"));
     }
 
@@ -166,13 +166,13 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var item = await _scene.PublishAsync(_scene.Branch, "转正手续");
         Assert.Single(await FindAsync(_member, "手续 大会"));
-        var text = StudyScene.Text("转正流程", revision: 1) with { Reason = "标题有误" };
+        var text = StudyFixture.Text("转正流程", revision: 1) with { Reason = "标题有误" };
         Assert.Equal((null, 2), await _scene.Study.Save(_scene.Writer(_scene.Branch), item, text));
         Assert.Null(
-            await _scene.Study.Submit(_scene.Writer(_scene.Branch), item, new StepItem(StudyScene.Request(), 2))
+            await _scene.Study.Submit(_scene.Writer(_scene.Branch), item, new StepItem(StudyFixture.Request(), 2))
         );
         Assert.Null(
-            await _scene.Study.Release(_scene.Editor(_scene.Branch), item, new StepItem(StudyScene.Request(), 2))
+            await _scene.Study.Release(_scene.Editor(_scene.Branch), item, new StepItem(StudyFixture.Request(), 2))
         );
         Assert.Empty(await LookAsync(_member, "转正手续"));
         Assert.Single(await FindAsync(_member, "转正流程"));

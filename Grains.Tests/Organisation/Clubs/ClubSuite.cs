@@ -14,7 +14,7 @@ public sealed class PostgresClubTests(PostgresGrains hub) : ClubSuite(hub), ICla
 /// <summary>Clubs that branches take on, and what counts for the branch.</summary>
 public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
-    private readonly TreeScene _tree = new(hub);
+    private readonly TreeFixture _tree = new(hub);
     private string _branch = "",
         _leader = "",
         _club = "";
@@ -29,7 +29,7 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
         _branch = await _tree.FoundAsync(_tree.Root.Id, "甲党支部");
         _leader = await _tree.MemberAsync(_branch);
         _club = "l-" + Convert.ToBase64String(Guid.NewGuid().ToByteArray())[..22].Replace('+', '-').Replace('/', '_');
-        var founding = new FoundVirtual(TreeScene.Request(), "羽毛球社", "运动", "", null, true, 1, 1, null);
+        var founding = new FoundVirtual(TreeFixture.Request(), "羽毛球社", "运动", "", null, true, 1, 1, null);
         Assert.Null(
             (await hub.Grains.GetGrain<IVirtualBranchGrain>(_club).Submit(await ActorAsync(_leader), founding)).Refusal
         );
@@ -42,7 +42,7 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         await HoldAsync();
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
-        var link = new LinkClub(TreeScene.Request(), _club);
+        var link = new LinkClub(TreeFixture.Request(), _club);
         hub.Commits.BreakAfter();
         Assert.Equal(CommonRefusals.Uncertain, await Clubs.Link(_tree.Officer, _branch, link));
         await hub.UpAsync();
@@ -92,7 +92,7 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var into = await _tree.FoundAsync(_tree.Root.Id, "乙党支部");
         Assert.Null(await LinkAsync(_tree.Officer, _club, _branch));
-        Assert.Null((await _tree.DoAsync(new Asked(_branch, new MergeNode(TreeScene.Request(), into)))).Refusal);
+        Assert.Null((await _tree.DoAsync(new Asked(_branch, new MergeNode(TreeFixture.Request(), into)))).Refusal);
         Assert.Equal([into], (await Clubs.Branches(_club)).Select(static b => b.Id));
         Assert.Equal(
             0,
@@ -104,10 +104,10 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     private Task<Refusal?> LinkAsync(Actor actor, string club, string branch) =>
-        Clubs.Link(actor, branch, new LinkClub(TreeScene.Request(), club));
+        Clubs.Link(actor, branch, new LinkClub(TreeFixture.Request(), club));
 
     private Task<Refusal?> UnlinkAsync(Actor actor) =>
-        Clubs.Unlink(actor, _branch, new UnlinkClub(TreeScene.Request(), _club));
+        Clubs.Unlink(actor, _branch, new UnlinkClub(TreeFixture.Request(), _club));
 
     private async Task<(int, int)> ActivityAsync()
     {

@@ -12,7 +12,7 @@ public sealed class PostgresEnterpriseTests(PostgresGrains hub) : EnterpriseSuit
 public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
     private static int _serial;
-    private readonly TreeScene _tree = new(hub);
+    private readonly TreeFixture _tree = new(hub);
     private string _street = "";
 
     private EnterpriseRegistry Enterprises => hub.Services.GetRequiredService<EnterpriseRegistry>();
@@ -371,7 +371,7 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private Task Refuse(Refusal rule, Asked command) => _tree.RefuseAsync(rule, command);
 
-    private static string Request() => TreeScene.Request();
+    private static string Request() => TreeFixture.Request();
 
     private static string NewId() => $"e-{Interlocked.Increment(ref _serial):D22}";
 }

@@ -6,7 +6,7 @@ using Modules.Meetings;
 using Platform.Core;
 using Platform.Organisation;
 using Platform.Storage;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Organisation;
 
@@ -62,7 +62,7 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
             ("wait", Wait),
         ];
 
-    private DuesScene Dues => _room.Dues;
+    private DuesFixture Dues => _room.Dues;
 
     private TreeService Tree => Dues.Get<TreeService>();
 

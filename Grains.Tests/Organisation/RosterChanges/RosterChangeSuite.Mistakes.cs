@@ -6,7 +6,7 @@ using Modules.Meetings;
 using Platform.Core;
 using Platform.Organisation;
 using static Grains.Tests.Organisation.RosterRoom;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Organisation;
 

@@ -5,7 +5,7 @@ using Platform.Core;
 using Platform.Notifications;
 using Platform.Organisation;
 using static Grains.Tests.Organisation.RosterRoom;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Organisation;
 

@@ -5,7 +5,7 @@ using Modules.Registry;
 using Platform.Core;
 using Platform.Organisation;
 using static Grains.Tests.Organisation.RosterRoom;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Organisation;
 
@@ -23,7 +23,7 @@ public abstract partial class RosterChangeSuite(GrainsOverStorage hub) : IAsyncL
 
     private readonly RosterRoom _room = new(hub);
 
-    private DuesScene Dues => _room.Dues;
+    private DuesFixture Dues => _room.Dues;
 
     private RosterChangeService Roster => _room.Roster;
 

@@ -5,7 +5,7 @@ using Modules.Dues;
 using Modules.Meetings;
 using Platform.Core;
 using Platform.Organisation;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Grains.Tests.Organisation;
 
@@ -14,7 +14,7 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
 {
     private static int _serial;
 
-    public DuesScene Dues { get; } = new(hub.Services, hub.Clock);
+    public DuesFixture Dues { get; } = new(hub.Services, hub.Clock);
 
     public DuesUnit Branch => Dues.Branch;
 

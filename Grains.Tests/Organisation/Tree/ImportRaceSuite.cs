@@ -14,7 +14,7 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
     private const int Rounds = 12;
 
-    private readonly TreeScene _tree = new(hub);
+    private readonly TreeFixture _tree = new(hub);
     private int _minted;
 
     private RosterWriter Writer => hub.Services.GetRequiredService<RosterWriter>();
@@ -31,7 +31,7 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
         var plan = await PlanAsync(
             "集团党委/甲党支部,王一,正式党员,2016-07-01,书记\n集团党委/丙党支部,王二,正式党员,2016-07-01,\n"
         );
-        await _tree.DoAsync(new Asked(branch, new DissolveNode(TreeScene.Request(), other)));
+        await _tree.DoAsync(new Asked(branch, new DissolveNode(TreeFixture.Request(), other)));
 
         await AssertRefusedAsync(plan);
 
@@ -51,7 +51,7 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
         var general = await _tree.FoundAsync(_tree.Root.Id, "甲党总支", NodeKind.GeneralBranch);
         var committee = await _tree.FoundAsync(_tree.Root.Id, "乙党委", NodeKind.Committee);
         var plan = await PlanAsync("集团党委/甲党总支/新党支部,王一,正式党员,2016-07-01,\n");
-        await _tree.DoAsync(new Asked(general, new MoveNode(TreeScene.Request(), committee)));
+        await _tree.DoAsync(new Asked(general, new MoveNode(TreeFixture.Request(), committee)));
         await AssertRefusedAsync(plan);
         await Writer.ImportAsync(await PlanAsync("集团党委/乙党委/甲党总支/新党支部,王一,正式党员,2016-07-01,\n"));
         Assert.Equal(
@@ -98,7 +98,7 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
         var decided = new List<long>();
         await hub
             .Services.GetRequiredService<TreeService>()
-            .Run(_tree.Officer, TreeScene.Request(), "tree.rename", "test", async change =>
+            .Run(_tree.Officer, TreeFixture.Request(), "tree.rename", "test", async change =>
             {
                 decided.Add(change.Version);
                 if (decided.Count == 1)
@@ -136,7 +136,7 @@ public abstract class ImportRaceSuite(GrainsOverStorage hub) : IAsyncLifetime
                     return 0;
                 }
             });
-            var dissolved = await _tree.DoAsync(new Asked(branch, new DissolveNode(TreeScene.Request(), haven)));
+            var dissolved = await _tree.DoAsync(new Asked(branch, new DissolveNode(TreeFixture.Request(), haven)));
             Assert.Null(dissolved.Refusal);
             imported += await import;
         }

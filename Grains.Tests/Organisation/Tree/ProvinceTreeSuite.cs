@@ -24,7 +24,7 @@ public abstract class ProvinceTreeSuite(GrainsOverStorage hub, ITestOutputHelper
     private const int Merged = 1_000;
     private static readonly int Counties = Extent.Of(43, inEveryRun: 7);
 
-    private readonly TreeScene _tree = new(hub);
+    private readonly TreeFixture _tree = new(hub);
 
     [Fact]
     public async Task At_scale_a_quarter_of_the_tree_moves_and_a_roster_of_a_thousand_merges_in_one_commit()
@@ -50,7 +50,7 @@ public abstract class ProvinceTreeSuite(GrainsOverStorage hub, ITestOutputHelper
         await _tree.Scene.WriteAsync(RosterPlan.Empty with { Nodes = nodes, Members = members });
 
         var moved = await Timed("move of a quarter", () =>
-            _tree.DoAsync(new Asked(nodes[0].Id, new MoveNode(TreeScene.Request(), nodes[1].Id)))
+            _tree.DoAsync(new Asked(nodes[0].Id, new MoveNode(TreeFixture.Request(), nodes[1].Id)))
         );
         Assert.Equal((Counties + 1) / 4 * Branches + 1, moved.Nodes);
         Assert.Equal(
@@ -68,7 +68,7 @@ public abstract class ProvinceTreeSuite(GrainsOverStorage hub, ITestOutputHelper
         );
 
         var merged = await Timed("merge of a thousand", () =>
-            _tree.DoAsync(new Asked(from.Id, new MergeNode(TreeScene.Request(), to.Id)))
+            _tree.DoAsync(new Asked(from.Id, new MergeNode(TreeFixture.Request(), to.Id)))
         );
         Assert.Equal(Merged, merged.Members);
         Assert.Equal(

@@ -12,9 +12,9 @@ public sealed class PostgresRestoringTests(PostgresGrains hub) : RestoringSuite(
 /// <summary>Organisations and enterprises that were ended or founded wrongly are put right.</summary>
 public abstract class RestoringSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
-    private readonly TreeScene _tree = new(hub);
+    private readonly TreeFixture _tree = new(hub);
 
-    private static string Request => TreeScene.Request();
+    private static string Request => TreeFixture.Request();
 
     public Task InitializeAsync() => _tree.SetAsync();
 

@@ -35,7 +35,7 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
         NodeKind.Alliance,
     ];
 
-    private readonly TreeScene _tree = new(hub);
+    private readonly TreeFixture _tree = new(hub);
     private readonly TreeModel _model = new();
     private readonly List<(DateTimeOffset At, TreeModel Then)> _past = [];
     private int _names;
@@ -105,7 +105,7 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
         var nodes = _model.Nodes.Keys.ToArray();
         string Any() => nodes[random.Next(nodes.Length)];
         string Name() => $"组织{(random.Next(4) == 0 ? random.Next(6) : 100 + ++_names)}";
-        var id = TreeScene.Request();
+        var id = TreeFixture.Request();
         return random.Next(nodes.Length < 30 ? 18 : 12) switch
         {
             0 => new Asked(Any(), new RenameNode(id, Name())),

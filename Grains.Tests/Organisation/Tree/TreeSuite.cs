@@ -13,7 +13,7 @@ public sealed class PostgresTreeTests(PostgresGrains hub) : TreeSuite(hub), ICla
 
 public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
-    private readonly TreeScene _tree = new(hub);
+    private readonly TreeFixture _tree = new(hub);
 
     public Task InitializeAsync() => _tree.SetAsync();
 
@@ -31,7 +31,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
             new RosterNode(node.Id, node.Parent, node.Kind, node.Name, node.Path)
         );
 
-        var answer = await _tree.DoAsync(new Asked(general, new MoveNode(TreeScene.Request(), right)));
+        var answer = await _tree.DoAsync(new Asked(general, new MoveNode(TreeFixture.Request(), right)));
 
         Assert.Equal((2, 1), (answer.Nodes, answer.Members));
         var path = $"/{_tree.Root.Id}/{right}/{general}/{branch}/";
@@ -72,7 +72,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var planned = Scene.BuildInfo(new RosterNode(row.Id, row.Parent, row.Kind, row.Name, row.Path));
         Assert.True(await _tree.Scene.Gatherings.Create(planned, Scene.Terms(), "e-1", default));
 
-        var answer = await _tree.DoAsync(new Asked(from, new MergeNode(TreeScene.Request(), to)));
+        var answer = await _tree.DoAsync(new Asked(from, new MergeNode(TreeFixture.Request(), to)));
 
         Assert.Equal((1, 10), (answer.Nodes, answer.Members));
         Assert.Null(await _tree.Store.Node(from, default));
@@ -110,7 +110,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
             await _tree.MemberAsync(from),
             await _tree.MemberAsync(to),
         };
-        var command = new Asked(from, new MergeNode(TreeScene.Request(), to));
+        var command = new Asked(from, new MergeNode(TreeFixture.Request(), to));
         Break(before);
         Assert.Equal(CommonRefusals.Uncertain, (await _tree.SendAsync(command)).Refusal);
         var answer = await _tree.DoAsync(command);
@@ -144,7 +144,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var journal = hub.Services.GetRequiredService<IJournal>();
         var merges = Enumerable
             .Range(0, 6)
-            .Select(i => _tree.DoAsync(new Asked(nodes[i % 2], new MergeNode(TreeScene.Request(), nodes[2]))));
+            .Select(i => _tree.DoAsync(new Asked(nodes[i % 2], new MergeNode(TreeFixture.Request(), nodes[2]))));
         var changes = members.Select(member =>
             journal.AppendAsync(
                 new RelationWrites
@@ -199,7 +199,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task Sent_again_a_command_is_done_once_and_another_under_its_id_is_refused()
     {
-        var request = TreeScene.Request();
+        var request = TreeFixture.Request();
         var found = new FoundNode(request, NodeKind.Branch, "一次", _tree.Root.Id);
         var command = new Asked("", found);
         var answers = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => _tree.DoAsync(command)));
@@ -222,7 +222,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
             }
         );
         var actor = (await _tree.Store.Actor(member, default))!;
-        static string Id() => TreeScene.Request();
+        static string Id() => TreeFixture.Request();
         await _tree.RefuseAsync(TreeRefusals.Officer, new Asked(branch, new RenameNode(Id(), "改"), actor));
         await _tree.RefuseAsync(CommonRefusals.NotFound, new Asked("b-none", new RenameNode(Id(), "改")));
         await _tree.RefuseAsync(TreeRefusals.Name, new Asked(branch, new RenameNode(Id(), "甲/乙")));
@@ -261,7 +261,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (area, sector) = (await Found(_tree.Root.Id, "区党委"), await Found(_tree.Root.Id, "行业党委"));
         var branch = await _tree.FoundAsync(area, "两线党支部");
-        Assert.Null((await _tree.DoAsync(new Asked(branch, new SetSector(TreeScene.Request(), sector)))).Refusal);
+        Assert.Null((await _tree.DoAsync(new Asked(branch, new SetSector(TreeFixture.Request(), sector)))).Refusal);
         Assert.Equal(
             ["集团党委", "行业党委", "两线党支部"],
             (await _tree.Tree.SectorLine(branch)).Select(static s => s.Name)
@@ -271,10 +271,10 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Contains(await _tree.Tree.Children(area, false, null, null, null), node => node.Id == branch);
 
         // The sector's line of the first leads to the second; the other way round would close it.
-        Assert.Null((await _tree.DoAsync(new Asked(area, new SetSector(TreeScene.Request(), sector)))).Refusal);
-        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(sector, new SetSector(TreeScene.Request(), area)));
-        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(sector, new MoveNode(TreeScene.Request(), area)));
-        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(sector, new MergeNode(TreeScene.Request(), area)));
+        Assert.Null((await _tree.DoAsync(new Asked(area, new SetSector(TreeFixture.Request(), sector)))).Refusal);
+        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(sector, new SetSector(TreeFixture.Request(), area)));
+        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(sector, new MoveNode(TreeFixture.Request(), area)));
+        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(sector, new MergeNode(TreeFixture.Request(), area)));
     }
 
     [Fact]
@@ -294,11 +294,11 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         // The import wrote the real time of now; from here on the days go on from it.
         hub.Clock.Advance(TimeSpan.FromDays(1));
-        await Day(new Asked(branch, new RenameNode(TreeScene.Request(), "新名字")));
-        await Day(new Asked(branch, new MoveNode(TreeScene.Request(), right)));
-        await Day(new Asked(right, new RenameNode(TreeScene.Request(), "西南党委")));
+        await Day(new Asked(branch, new RenameNode(TreeFixture.Request(), "新名字")));
+        await Day(new Asked(branch, new MoveNode(TreeFixture.Request(), right)));
+        await Day(new Asked(right, new RenameNode(TreeFixture.Request(), "西南党委")));
         var other = await _tree.FoundAsync(right, "别的");
-        await Day(new Asked(branch, new MergeNode(TreeScene.Request(), other)));
+        await Day(new Asked(branch, new MergeNode(TreeFixture.Request(), other)));
         days.Add(hub.Clock.GetUtcNow());
 
         Assert.Equal(

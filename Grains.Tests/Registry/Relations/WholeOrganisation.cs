@@ -66,7 +66,7 @@ internal sealed partial class WholeOrganisation
 
     private readonly GrainsOverStorage _hub;
     private readonly Random _random;
-    private readonly TreeScene _tree;
+    private readonly TreeFixture _tree;
     private readonly Town _town;
     private readonly List<string> _nodes = [];
     private readonly List<string> _members = [];
@@ -78,7 +78,7 @@ internal sealed partial class WholeOrganisation
 
     private WholeOrganisation(GrainsOverStorage hub, int seed)
     {
-        (_hub, _random, _tree, _town) = (hub, new Random(seed), new TreeScene(hub), new Town(hub));
+        (_hub, _random, _tree, _town) = (hub, new Random(seed), new TreeFixture(hub), new Town(hub));
         Virtual = new VirtualWorld(hub);
     }
 
@@ -206,7 +206,7 @@ internal sealed partial class WholeOrganisation
 
     private Asked TreeCommand()
     {
-        var (id, name) = (TreeScene.Request(), $"组织{++_names}");
+        var (id, name) = (TreeFixture.Request(), $"组织{++_names}");
         return _random.Next(_nodes.Count < MaxNodes ? 16 : 10) switch
         {
             0 => new Asked(Node(), new RenameNode(id, name)),

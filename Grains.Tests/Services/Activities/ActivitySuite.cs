@@ -27,7 +27,7 @@ public abstract partial class ActivitySuite(GrainsOverStorage hub) : IAsyncLifet
         _c = null!,
         _member = null!;
 
-    private static string NewId => StudyScene.Request();
+    private static string NewId => StudyFixture.Request();
     private static ActivityRequest Request => new(NewId);
     private DateTimeOffset Now => hub.Clock.Now();
     private DateOnly Today => Calendar.DateOf(Now);

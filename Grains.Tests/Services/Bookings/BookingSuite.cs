@@ -26,7 +26,7 @@ public abstract partial class BookingSuite(GrainsOverStorage hub) : IAsyncLifeti
         _neighbour = null!;
     private DateOnly _monday;
 
-    private static string NewId => StudyScene.Request();
+    private static string NewId => StudyFixture.Request();
     private DateTimeOffset Now => hub.Clock.Now();
 
     public async Task InitializeAsync()

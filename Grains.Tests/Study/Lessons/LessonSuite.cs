@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Modules.Study;
 using Platform.Core;
 using Platform.Organisation;
-using static Grains.Tests.Study.StudyScene;
+using static Grains.Tests.Study.StudyFixture;
 
 namespace Grains.Tests.Study;
 
@@ -14,7 +14,7 @@ public sealed class PostgresLessonTests(PostgresGrains hub) : LessonSuite(hub), 
 /// <summary>Sending, releasing, sharing and withdrawing lessons; calls for lessons; the lesson of the month.</summary>
 public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
-    private readonly StudyScene _scene = new(hub);
+    private readonly StudyFixture _scene = new(hub);
     private readonly HubCalendar _calendar = new();
     private Actor _speaker = null!;
 
@@ -134,7 +134,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task Only_a_marked_text_is_voiced_both_are_credited_and_the_reading_is_withdrawn_with_the_text()
     {
-        var item = await _scene.PublishAsync(_scene.Branch, StudyScene.Text("预备期") with { Author = "李明" });
+        var item = await _scene.PublishAsync(_scene.Branch, StudyFixture.Text("预备期") with { Author = "李明" });
         Assert.Equal(LessonRefusals.Script, (await SendAsync(_speaker, item: item)).Refusal);
         Assert.Equal(
             CommonRefusals.NotFound,

@@ -19,7 +19,7 @@ public sealed class PostgresMonthTests(PostgresGrains hub) : MonthSuite(hub), IC
 public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
     private static int _requests;
-    private readonly StudyScene _scene = new(hub);
+    private readonly StudyFixture _scene = new(hub);
     private readonly HubCalendar _calendar = new();
     private Month _month;
 
@@ -616,7 +616,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     private Task CloseAsync() => Closing.Close(_month);
 
     private Task<string> PublishAsync(string title, StudyColumn column) =>
-        _scene.PublishAsync(_scene.Branch, StudyScene.Text(title, column));
+        _scene.PublishAsync(_scene.Branch, StudyFixture.Text(title, column));
 
     private async Task ReadAsync(Actor member, string item, TimeSpan time, int times = 1)
     {

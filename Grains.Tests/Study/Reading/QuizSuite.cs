@@ -12,7 +12,7 @@ public sealed class PostgresQuizTests(PostgresGrains hub) : QuizSuite(hub), ICla
 /// <summary>Five questions a day.</summary>
 public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
-    private readonly StudyScene _scene = new(hub);
+    private readonly StudyFixture _scene = new(hub);
     private readonly Quiz _quiz = hub.Services.GetRequiredService<Quiz>();
     private Actor _reader = null!;
 
@@ -111,10 +111,10 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
             )
         );
         Assert.Null(
-            await _scene.Study.Submit(_scene.Writer(_scene.Branch), item, new StepItem(StudyScene.Request(), 2))
+            await _scene.Study.Submit(_scene.Writer(_scene.Branch), item, new StepItem(StudyFixture.Request(), 2))
         );
         Assert.Null(
-            await _scene.Study.Release(_scene.Editor(_scene.Branch), item, new StepItem(StudyScene.Request(), 2))
+            await _scene.Study.Release(_scene.Editor(_scene.Branch), item, new StepItem(StudyFixture.Request(), 2))
         );
         await _quiz.Run(hub.Grains, hub.Clock.GetUtcNow(), default);
 
@@ -141,7 +141,7 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
                 Zh = "第 1 题：请填写解释。",
                 En = "Question 1: explain why the answer is right.",
             },
-            await _scene.Study.Submit(_scene.Writer(_scene.Branch), lacking, new StepItem(StudyScene.Request(), 1))
+            await _scene.Study.Submit(_scene.Writer(_scene.Branch), lacking, new StepItem(StudyFixture.Request(), 1))
         );
 
         // JSON may hold null where the type does not.
@@ -167,7 +167,7 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
             await _scene.Study.Withdraw(
                 _scene.Editor(_scene.Branch),
                 item,
-                new StepWhy(StudyScene.Request(), 1, "有误")
+                new StepWhy(StudyFixture.Request(), 1, "有误")
             )
         );
         Assert.Empty((await OpenAsync()).Cards);
@@ -204,7 +204,7 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
     private Task<string> PublishAsync(int questions) => _scene.PublishAsync(_scene.Branch, Text(questions));
 
     private static SaveItem Text(int questions, int right = 0) =>
-        StudyScene.Text("有题的文章") with
+        StudyFixture.Text("有题的文章") with
         {
             Questions =
             [

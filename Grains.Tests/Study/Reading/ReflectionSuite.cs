@@ -36,7 +36,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         "仓库夜班的同志看不到白天的通知，把要点写在交接本第一页，大家都说好用。",
     ];
 
-    private readonly StudyScene _scene = new(hub);
+    private readonly StudyFixture _scene = new(hub);
     private int _requests;
 
     private Reflections Threads => hub.Services.GetRequiredService<Reflections>();
@@ -234,7 +234,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
             await _scene.Study.Withdraw(
                 _scene.Editor(_scene.Branch),
                 item,
-                new StepWhy(StudyScene.Request(), 1, "有误")
+                new StepWhy(StudyFixture.Request(), 1, "有误")
             )
         );
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
@@ -370,7 +370,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
     private Task<string> ItemAsync() =>
         _scene.PublishAsync(
             _scene.Branch,
-            StudyScene.Text("主题党日", Enum.GetValues<StudyColumn>()[_requests % 5]) with
+            StudyFixture.Text("主题党日", Enum.GetValues<StudyColumn>()[_requests % 5]) with
             {
                 Body = Article,
             }

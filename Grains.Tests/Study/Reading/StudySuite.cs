@@ -16,7 +16,7 @@ public sealed class PostgresStudyTests(PostgresGrains hub) : StudySuite(hub), IC
 /// <summary>Who reads what, and how an item comes to its readers and away from them.</summary>
 public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
 {
-    private readonly StudyScene _scene = new(hub);
+    private readonly StudyFixture _scene = new(hub);
 
     private StudyService Study => _scene.Study;
 
@@ -84,7 +84,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         await _scene.PublishAsync(_scene.Beijing, "今天北京");
         var taken = await _scene.PublishAsync(_scene.Centre, "今天中央");
         Assert.Null(
-            await Study.Take(_scene.Writer(_scene.Branch), _scene.Branch.Id, new TakeItem(StudyScene.Request(), taken))
+            await Study.Take(_scene.Writer(_scene.Branch), _scene.Branch.Id, new TakeItem(StudyFixture.Request(), taken))
         );
 
         Assert.Equal(["今天中央", "今天北京", "今天支部", "昨天中央"], await _scene.TitlesAsync(reader));
@@ -98,7 +98,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var item = await _scene.PublishAsync(_scene.Branch, _scene.Branch.Name);
         Assert.DoesNotContain(_scene.Branch.Name, await _scene.TitlesAsync(there));
         Assert.Null(
-            await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyScene.Request(), item))
+            await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyFixture.Request(), item))
         );
         Assert.Equal(
             (item, _scene.Branch.Name),
@@ -106,7 +106,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         );
 
         Assert.Null(
-            await Study.Withdraw(_scene.Editor(_scene.Branch), item, new StepWhy(StudyScene.Request(), 1, "有误"))
+            await Study.Withdraw(_scene.Editor(_scene.Branch), item, new StepWhy(StudyFixture.Request(), 1, "有误"))
         );
         Assert.Empty(await _scene.TitlesAsync(there));
     }
@@ -120,12 +120,12 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
                 await Study.Save(
                     _scene.Writer(_scene.Branch),
                     id,
-                    StudyScene.Text("未审核", StudyColumn.News, revision: 1)
+                    StudyFixture.Text("未审核", StudyColumn.News, revision: 1)
                 )
             ).Refusal
         );
         Assert.Null(
-            await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyScene.Request(), id))
+            await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyFixture.Request(), id))
         );
 
         var taken = Assert.Single(
@@ -142,9 +142,9 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             _scene.Writer(_scene.Branch),
             _scene.Writer(_scene.Village)
         );
-        var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("台风"));
+        var id = await _scene.WriteAsync(_scene.Branch, StudyFixture.Text("台风"));
         await feed.Next(hub.Clock.Now());
-        Assert.Null(await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚登陆，请马上回站")));
+        Assert.Null(await Study.Urgent(writer, id, new StepWhy(StudyFixture.Request(), 1, "台风今晚登陆，请马上回站")));
         hub.Clock.Advance(TimeSpan.FromMinutes(2));
         Assert.True(await AlarmsAsync());
 
@@ -152,11 +152,11 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             await Study.Pick(
                 writer,
                 _scene.Branch.Id,
-                new PickItem(StudyScene.Request(), id, new HubCalendar().DateOf(hub.Clock.Now()))
+                new PickItem(StudyFixture.Request(), id, new HubCalendar().DateOf(hub.Clock.Now()))
             )
         );
         Assert.False(await AlarmsAsync());
-        Assert.Null(await Study.Take(other, _scene.Village.Id, new TakeItem(StudyScene.Request(), id)));
+        Assert.Null(await Study.Take(other, _scene.Village.Id, new TakeItem(StudyFixture.Request(), id)));
         Assert.False(await AlarmsAsync());
         Assert.Empty((await Readers.Week(other, null)).Urgent);
 
@@ -169,7 +169,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (feed, follower) = (new StudyFeed(hub.Database), await _scene.MemberAsync(_scene.Village));
         await feed.Next(hub.Clock.Now());
-        var open = await _scene.PublishAsync(_scene.Branch, StudyScene.Text("公开") with { Open = true });
+        var open = await _scene.PublishAsync(_scene.Branch, StudyFixture.Text("公开") with { Open = true });
         Assert.Null(await Readers.Choose(follower, new ChooseStudy([], [_scene.Branch.Id])));
         var closed = await _scene.PublishAsync(_scene.Branch, "内部");
 
@@ -190,7 +190,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Beijing)), it => it.Id == id);
 
         Assert.Null(await SetReviewersAsync(editor, node, 1));
-        Assert.Null(await Study.Release(editor, id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Null(await Study.Release(editor, id, new StepItem(StudyFixture.Request(), 1)));
         Assert.Equal(["两人审核"], await _scene.TitlesAsync(editor));
     }
 
@@ -217,20 +217,20 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
 
         Assert.Equal(
             StudyRefusals.Full,
-            (await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("第6篇"))).Refusal
+            (await _scene.TryPublishAsync(_scene.Branch, StudyFixture.Text("第6篇"))).Refusal
         );
-        await _scene.PublishAsync(_scene.Branch, StudyScene.Text("另一栏", StudyColumn.Theory));
-        var urgent = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("紧急"));
+        await _scene.PublishAsync(_scene.Branch, StudyFixture.Text("另一栏", StudyColumn.Theory));
+        var urgent = await _scene.WriteAsync(_scene.Branch, StudyFixture.Text("紧急"));
         Assert.Null(
             await Study.Urgent(
                 _scene.Writer(_scene.Branch),
                 urgent,
-                new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站")
+                new StepWhy(StudyFixture.Request(), 1, "今晚台风登陆，请马上回站")
             )
         );
         await _scene.PublishAsync(
             _scene.Branch,
-            StudyScene.Text("下周", StudyColumn.Basics) with
+            StudyFixture.Text("下周", StudyColumn.Basics) with
             {
                 PlanAt = hub.Clock.GetUtcNow().AddDays(7).ToUnixTimeMilliseconds(),
             }
@@ -242,7 +242,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         for (var n = 1; n <= 3; n++)
         {
-            await _scene.PublishAsync(_scene.Branch, StudyScene.Text("", StudyColumn.News) with { Body = $"动态{n}" });
+            await _scene.PublishAsync(_scene.Branch, StudyFixture.Text("", StudyColumn.News) with { Body = $"动态{n}" });
         }
 
         Assert.Equal(
@@ -250,7 +250,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             (
                 await _scene.TryPublishAsync(
                     _scene.Branch,
-                    StudyScene.Text("", StudyColumn.News) with
+                    StudyFixture.Text("", StudyColumn.News) with
                     {
                         Body = "动态4",
                     }
@@ -266,7 +266,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var leader = await _scene.MemberAsync(_scene.Branch);
         var id = "v-" + Scene.Id("")[..22];
-        var founding = new FoundVirtual(StudyScene.Request(), "在路上的骑手", "骑手", "", null, true, 1, 1, null);
+        var founding = new FoundVirtual(StudyFixture.Request(), "在路上的骑手", "骑手", "", null, true, 1, 1, null);
         Assert.Null((await hub.Grains.GetGrain<IVirtualBranchGrain>(id).Submit(leader, founding)).Refusal);
         leader = await _scene.ActorAsync(leader.Member);
         // Who is interested in couriers finds it before the others.
@@ -277,8 +277,8 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             (await new FindQueries(hub.Database).Founded(NodeKind.Virtual, search)).Single(it => it.Id == id).Far
         );
         var item = Scene.Id("s-");
-        Assert.Null((await Study.Save(leader, item, StudyScene.Text("跑单间隙读什么") with { Node = id })).Refusal);
-        Assert.Null(await Study.Release(leader, item, new StepItem(StudyScene.Request(), 1)));
+        Assert.Null((await Study.Save(leader, item, StudyFixture.Text("跑单间隙读什么") with { Node = id })).Refusal);
+        Assert.Null(await Study.Release(leader, item, new StepItem(StudyFixture.Request(), 1)));
         Assert.Contains("跑单间隙读什么", await _scene.TitlesAsync(leader));
         Assert.DoesNotContain("跑单间隙读什么", await _scene.TitlesAsync(await _scene.MemberAsync(_scene.Branch)));
     }
@@ -290,12 +290,12 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var all = Enum.GetValues<StudyTopic>();
         Assert.Equal(StudyRefusals.Choices, await Readers.Choose(reader, new ChooseStudy(all[..11], [])));
 
-        var story = await _scene.PublishAsync(_scene.Centre, StudyScene.Text("半条被子", StudyColumn.History));
+        var story = await _scene.PublishAsync(_scene.Centre, StudyFixture.Text("半条被子", StudyColumn.History));
         Assert.Equal(story, (await Readers.Week(reader, null)).Pick?.Id);
 
         var dues = await _scene.PublishAsync(
             _scene.Centre,
-            StudyScene.Text("党费怎么算") with
+            StudyFixture.Text("党费怎么算") with
             {
                 Topics = [StudyTopic.Dues],
             }
@@ -313,7 +313,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             await Study.Pick(
                 _scene.Writer(_scene.Centre),
                 _scene.Centre.Id,
-                new PickItem(StudyScene.Request(), far, today)
+                new PickItem(StudyFixture.Request(), far, today)
             )
         );
         Assert.Equal(far, (await Readers.Week(reader, null)).Pick?.Id);
@@ -321,7 +321,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             await Study.Pick(
                 _scene.Writer(_scene.Branch),
                 _scene.Branch.Id,
-                new PickItem(StudyScene.Request(), near, today)
+                new PickItem(StudyFixture.Request(), near, today)
             )
         );
         Assert.Equal(near, (await Readers.Week(reader, null)).Pick?.Id);
@@ -335,24 +335,24 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             _scene.Editor(_scene.Branch),
             await _scene.MemberAsync(_scene.Branch)
         );
-        var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("初稿"));
-        Assert.Equal(StudyRefusals.Stage, await Study.Release(editor, id, new StepItem(StudyScene.Request(), 1)));
-        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 1)));
-        Assert.Equal(StudyRefusals.Own, await Study.Release(writer, id, new StepItem(StudyScene.Request(), 1)));
-        Assert.Equal(CommonRefusals.NotFound, await Study.Release(reader, id, new StepItem(StudyScene.Request(), 1)));
+        var id = await _scene.WriteAsync(_scene.Branch, StudyFixture.Text("初稿"));
+        Assert.Equal(StudyRefusals.Stage, await Study.Release(editor, id, new StepItem(StudyFixture.Request(), 1)));
+        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyFixture.Request(), 1)));
+        Assert.Equal(StudyRefusals.Own, await Study.Release(writer, id, new StepItem(StudyFixture.Request(), 1)));
+        Assert.Equal(CommonRefusals.NotFound, await Study.Release(reader, id, new StepItem(StudyFixture.Request(), 1)));
         Assert.Empty(await _scene.TitlesAsync(reader));
 
         Assert.Contains(await WaitsAsync(editor), it => it.Id == id);
         Assert.DoesNotContain(await WaitsAsync(writer), it => it.Id == id);
-        Assert.Null(await Study.Release(editor, id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Null(await Study.Release(editor, id, new StepItem(StudyFixture.Request(), 1)));
         Assert.Equal(["初稿"], await _scene.TitlesAsync(reader));
 
         Assert.Null(
-            (await Study.Save(writer, id, StudyScene.Text("改过", revision: 1) with { Reason = "标题写错" })).Refusal
+            (await Study.Save(writer, id, StudyFixture.Text("改过", revision: 1) with { Reason = "标题写错" })).Refusal
         );
         Assert.Equal(["初稿"], await _scene.TitlesAsync(reader));
-        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 2)));
-        Assert.Null(await Study.Release(editor, id, new StepItem(StudyScene.Request(), 2)));
+        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyFixture.Request(), 2)));
+        Assert.Null(await Study.Release(editor, id, new StepItem(StudyFixture.Request(), 2)));
         Assert.Equal(["改过"], await _scene.TitlesAsync(reader));
     }
 
@@ -364,37 +364,37 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(StudyRefusals.Policy, await SetReviewersAsync(secretary, branch, 4));
         Assert.Equal(StudyRefusals.Policy, await SetReviewersAsync(_scene.Editor(_scene.Company), company, 0));
         Assert.Null(await SetReviewersAsync(secretary, branch, 2));
-        var (id, refusal) = await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("要两个人"));
+        var (id, refusal) = await _scene.TryPublishAsync(_scene.Branch, StudyFixture.Text("要两个人"));
         Assert.Null(refusal);
         var reader = await _scene.MemberAsync(_scene.Branch);
         Assert.Empty(await _scene.TitlesAsync(reader));
-        Assert.Equal(StudyRefusals.Stage, await Study.Release(secretary, id, new StepItem(StudyScene.Request(), 1)));
-        Assert.Null(await Study.Release(_scene.Editor(_scene.Beijing), id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Equal(StudyRefusals.Stage, await Study.Release(secretary, id, new StepItem(StudyFixture.Request(), 1)));
+        Assert.Null(await Study.Release(_scene.Editor(_scene.Beijing), id, new StepItem(StudyFixture.Request(), 1)));
         Assert.Equal(["要两个人"], await _scene.TitlesAsync(reader));
 
         Assert.Null(await SetReviewersAsync(secretary, branch, 0));
-        var own = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("自己发布"));
-        Assert.Null(await Study.Release(_scene.Writer(_scene.Branch), own, new StepItem(StudyScene.Request(), 1)));
+        var own = await _scene.WriteAsync(_scene.Branch, StudyFixture.Text("自己发布"));
+        Assert.Null(await Study.Release(_scene.Writer(_scene.Branch), own, new StepItem(StudyFixture.Request(), 1)));
     }
 
     [Fact]
     public async Task Of_two_editors_at_once_the_second_sees_the_difference_and_nothing_is_overwritten()
     {
         var (one, other) = (_scene.Writer(_scene.Branch), _scene.Editor(_scene.Branch));
-        var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("初稿"));
-        var first = StudyScene.Text("甲改的", revision: 1);
+        var id = await _scene.WriteAsync(_scene.Branch, StudyFixture.Text("初稿"));
+        var first = StudyFixture.Text("甲改的", revision: 1);
         Assert.Equal((null, 2), await Study.Save(one, id, first));
         // Its answer was lost, and the device sends it again.
         Assert.Equal((null, 2), await Study.Save(one, id, first));
         Assert.Equal(
             StudyRefusals.Overtaken,
-            (await Study.Save(other, id, StudyScene.Text("乙改的", revision: 1))).Refusal
+            (await Study.Save(other, id, StudyFixture.Text("乙改的", revision: 1))).Refusal
         );
         Assert.Equal(
             ("甲改的", one.Name),
             (await Study.Open(other, id)) is { } now ? (now.Title, now.EditedName) : default
         );
-        Assert.Equal((null, 3), await Study.Save(other, id, StudyScene.Text("合在一起", revision: 2)));
+        Assert.Equal((null, 3), await Study.Save(other, id, StudyFixture.Text("合在一起", revision: 2)));
     }
 
     [Fact]
@@ -408,7 +408,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
                 await Readers.Send(
                     member,
                     new SendArticle(
-                        StudyScene.Request(),
+                        StudyFixture.Request(),
                         id,
                         _scene.Branch.Id,
                         StudyColumn.Society,
@@ -425,14 +425,14 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         );
         Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Branch)), it => it.Id == good && it.Due is not null);
 
-        Assert.Null(await Study.Release(_scene.Writer(_scene.Branch), good, new StepItem(StudyScene.Request(), 1)));
+        Assert.Null(await Study.Release(_scene.Writer(_scene.Branch), good, new StepItem(StudyFixture.Request(), 1)));
         Assert.Equal(member.Name, (await Readers.Item(member, good))!.Text!.Author);
         Assert.Equal(
             StudyRefusals.Reason,
-            await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyScene.Request(), 1, ""))
+            await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyFixture.Request(), 1, ""))
         );
         Assert.Null(
-            await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyScene.Request(), 1, "和上一篇重复"))
+            await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyFixture.Request(), 1, "和上一篇重复"))
         );
         Assert.Equal(
             (StudyStage.Refused, "和上一篇重复"),
@@ -449,7 +449,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var (here, there) = (await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Village));
         var item = await _scene.PublishAsync(_scene.Branch, "夜班须知");
         Assert.Null(
-            await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyScene.Request(), item))
+            await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyFixture.Request(), item))
         );
         Assert.Contains("夜班须知", await _scene.TitlesAsync(there));
         Assert.Equal(AmendmentRefusals.Nothing, await GiveBackAsync(_scene.Branch));
@@ -461,7 +461,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Task<Refusal?> GiveBackAsync(RosterNode node) =>
             hub
                 .Services.GetRequiredService<StudyAmendments>()
-                .GiveBack(_scene.Writer(node), node.Id, new GiveBackItem(StudyScene.Request(), item));
+                .GiveBack(_scene.Writer(node), node.Id, new GiveBackItem(StudyFixture.Request(), item));
     }
 
     [Fact]
@@ -472,22 +472,22 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         foreach (var id in new[] { used, spare })
         {
             Assert.Null(
-                await Study.Found(writer, _scene.Branch.Id, new FoundStudio(StudyScene.Request(), id, "夜般工作室", ""))
+                await Study.Found(writer, _scene.Branch.Id, new FoundStudio(StudyFixture.Request(), id, "夜般工作室", ""))
             );
         }
 
-        var item = await _scene.PublishAsync(_scene.Branch, StudyScene.Text("夜班吃什么") with { Studio = used });
+        var item = await _scene.PublishAsync(_scene.Branch, StudyFixture.Text("夜班吃什么") with { Studio = used });
         Assert.Equal("夜般工作室", (await Readers.Item(reader, item))!.StudioName);
-        var correct = new CorrectStudio(StudyScene.Request(), "夜班工作室", null);
+        var correct = new CorrectStudio(StudyFixture.Request(), "夜班工作室", null);
         Assert.Equal(CommonRefusals.NotFound, await amendments.Correct(_scene.Writer(_scene.Village), used, correct));
         Assert.Null(await Confirming.EditAsync(was => amendments.Correct(writer, used, correct with { Was = was })));
         Assert.Equal("夜班工作室", (await Readers.Item(reader, item))!.StudioName);
 
         Assert.Equal(
             StudyRefusals.StudioUsed,
-            await amendments.Remove(writer, used, new RemoveStudio(StudyScene.Request()))
+            await amendments.Remove(writer, used, new RemoveStudio(StudyFixture.Request()))
         );
-        Assert.Null(await amendments.Remove(writer, spare, new RemoveStudio(StudyScene.Request())));
+        Assert.Null(await amendments.Remove(writer, spare, new RemoveStudio(StudyFixture.Request())));
         Assert.Equal([used], (await Study.Studios(_scene.Branch.Id)).Select(static it => it.Id));
     }
 
@@ -499,10 +499,10 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             await Study.Found(
                 _scene.Writer(_scene.Branch),
                 _scene.Branch.Id,
-                new FoundStudio(StudyScene.Request(), studio, "夜班工作室", "写给上夜班的人")
+                new FoundStudio(StudyFixture.Request(), studio, "夜班工作室", "写给上夜班的人")
             )
         );
-        var item = await _scene.PublishAsync(_scene.Branch, StudyScene.Text("夜班吃什么") with { Studio = studio });
+        var item = await _scene.PublishAsync(_scene.Branch, StudyFixture.Text("夜班吃什么") with { Studio = studio });
         var (reader, stranger) = (await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Village));
         Assert.Equal("夜班工作室", (await Readers.Item(reader, item))!.StudioName);
         Assert.Equal(
@@ -521,7 +521,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Empty(await feed.Next(hub.Clock.Now()));
         var id = await _scene.PublishAsync(
             _scene.Branch,
-            StudyScene.Text("准点") with
+            StudyFixture.Text("准点") with
             {
                 PlanAt = at.ToUnixTimeMilliseconds(),
             }
@@ -549,16 +549,16 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var writer = _scene.Writer(_scene.Branch);
         Assert.Null(
             (
-                await Study.Save(writer, id, StudyScene.Text("党费比例", revision: 1) with { Body = "改正后的比例。" })
+                await Study.Save(writer, id, StudyFixture.Text("党费比例", revision: 1) with { Body = "改正后的比例。" })
             ).Refusal
         );
-        Assert.Equal(StudyRefusals.Reason, await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 2)));
+        Assert.Equal(StudyRefusals.Reason, await Study.Submit(writer, id, new StepItem(StudyFixture.Request(), 2)));
         Assert.Null(
             (
                 await Study.Save(
                     writer,
                     id,
-                    StudyScene.Text("党费比例", revision: 2) with
+                    StudyFixture.Text("党费比例", revision: 2) with
                     {
                         Body = "改正后的比例。",
                         Reason = "比例写错",
@@ -566,8 +566,8 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
                 )
             ).Refusal
         );
-        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 3)));
-        Assert.Null(await Study.Release(_scene.Editor(_scene.Branch), id, new StepItem(StudyScene.Request(), 3)));
+        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyFixture.Request(), 3)));
+        Assert.Null(await Study.Release(_scene.Editor(_scene.Branch), id, new StepItem(StudyFixture.Request(), 3)));
 
         Assert.Equal(
             (2, "比例写错"),
@@ -593,7 +593,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
 
         // By the level above. The other node hears nothing of it.
         Assert.Null(
-            await Study.Withdraw(_scene.Editor(_scene.Beijing), id, new StepWhy(StudyScene.Request(), 1, "数字有误"))
+            await Study.Withdraw(_scene.Editor(_scene.Beijing), id, new StepWhy(StudyFixture.Request(), 1, "数字有误"))
         );
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
         foreach (var node in new[] { Readers, elsewhere })
@@ -607,7 +607,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal("有误的一篇", (await Study.Open(_scene.Writer(_scene.Branch), id))!.Title);
         Assert.Equal(
             CommonRefusals.NotFound,
-            await Study.Withdraw(_scene.Editor(_scene.Henan), id, new StepWhy(StudyScene.Request(), 1, "不归我管"))
+            await Study.Withdraw(_scene.Editor(_scene.Henan), id, new StepWhy(StudyFixture.Request(), 1, "不归我管"))
         );
     }
 
@@ -616,14 +616,14 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (reader, away) = (await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Village));
         var writer = _scene.Writer(_scene.Beijing);
-        var id = await _scene.WriteAsync(_scene.Beijing, StudyScene.Text("台风今晚登陆"));
+        var id = await _scene.WriteAsync(_scene.Beijing, StudyFixture.Text("台风今晚登陆"));
         // Two officers there, two in the branch, and the reader.
         Assert.Equal(5, await Study.Audience(_scene.Beijing.Id, _scene.Beijing.Path));
         Assert.Equal(
             StudyRefusals.UrgentReason,
-            await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚就要来了"))
+            await Study.Urgent(writer, id, new StepWhy(StudyFixture.Request(), 1, "台风今晚就要来了"))
         );
-        Assert.Null(await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚登陆，请马上回站")));
+        Assert.Null(await Study.Urgent(writer, id, new StepWhy(StudyFixture.Request(), 1, "台风今晚登陆，请马上回站")));
         Assert.Equal(
             5,
             await _scene.Scene.ScalarAsync<long>(
@@ -645,7 +645,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             )
         );
 
-        Assert.Equal(StudyRefusals.Own, await Study.Sign(writer, id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Equal(StudyRefusals.Own, await Study.Sign(writer, id, new StepItem(StudyFixture.Request(), 1)));
         Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Beijing)), it => it.Id == id);
         Assert.DoesNotContain(await WaitsAsync(_scene.Editor(_scene.Centre)), it => it.Id == id);
         var above = await Node.UpAsync(hub.Grains, _scene.Editor(_scene.Centre).Member);
@@ -657,7 +657,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             .Run(hub.Grains, hub.Clock.Now(), default);
         Assert.Equal(new Notice("study", id), (await above.NextAsync()).Notice);
         Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Centre)), it => it.Id == id);
-        Assert.Null(await Study.Sign(_scene.Editor(_scene.Centre), id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Null(await Study.Sign(_scene.Editor(_scene.Centre), id, new StepItem(StudyFixture.Request(), 1)));
         Assert.DoesNotContain(await WaitsAsync(_scene.Editor(_scene.Centre)), it => it.Id == id);
 
         // For 48 hours at most.
@@ -671,9 +671,9 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task An_unsigned_emergency_reaches_the_level_above_even_if_it_was_withdrawn()
     {
         var (writer, superior) = (_scene.Writer(_scene.Beijing), _scene.Editor(_scene.Centre));
-        var id = await _scene.WriteAsync(_scene.Beijing, StudyScene.Text("台风"));
-        Assert.Null(await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚登陆，请马上回站")));
-        Assert.Null(await Study.Withdraw(writer, id, new StepWhy(StudyScene.Request(), 1, "误发")));
+        var id = await _scene.WriteAsync(_scene.Beijing, StudyFixture.Text("台风"));
+        Assert.Null(await Study.Urgent(writer, id, new StepWhy(StudyFixture.Request(), 1, "台风今晚登陆，请马上回站")));
+        Assert.Null(await Study.Withdraw(writer, id, new StepWhy(StudyFixture.Request(), 1, "误发")));
         Assert.DoesNotContain(await WaitsAsync(superior), it => it.Id == id);
 
         hub.Clock.Advance(TimeSpan.FromHours(24));
@@ -689,7 +689,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             )
         );
         Assert.Contains(await WaitsAsync(superior), it => it.Id == id);
-        Assert.Null(await Study.Sign(superior, id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Null(await Study.Sign(superior, id, new StepItem(StudyFixture.Request(), 1)));
         Assert.DoesNotContain(await WaitsAsync(superior), it => it.Id == id);
     }
 
@@ -697,7 +697,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task An_edit_recalls_the_scheduled_release()
     {
         var (writer, reader) = (_scene.Writer(_scene.Branch), await _scene.MemberAsync(_scene.Branch));
-        var text = StudyScene.Text("错稿") with
+        var text = StudyFixture.Text("错稿") with
         {
             PlanAt = hub.Clock.GetUtcNow().AddMinutes(10).ToUnixTimeMilliseconds(),
         };
@@ -709,8 +709,8 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Empty(await _scene.TitlesAsync(reader));
         Assert.Null(await Readers.Item(reader, id));
 
-        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 2)));
-        Assert.Null(await Study.Release(_scene.Editor(_scene.Branch), id, new StepItem(StudyScene.Request(), 2)));
+        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyFixture.Request(), 2)));
+        Assert.Null(await Study.Release(_scene.Editor(_scene.Branch), id, new StepItem(StudyFixture.Request(), 2)));
         Assert.Equal(["定稿"], await _scene.TitlesAsync(reader));
     }
 
@@ -718,15 +718,15 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task An_edit_before_a_scheduled_item_appears_is_not_a_correction()
     {
         var (writer, editor) = (_scene.Writer(_scene.Branch), _scene.Editor(_scene.Branch));
-        var text = StudyScene.Text("初稿") with
+        var text = StudyFixture.Text("初稿") with
         {
             PlanAt = hub.Clock.GetUtcNow().AddMinutes(10).ToUnixTimeMilliseconds(),
         };
         var id = await _scene.PublishAsync(_scene.Branch, text);
         Assert.Equal("初稿", (await Readers.Item(editor, id))!.Text!.Title);
         Assert.Null((await Study.Save(writer, id, text with { Revision = 1, Title = "定稿" })).Refusal);
-        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 2)));
-        Assert.Null(await Study.Release(editor, id, new StepItem(StudyScene.Request(), 2)));
+        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyFixture.Request(), 2)));
+        Assert.Null(await Study.Release(editor, id, new StepItem(StudyFixture.Request(), 2)));
 
         hub.Clock.Advance(TimeSpan.FromMinutes(10));
         var shown = (await Readers.Item(await _scene.MemberAsync(_scene.Branch), id))!.Text!;
@@ -756,7 +756,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
                 await together.Start(
                     await _scene.ActorAsync(member),
                     item,
-                    new StartTogether(StudyScene.Request(), group)
+                    new StartTogether(StudyFixture.Request(), group)
                 )
             ).Refusal;
     }
@@ -767,12 +767,12 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var outcomes = new List<Refusal?>();
         for (var n = 0; n < 3; n++)
         {
-            var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text($"紧急{n}"));
+            var id = await _scene.WriteAsync(_scene.Branch, StudyFixture.Text($"紧急{n}"));
             outcomes.Add(
                 await Study.Urgent(
                     _scene.Writer(_scene.Branch),
                     id,
-                    new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站")
+                    new StepWhy(StudyFixture.Request(), 1, "今晚台风登陆，请马上回站")
                 )
             );
         }
@@ -784,14 +784,14 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task Of_five_emergencies_at_once_two_are_published()
     {
         var ids = await Task.WhenAll(
-            Enumerable.Range(0, 5).Select(n => _scene.WriteAsync(_scene.Branch, StudyScene.Text($"紧急{n}")))
+            Enumerable.Range(0, 5).Select(n => _scene.WriteAsync(_scene.Branch, StudyFixture.Text($"紧急{n}")))
         );
         var outcomes = await Task.WhenAll(
             ids.Select(id =>
                 Study.Urgent(
                     _scene.Writer(_scene.Branch),
                     id,
-                    new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站")
+                    new StepWhy(StudyFixture.Request(), 1, "今晚台风登陆，请马上回站")
                 )
             )
         );
@@ -805,11 +805,11 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task Two_reviewers_who_approve_at_once_release_the_item()
     {
         Assert.Null(await SetReviewersAsync(_scene.Editor(_scene.Branch), Row(_scene.Branch), 2));
-        var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("两人审核"));
-        Assert.Null(await Study.Submit(_scene.Writer(_scene.Branch), id, new StepItem(StudyScene.Request(), 1)));
+        var id = await _scene.WriteAsync(_scene.Branch, StudyFixture.Text("两人审核"));
+        Assert.Null(await Study.Submit(_scene.Writer(_scene.Branch), id, new StepItem(StudyFixture.Request(), 1)));
         await Task.WhenAll(
             new[] { _scene.Branch, _scene.Beijing }.Select(node =>
-                Study.Release(_scene.Editor(node), id, new StepItem(StudyScene.Request(), 1))
+                Study.Release(_scene.Editor(node), id, new StepItem(StudyFixture.Request(), 1))
             )
         );
         Assert.Equal(["两人审核"], await _scene.TitlesAsync(await _scene.MemberAsync(_scene.Branch)));
@@ -820,8 +820,8 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (id, editor) = (await _scene.PublishAsync(_scene.Branch, "初稿"), _scene.Editor(_scene.Branch));
         Assert.Null(await SetReviewersAsync(editor, Row(_scene.Branch), 0));
-        Assert.Null((await Study.Save(editor, id, StudyScene.Text("二稿", revision: 1))).Refusal);
-        Assert.Equal(StudyRefusals.Reason, await Study.Release(editor, id, new StepItem(StudyScene.Request(), 2)));
+        Assert.Null((await Study.Save(editor, id, StudyFixture.Text("二稿", revision: 1))).Refusal);
+        Assert.Equal(StudyRefusals.Reason, await Study.Release(editor, id, new StepItem(StudyFixture.Request(), 2)));
     }
 
     [Fact]
@@ -857,7 +857,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.False(
             await Readers.IsCounted(
                 reader,
-                await _scene.PublishAsync(_scene.Branch, StudyScene.Text("动态", StudyColumn.News))
+                await _scene.PublishAsync(_scene.Branch, StudyFixture.Text("动态", StudyColumn.News))
             )
         );
     }
@@ -868,5 +868,5 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         [.. await ((IWorklistSource)hub.Services.GetRequiredService<StudyApprovals>()).GetWorkItems(officer, hub.Clock.Now(), default)];
 
     private Task<Refusal?> SetReviewersAsync(Actor actor, NodeRow node, int reviewers) =>
-        Confirming.EditAsync(was => Study.Policy(actor, node, new SetReviewers(StudyScene.Request(), reviewers, was)));
+        Confirming.EditAsync(was => Study.Policy(actor, node, new SetReviewers(StudyFixture.Request(), reviewers, was)));
 }

@@ -23,10 +23,10 @@ public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifet
             .Range(0, 5)
             .Select(static nth => new QuizQuestion($"q{nth}", $"第 {nth} 题", ["对", "错"], 0, "见条例")),
     ];
-    private readonly StudyScene _scene = new(hub);
+    private readonly StudyFixture _scene = new(hub);
     private Actor _member = null!;
 
-    private static string NewId => StudyScene.Request();
+    private static string NewId => StudyFixture.Request();
     private static TrainingRequest Request => new(NewId);
     private DateTimeOffset Now => hub.Clock.Now();
     private int Year => Calendar.DateOf(Now).Year;

@@ -18,7 +18,7 @@ internal sealed class District(GrainsOverStorage hub)
 
     public DateOnly Today => Get<HubCalendar>().DateOf(hub.Clock.GetUtcNow());
 
-    public static string Request() => TreeScene.Request();
+    public static string Request() => TreeFixture.Request();
 
     public static async Task<District> BuildAsync(GrainsOverStorage hub)
     {

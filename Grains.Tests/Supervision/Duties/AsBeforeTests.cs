@@ -25,11 +25,11 @@ public sealed class AsBeforeTests
         string? proposed
     ) =>
         Assert.Equal(
-            proposed is null ? null : YearScene.Moment(proposed),
+            proposed is null ? null : YearFixture.Moment(proposed),
             AsBefore.Propose(
-                YearScene.Moment(last),
+                YearFixture.Moment(last),
                 Period.Parse(period)!.Value,
-                YearScene.Moment(now),
+                YearFixture.Moment(now),
                 new WorkingDays(new HubCalendar(), holiday.Length > 0 ? [DateOnly.ParseExact(holiday, "O")] : [], [])
             )
         );

@@ -12,7 +12,7 @@ public abstract partial class DutySuite
     [InlineData("duty_book")]
     public async Task A_branch_whose_meeting_or_book_cannot_be_stored_holds_up_no_other_and_misses_nothing(string table)
     {
-        var (bad, good) = (await YearScene.Found(hub, Before), await YearScene.Found(hub, Before));
+        var (bad, good) = (await YearFixture.Found(hub, Before), await YearFixture.Found(hub, Before));
         var books = bad.Get<DutyUpdater>();
         bad.Go("2026-01-10 10:00");
         await books.Settle();
@@ -33,7 +33,7 @@ public abstract partial class DutySuite
         Assert.Equal(JobState.Ok, await hub.TurnAsync(books));
         Assert.Equal(Done, await January(bad));
 
-        async Task<DutyState> January(YearScene year) =>
+        async Task<DutyState> January(YearFixture year) =>
             (await year.Get<DutyQueries>().Lines([year.Branch.Id], Of("2026")))
                 .Single(static it => it is { Duty: DutyIds.ThemeDay, Period: "2026-01" })
                 .State;
@@ -42,7 +42,7 @@ public abstract partial class DutySuite
     [Fact]
     public async Task A_meeting_that_cannot_be_read_does_not_break_the_year_of_another_branch()
     {
-        var (bad, good) = (await YearScene.Found(hub, Before), await YearScene.Found(hub, Before));
+        var (bad, good) = (await YearFixture.Found(hub, Before), await YearFixture.Found(hub, Before));
         await good.Hold("2026-01-16 16:00", GatheringType.ThemeDay, good.Members);
         var id = await bad.Hold("2026-01-17 16:00", GatheringType.ThemeDay, bad.Members);
         await hub.Database.Execute($"update gathering set type = 'Unreadable' where id = {id}");

@@ -14,11 +14,11 @@ public abstract partial class DutySuite
     [Fact]
     public async Task A_talk_and_a_review_that_are_taken_back_no_longer_count_and_an_appeal_restores_the_review()
     {
-        var year = await YearScene.Found(hub, Before, registered: 3);
+        var year = await YearFixture.Found(hub, Before, registered: 3);
         var (duties, amendments, branch) = (
             year.Get<PersonalDuties>(),
             year.Get<DutyAmendments>(),
-            YearScene.Row(year.Branch)
+            YearFixture.Row(year.Branch)
         );
         var (activist, member) = (Scene.Person(year.Branch.Id, category: Category.Activist), year.Members[1].Member);
         year.Go("2026-07-10 10:00");
@@ -68,10 +68,10 @@ public abstract partial class DutySuite
     [Fact]
     public async Task Talks_and_reviews_are_done_person_by_person_and_a_denied_talk_does_not_count()
     {
-        var year = await YearScene.Found(hub, Before, registered: 3);
+        var year = await YearFixture.Found(hub, Before, registered: 3);
         var (duties, branch, activist) = (
             year.Get<PersonalDuties>(),
-            YearScene.Row(year.Branch),
+            YearFixture.Row(year.Branch),
             Scene.Person(year.Branch.Id, category: Category.Activist)
         );
         year.Go("2026-07-10 10:00");
@@ -116,7 +116,7 @@ public abstract partial class DutySuite
     [Fact]
     public async Task Dues_need_90_percent_settled_and_are_not_measured_where_the_hub_holds_none()
     {
-        var year = await YearScene.Found(hub, Before, registered: 10);
+        var year = await YearFixture.Found(hub, Before, registered: 10);
         year.Go("2026-04-10 10:00");
         await Store(
             year,
@@ -146,8 +146,8 @@ public abstract partial class DutySuite
     [Fact]
     public async Task An_evaluation_a_bulletin_and_an_election_before_the_end_of_the_term_do_their_duties()
     {
-        var year = await YearScene.Found(hub, Before);
-        var (late, ends) = (YearScene.Node(year.Root), YearScene.Moment("2026-06-15 12:00"));
+        var year = await YearFixture.Found(hub, Before);
+        var (late, ends) = (YearFixture.Node(year.Root), YearFixture.Moment("2026-06-15 12:00"));
         await year.Add(late, 1, leader: Role.Secretary);
         year.Go("2026-06-10 10:00");
         Assert.Equal(Unmeasured, await year.State(DutyIds.Election, "2026"));
@@ -190,8 +190,8 @@ public abstract partial class DutySuite
     [Fact]
     public async Task A_branch_that_moves_keeps_its_record_and_one_that_is_dissolved_owes_nothing_for_the_running_period()
     {
-        var year = await YearScene.Found(hub, Before);
-        var (county, tree) = (YearScene.Node(year.Root, NodeKind.Committee), year.Get<TreeService>());
+        var year = await YearFixture.Found(hub, Before);
+        var (county, tree) = (YearFixture.Node(year.Root, NodeKind.Committee), year.Get<TreeService>());
         await year.Add(county, 1);
         await year.Hold("2026-01-16 16:00", ThemeDay, year.Members);
 
@@ -217,8 +217,8 @@ public abstract partial class DutySuite
     [Fact]
     public async Task The_desk_asks_whoever_has_to_act_to_plan_as_before_and_keeps_a_grey_line_for_14_days_or_until_a_reason()
     {
-        var year = await YearScene.Found(hub, "2026-10-10 10:00");
-        var (years, vacant) = (year.Get<DutyYears>(), YearScene.Node(year.Root));
+        var year = await YearFixture.Found(hub, "2026-10-10 10:00");
+        var (years, vacant) = (year.Get<DutyYears>(), YearFixture.Node(year.Root));
         await year.Add(vacant, 1);
         await year.Write(
             new RosterPlan([], [], [new RosterOffice(year.Members[1].Member, Role.Deputy, year.Branch.Id)])
@@ -230,8 +230,8 @@ public abstract partial class DutySuite
         Assert.Equal(DutyIds.ThemeDay, (await year.Line(year.Secretary, WorkItemKind.Duty))?.Variant);
         Assert.Null(await year.Line(await year.Fresh(year.Members[1]), WorkItemKind.Duty));
         Assert.Contains(vacant.Id, (await year.Line(year.Above, WorkItemKind.Duty))?.To, StringComparison.Ordinal);
-        var proposal = (await years.Propose(YearScene.Row(year.Branch), DutyIds.ThemeDay))!;
-        Assert.Equal((YearScene.Moment("2026-12-18 16:00"), 90), (proposal.OpensAt, proposal.Minutes));
+        var proposal = (await years.Propose(YearFixture.Row(year.Branch), DutyIds.ThemeDay))!;
+        Assert.Equal((YearFixture.Moment("2026-12-18 16:00"), 90), (proposal.OpensAt, proposal.Minutes));
         await year.Plan(year.BuildInfo("2026-12-18 16:00", ThemeDay));
         Assert.Null(await year.Line(year.Secretary, WorkItemKind.Duty));
 
@@ -244,7 +244,7 @@ public abstract partial class DutySuite
                 is { State: Missed, Reason: MissedReason.Busy, ReasonBy: not null }
         );
         var back = new WithdrawMissedReason(People.Request(), DutyIds.ThemeDay, "2026-12", "选错了");
-        Assert.Null(await year.Get<DutyAmendments>().Withdraw(year.Secretary, YearScene.Row(year.Branch), back));
+        Assert.Null(await year.Get<DutyAmendments>().Withdraw(year.Secretary, YearFixture.Row(year.Branch), back));
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-12") is { State: Missed, Reason: null, ReasonBy: null });
         Assert.NotNull(await year.Line(year.Secretary, WorkItemKind.DutyMissed));
         Assert.Null(await Explain(year.Secretary));
@@ -256,7 +256,7 @@ public abstract partial class DutySuite
         Task<Refusal?> Explain(Actor actor) =>
             years.Explain(
                 actor,
-                YearScene.Row(year.Branch),
+                YearFixture.Row(year.Branch),
                 new ExplainMissed(People.Request(), DutyIds.ThemeDay, "2026-12", MissedReason.Busy)
             );
     }
@@ -264,7 +264,7 @@ public abstract partial class DutySuite
     [Fact]
     public async Task A_duty_that_is_added_is_owed_from_its_next_period_and_past_periods_keep_their_figures()
     {
-        var year = await YearScene.Found(hub, "2027-12-10 10:00");
+        var year = await YearFixture.Found(hub, "2027-12-10 10:00");
         var (policies, usual) = (year.Get<DutyPolicies>(), DutyPolicy.Default);
         await year.Hold("2028-01-14 16:00", ThemeDay, year.Members, minutes: 20);
         var requested = new SetDutyPolicy(
@@ -286,7 +286,7 @@ public abstract partial class DutySuite
         await year.Hold("2028-02-18 16:00", ThemeDay, year.Members, minutes: 20);
         await year.Hold("2028-04-21 16:00", ThemeDay, year.Members, agenda: ["志愿服务：清理河道"]);
 
-        var added = (await year.Get<DutyYears>().Read(year.Above, YearScene.Row(year.Branch), 2028))!.Rows[^1];
+        var added = (await year.Get<DutyYears>().Read(year.Above, YearFixture.Row(year.Branch), 2028))!.Rows[^1];
         Assert.Equal(("志愿服务", "2028-Q2", Done), (added.Zh, added.Cells[0].Period, added.Cells[0].State));
         Assert.Equal(
             (Done, Missed),
@@ -300,8 +300,8 @@ public abstract partial class DutySuite
     [Fact]
     public async Task At_New_Year_155_branches_roll_over_each_officer_has_one_notice_and_phones_are_silent_until_8_30_on_the_next_working_day()
     {
-        var year = await YearScene.Found(hub, "2026-11-10 10:00");
-        RosterNode[] branches = [.. Enumerable.Range(0, 154).Select(_ => YearScene.Node(year.Root))];
+        var year = await YearFixture.Found(hub, "2026-11-10 10:00");
+        RosterNode[] branches = [.. Enumerable.Range(0, 154).Select(_ => YearFixture.Node(year.Root))];
         var people = Array.ConvertAll(branches, static it => Scene.Person(it.Id));
         await year.Write(
             new RosterPlan(
@@ -331,14 +331,14 @@ public abstract partial class DutySuite
         var days = new WorkingDays(new HubCalendar(), [new DateOnly(2027, 1, 1)], []);
         Assert.All(lines, line =>
             Assert.Equal(
-                new Move(Step.Wait, YearScene.Moment("2027-01-04 08:30")),
+                new Move(Step.Wait, YearFixture.Moment("2027-01-04 08:30")),
                 Escalation.Decide(new Unread(line.Urgency, line.At), QuietHours.Of(0, 0), days, hub.Clock.Now())
             )
         );
 
         var table = year.Get<BranchTable>();
-        var first = await table.Below(YearScene.Row(year.Root), help: true, after: null);
-        var second = await table.Below(YearScene.Row(year.Root), help: true, first.Next);
+        var first = await table.Below(YearFixture.Row(year.Root), help: true, after: null);
+        var second = await table.Below(YearFixture.Row(year.Root), help: true, first.Next);
         Assert.Equal(
             branches.Append(year.Branch).Select(static it => it.Id).Order(StringComparer.Ordinal).Take(100),
             first.Items.Concat(second.Items).Select(static it => it.Id)
@@ -355,7 +355,7 @@ public abstract partial class DutySuite
         DutyState over
     )
     {
-        var year = await YearScene.Found(hub, entered);
+        var year = await YearFixture.Found(hub, entered);
         await year.Hold("2026-11-20 16:00", ThemeDay, year.Members);
 
         Assert.Equal(
@@ -375,20 +375,20 @@ public abstract partial class DutySuite
 
         // Twelve theme days, three quarterly duties and four yearly ones.
         var row = Assert.Single(
-            (await year.Get<BranchTable>().Below(YearScene.Row(year.Root), false, null, Of("2026"))).Items
+            (await year.Get<BranchTable>().Below(YearFixture.Row(year.Root), false, null, Of("2026"))).Items
         );
         Assert.Equal(new Ratio(DutyQueries.Duties, 1, 28), row.Duties);
         Assert.Equal(27, row.Unrecorded + row.Missed);
         Assert.Equal(
             row.Duties,
-            (await year.Get<DutyYears>().Read(year.Above, YearScene.Row(year.Branch), 2026))!.Done
+            (await year.Get<DutyYears>().Read(year.Above, YearFixture.Row(year.Branch), 2026))!.Done
         );
     }
 
     [Fact]
     public async Task A_debrief_from_before_Hub_counts_for_the_secretary_who_came_with_the_roster()
     {
-        var year = await YearScene.Found(hub, "2026-11-10 10:00");
+        var year = await YearFixture.Found(hub, "2026-11-10 10:00");
 
         await year.Hold("2026-03-20 16:00", ThemeDay, year.Members, agenda: "书记述职");
         year.Go("2026-11-11 10:00");
@@ -396,6 +396,6 @@ public abstract partial class DutySuite
         Assert.Equal(Done, await year.State(DutyIds.Debrief, "2026"));
     }
 
-    private static async Task Store(YearScene year, Changes changes) =>
+    private static async Task Store(YearFixture year, Changes changes) =>
         Assert.Null(await year.Get<CommandRunner>().Run(changes.TouchDuties(year.Branch.Id)));
 }

@@ -15,9 +15,9 @@ public abstract partial class DutySuite
     [Fact]
     public async Task An_accepted_plan_covers_every_duty_once_with_one_notice_and_can_be_withdrawn()
     {
-        var year = await YearScene.Found(hub, January);
-        var (branch, plans, member) = (YearScene.Row(year.Branch), year.Get<YearPlanService>(), year.Members[1].Member);
-        await year.Add(YearScene.Node(year.Branch, NodeKind.Group), 2);
+        var year = await YearFixture.Found(hub, January);
+        var (branch, plans, member) = (YearFixture.Row(year.Branch), year.Get<YearPlanService>(), year.Members[1].Member);
+        await year.Add(YearFixture.Node(year.Branch, NodeKind.Group), 2);
         await year.Plan(year.BuildInfo("2027-04-20 14:00", ThemeDay));
         var days = OfficialCalendar.With(HubCalendar.Usual, [], []);
         var proposals = ActivatorUtilities.CreateInstance<YearProposals>(
@@ -29,9 +29,9 @@ public abstract partial class DutySuite
         Assert.Equal((11 + 12 + 1, true), (proposal.Plan.Unplanned, proposal.Plan.HolidaysKnown));
         Assert.Equal(
             [
-                ("1月主题党日", YearScene.Moment("2027-01-11 14:00")),
-                ("2月主题党日暨第一季度党课", YearScene.Moment("2027-02-14 14:00")),
-                ("第一季度党员大会暨3月主题党日", YearScene.Moment("2027-03-12 14:00")),
+                ("1月主题党日", YearFixture.Moment("2027-01-11 14:00")),
+                ("2月主题党日暨第一季度党课", YearFixture.Moment("2027-02-14 14:00")),
+                ("第一季度党员大会暨3月主题党日", YearFixture.Moment("2027-03-12 14:00")),
             ],
             proposal.Proposed.Where(it => it.Node == branch.Id).Take(3).Select(static it => (it.Topic, it.OpensAt))
         );
@@ -84,13 +84,13 @@ public abstract partial class DutySuite
             ).Proposal!;
 
         Task<IEnumerable<PlanNotice>> Notices() =>
-            year.Get<PlanQueries>().Notices(member, YearScene.Moment(January), default);
+            year.Get<PlanQueries>().Notices(member, YearFixture.Moment(January), default);
     }
 
     [Fact]
     public async Task A_plan_for_a_year_without_its_holidays_says_so_and_avoids_the_week_of_National_Day()
     {
-        var year = await YearScene.Found(hub, "2028-01-10 10:00");
+        var year = await YearFixture.Found(hub, "2028-01-10 10:00");
         var days = OfficialCalendar.With(HubCalendar.Usual, [new(2028, 1, 3)], []);
         var proposals = ActivatorUtilities.CreateInstance<YearProposals>(
             hub.Services,
@@ -98,12 +98,12 @@ public abstract partial class DutySuite
             ActivatorUtilities.CreateInstance<YearPlanQueries>(hub.Services, days)
         );
 
-        var (branch, firstFriday) = (YearScene.Row(year.Branch), new WeekdayRule(1, 5));
+        var (branch, firstFriday) = (YearFixture.Row(year.Branch), new WeekdayRule(1, 5));
         var read = await proposals.Read(year.Secretary, branch, 2028, firstFriday, new TimeOnly(14, 0), combine: true);
 
         Assert.False(read.Proposal!.Plan.HolidaysKnown);
         Assert.Equal(
-            YearScene.Moment("2028-10-09 14:00"),
+            YearFixture.Moment("2028-10-09 14:00"),
             read.Proposal.Proposed.First(static it => it.OpensAt.Month == 10).OpensAt
         );
     }
@@ -111,8 +111,8 @@ public abstract partial class DutySuite
     [Fact]
     public async Task The_committee_meets_before_the_members_and_a_merge_leaves_one_plan()
     {
-        var year = await YearScene.Found(hub, January);
-        var sister = YearScene.Node(year.Root);
+        var year = await YearFixture.Found(hub, January);
+        var sister = YearFixture.Node(year.Root);
         var sistersSecretary = (await year.Add(sister, 3, leader: Role.Secretary))[0];
         await year.Write(
             RosterPlan.Empty with
@@ -139,12 +139,12 @@ public abstract partial class DutySuite
                 it.Kind == BranchCommittee && it.OpensAt.AddMinutes(it.Minutes) == members.OpensAt
             )
         );
-        var plan = await year.Get<YearPlanQueries>().Of(YearScene.Row(year.Branch), 2027);
+        var plan = await year.Get<YearPlanQueries>().Of(YearFixture.Row(year.Branch), 2027);
         Assert.Equal((own.Length, 0), (plan.Meetings.Length, plan.Unplanned));
 
         async Task<ProposedMeeting[]> AcceptAsync(Actor actor, RosterNode branch)
         {
-            var row = YearScene.Row(branch);
+            var row = YearFixture.Row(branch);
             var proposed = (
                 await year.Get<YearProposals>()
                     .Read(actor, row, 2027, new WeekdayRule(4, 5), new TimeOnly(14, 0), combine: true)
@@ -170,7 +170,7 @@ public abstract partial class DutySuite
     [Fact]
     public async Task A_series_follows_its_weekday_avoids_holidays_and_its_meetings_can_be_renamed()
     {
-        var year = await YearScene.Found(hub, Before);
+        var year = await YearFixture.Found(hub, Before);
         var first = year.BuildInfo("2026-01-16 14:00", ThemeDay) with { Topic = "1月主题党日" };
         await year.Plan(first);
         var plans = year.Get<PlanService>();
@@ -192,8 +192,8 @@ public abstract partial class DutySuite
         Assert.Equal(
             [
                 ("走访慰问", first.OpensAt),
-                ("2月主题党日", YearScene.Moment("2026-02-24 14:00")),
-                ("3月主题党日", YearScene.Moment("2026-03-20 14:00")),
+                ("2月主题党日", YearFixture.Moment("2026-02-24 14:00")),
+                ("3月主题党日", YearFixture.Moment("2026-03-20 14:00")),
             ],
             (await year.Get<GatheringQueries>().AllPlanned(year.Secretary.Member, default)).Select(static it =>
                 (it.Info.Topic, it.Info.OpensAt)

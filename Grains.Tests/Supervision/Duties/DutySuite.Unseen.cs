@@ -13,7 +13,7 @@ public abstract partial class DutySuite
     [Fact]
     public async Task Seen_on_30_November_a_member_gets_a_line_on_28_February_and_a_case_after_6_months_and_3_absences_if_registered_here()
     {
-        var year = await YearScene.Found(hub, "2025-10-10 10:00", registered: 3, others: 1);
+        var year = await YearFixture.Found(hub, "2025-10-10 10:00", registered: 3, others: 1);
         var (absent, excused, pocket) = (year.Members[1], year.Members[2], year.Members[3]);
         await year.Hold("2025-11-30 16:00", ThemeDay, year.Members);
         year.Go("2026-03-10 10:00");
@@ -48,8 +48,8 @@ public abstract partial class DutySuite
     [Fact]
     public async Task Who_has_never_signed_in_is_not_absent_without_excuse_and_their_time_begins_when_they_join()
     {
-        var year = await YearScene.Found(hub, "2025-10-10 10:00", registered: 2);
-        var newcomer = (await year.Add(YearScene.Node(year.Branch, NodeKind.Group), 1, signedIn: false))[0];
+        var year = await YearFixture.Found(hub, "2025-10-10 10:00", registered: 2);
+        var newcomer = (await year.Add(YearFixture.Node(year.Branch, NodeKind.Group), 1, signedIn: false))[0];
         await year.Hold("2026-01-16 16:00", ThemeDay, year.Members);
         Assert.Null(await year.Line(year.Secretary, WorkItemKind.Absent));
         await year.Hold("2026-05-15 16:00", ThemeDay, year.Members);
@@ -69,7 +69,7 @@ public abstract partial class DutySuite
     [Fact]
     public async Task A_trial_counts_for_no_duty_makes_nobody_absent_and_is_no_presence_even_while_it_runs()
     {
-        var year = await YearScene.Found(hub, "2025-10-10 10:00", registered: 3);
+        var year = await YearFixture.Found(hub, "2025-10-10 10:00", registered: 3);
         await year.Hold("2025-11-14 16:00", ThemeDay, [year.Secretary]);
         var info = year.BuildInfo("2026-03-10 16:00", Flash) with { Trial = true };
         var trial = await year.Plan(info, 60, "主题党日");
@@ -88,7 +88,7 @@ public abstract partial class DutySuite
     [Fact]
     public async Task A_contact_quiets_the_line_for_30_days_the_member_can_wake_it_a_leave_starts_the_time_anew_and_a_move_opens_a_transfer()
     {
-        var year = await YearScene.Found(hub, Before, registered: 2);
+        var year = await YearFixture.Found(hub, Before, registered: 2);
         var (member, service) = (year.Members[1], year.Get<UnseenService>());
         await year.Hold("2026-01-16 16:00", ThemeDay, [year.Secretary]);
         year.Go("2026-03-10 10:00");
@@ -153,8 +153,8 @@ public abstract partial class DutySuite
     [Fact]
     public async Task Presence_in_a_club_and_catching_up_count_as_seen_but_a_club_no_longer_once_the_branch_declines()
     {
-        var year = await YearScene.Found(hub, Before);
-        var club = YearScene.Node(null, NodeKind.LifeGroup, "l-");
+        var year = await YearFixture.Found(hub, Before);
+        var club = YearFixture.Node(null, NodeKind.LifeGroup, "l-");
         var leader = (await year.Add(club, 1, leader: Role.Secretary))[0];
         var (early, late, caughtUp) = (year.Members[1], year.Members[2], year.Members[3]);
         var missed = await year.Hold("2026-01-16 16:00", ThemeDay, [year.Secretary]);
@@ -165,7 +165,7 @@ public abstract partial class DutySuite
             await year.Get<UnseenService>()
                 .Set(
                     year.Secretary,
-                    YearScene.Row(year.Branch),
+                    YearFixture.Row(year.Branch),
                     new SetSeenPolicy(People.Request(), 0, Declines: true, "支委会决定")
                 )
         );
@@ -187,12 +187,12 @@ public abstract partial class DutySuite
         {
             var id = await year.Hold(time, Flash, [leader], sign: false, node: club, actor: leader);
             await hub.Database.Execute(
-                $"insert into attendance_mark (gathering, member, inside, at) values ({id}, {member.Member}, 1, {YearScene.Moment(time)})"
+                $"insert into attendance_mark (gathering, member, inside, at) values ({id}, {member.Member}, 1, {YearFixture.Moment(time)})"
             );
         }
     }
 
-    private async Task<UnseenMember?> Unseen(YearScene year, Actor member)
+    private async Task<UnseenMember?> Unseen(YearFixture year, Actor member)
     {
         await year.Get<DutyUpdater>().Settle(year.Branch.Id);
         return await year.Get<UnseenQueries>().One(member.Member, hub.Clock.Now());

@@ -18,7 +18,7 @@ public abstract partial class DutySuite
     [InlineData(January)]
     public async Task Meetings_of_January_count_once_for_the_year_that_they_name(string founded)
     {
-        var year = await YearScene.Found(hub, founded);
+        var year = await YearFixture.Found(hub, founded);
         year.Go("2027-01-10 11:00");
         Assert.Equal("year.impossible", (await Enter(OrganisationalLife, "对照检查", 2025)).Refusal?.Rule);
         Assert.Equal("year.impossible", (await Enter(OrganisationalLife, "对照检查", 2028)).Refusal?.Rule);
@@ -45,7 +45,7 @@ public abstract partial class DutySuite
                         People.Request(),
                         type,
                         topic,
-                        YearScene.Moment("2027-01-08 14:00").ToUnixTimeMilliseconds(),
+                        YearFixture.Moment("2027-01-08 14:00").ToUnixTimeMilliseconds(),
                         60,
                         [.. year.Members.Select(static it => it.Member)],
                         ForYear: forYear
@@ -53,16 +53,16 @@ public abstract partial class DutySuite
                 );
 
         async Task<LedgerGathering[]> Ledger(string id) =>
-            (await year.Get<LedgerQueries>().Read(year.Secretary, YearScene.Row(year.Branch), Of(id))).Gatherings;
+            (await year.Get<LedgerQueries>().Read(year.Secretary, YearFixture.Row(year.Branch), Of(id))).Gatherings;
 
         async Task<int> Attended(string id) =>
-            (await year.Get<YearAttendance>().Meetings(YearScene.Row(year.Branch), Of(id), default)).Count;
+            (await year.Get<YearAttendance>().Meetings(YearFixture.Row(year.Branch), Of(id), default)).Count;
     }
 
     [Fact]
     public async Task A_correction_moves_a_signed_meeting_to_the_other_year_and_back()
     {
-        var year = await YearScene.Found(hub, Before);
+        var year = await YearFixture.Found(hub, Before);
         var id = await year.Hold("2027-01-08 14:00", OrganisationalLife, year.Members);
         Assert.Equal(Done, await year.State(DutyIds.Life, "2027"));
 
@@ -82,7 +82,7 @@ public abstract partial class DutySuite
     [Fact]
     public async Task Last_years_duty_is_not_missed_while_its_meeting_is_planned()
     {
-        var year = await YearScene.Found(hub, Before);
+        var year = await YearFixture.Found(hub, Before);
         year.Go(January);
         var missed = await MissedInTable();
         var info = year.BuildInfo("2027-02-19 14:00", OrganisationalLife) with { ForYear = 2026 };
@@ -94,7 +94,7 @@ public abstract partial class DutySuite
         Assert.Equal(Missed, await year.State(DutyIds.Life, "2026"));
 
         async Task<int> MissedInTable() =>
-            (await year.Get<BranchTable>().Below(YearScene.Row(year.Root), help: false, null, Of("2026")))
+            (await year.Get<BranchTable>().Below(YearFixture.Row(year.Root), help: false, null, Of("2026")))
                 .Items[0]
                 .Missed;
     }
@@ -102,14 +102,14 @@ public abstract partial class DutySuite
     [Fact]
     public async Task An_evaluation_counts_only_for_the_year_that_it_names()
     {
-        var year = await YearScene.Found(hub, Before);
+        var year = await YearFixture.Found(hub, Before);
         year.Go(January);
         await Store(
             year,
             new Changes()
                 .TouchDuties(year.Branch.Id, 2026)
                 .Must(
-                    $"insert into evaluation (id, node, year, on_paper, stage, at) values ({Scene.Id("ev-")}, {year.Branch.Id}, 2026, 0, 'Announced', {YearScene.Moment(January)})"
+                    $"insert into evaluation (id, node, year, on_paper, stage, at) values ({Scene.Id("ev-")}, {year.Branch.Id}, 2026, 0, 'Announced', {YearFixture.Moment(January)})"
                 )
         );
 
@@ -122,8 +122,8 @@ public abstract partial class DutySuite
     [Fact]
     public async Task A_talk_takes_a_past_day_or_last_year_and_only_its_two_people_read_its_note()
     {
-        var year = await YearScene.Found(hub, January, registered: 3);
-        var (branch, notes) = (YearScene.Row(year.Branch), year.Get<TalkNotes>());
+        var year = await YearFixture.Found(hub, January, registered: 3);
+        var (branch, notes) = (YearFixture.Row(year.Branch), year.Get<TalkNotes>());
         Assert.Equal(DutyRefusals.TalkDay, await Talk(year.Members[1], new(2027, 1, 11)));
         Assert.Equal(DutyRefusals.TalkPerson, await Talk(year.Above, new(2026, 6, 1)));
         Assert.Null(await Talk(year.Members[1], new(2026, 6, 1), "家里有困难"));
@@ -158,8 +158,8 @@ public abstract partial class DutySuite
     [Fact]
     public async Task Somebody_who_left_needs_no_talk_but_one_from_before_can_be_recorded()
     {
-        var year = await YearScene.Found(hub, January);
-        var (branch, leaver) = (YearScene.Row(year.Branch), year.Members[1].Member);
+        var year = await YearFixture.Found(hub, January);
+        var (branch, leaver) = (YearFixture.Row(year.Branch), year.Members[1].Member);
         var end = new EndMemberships(
             People.Request(),
             [leaver],

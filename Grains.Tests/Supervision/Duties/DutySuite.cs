@@ -22,7 +22,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     [Fact]
     public async Task Of_14_registered_and_48_others_7_registered_or_31_in_all_make_a_valid_gathering_of_20_minutes()
     {
-        var year = await YearScene.Found(hub, Before, registered: 14, others: 48);
+        var year = await YearFixture.Found(hub, Before, registered: 14, others: 48);
         var (registered, others) = (year.Members[..14], year.Members[14..]);
 
         await year.Hold("2026-01-16 16:00", ThemeDay, registered[..7], minutes: 20);
@@ -38,7 +38,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
 
         Assert.Equal(
             [Done, Done, Missed, Missed, ToSign],
-            (await year.Get<DutyYears>().Read(year.Above, YearScene.Row(year.Branch), 2026))!
+            (await year.Get<DutyYears>().Read(year.Above, YearFixture.Row(year.Branch), 2026))!
                 .Rows.Single(static it => it.Id == DutyIds.ThemeDay)
                 .Cells[..5]
                 .Select(static it => it.State)
@@ -53,7 +53,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     [Fact]
     public async Task A_gathering_opened_on_31_March_at_23_50_and_signed_on_3_April_does_March_and_is_to_sign_in_between()
     {
-        var year = await YearScene.Found(hub, Before);
+        var year = await YearFixture.Found(hub, Before);
         var info = year.BuildInfo("2026-03-31 23:50", ThemeDay);
         var told = await year.Plan(info);
         year.Go("2026-03-30 09:00");
@@ -81,7 +81,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     [Fact]
     public async Task The_agenda_proposes_up_to_three_duties_the_signer_confirms_them_and_an_amended_kind_moves_them()
     {
-        var year = await YearScene.Found(hub, Before);
+        var year = await YearFixture.Found(hub, Before);
         var id = await year.Hold(
             "2026-03-20 16:00",
             ThemeDay,
@@ -115,8 +115,8 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     [Fact]
     public async Task A_committee_needs_half_of_its_members_and_the_groups_show_2_of_3_until_each_has_met()
     {
-        var year = await YearScene.Found(hub, Before);
-        RosterNode[] groups = [.. Enumerable.Range(0, 3).Select(_ => YearScene.Node(year.Branch, NodeKind.Group))];
+        var year = await YearFixture.Found(hub, Before);
+        RosterNode[] groups = [.. Enumerable.Range(0, 3).Select(_ => YearFixture.Node(year.Branch, NodeKind.Group))];
         Actor[][] people = [await year.Add(groups[0], 2), await year.Add(groups[1], 2), await year.Add(groups[2], 2)];
         Assert.Equal(Unrecorded, await year.State(DutyIds.CommitteeMeeting, "2025-12"));
         await year.Write(
@@ -134,7 +134,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.True(await year.Cell(DutyIds.GroupMeeting, "2026-03") is { State: Open, Have: 2, Needs: 3 });
         Assert.Equal(
             groups[2].Id,
-            (await year.Get<DutyYears>().Propose(YearScene.Row(year.Branch), DutyIds.GroupMeeting))!.Node
+            (await year.Get<DutyYears>().Propose(YearFixture.Row(year.Branch), DutyIds.GroupMeeting))!.Node
         );
 
         await year.Hold(
@@ -154,8 +154,8 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     [Fact]
     public async Task A_gathering_above_held_jointly_or_by_a_linked_club_counts_for_each_branch_whose_own_people_came()
     {
-        var year = await YearScene.Found(hub, Before);
-        var (other, club) = (YearScene.Node(year.Root), YearScene.Node(null, NodeKind.LifeGroup, "l-"));
+        var year = await YearFixture.Found(hub, Before);
+        var (other, club) = (YearFixture.Node(year.Root), YearFixture.Node(null, NodeKind.LifeGroup, "l-"));
         var (few, leader) = ((await year.Add(other, 4))[..1], (await year.Add(club, 1, leader: Role.Secretary))[0]);
         await hub.Database.Execute(
             $"insert into club_link (club, branch, since, linked_by) values ({club.Id}, {year.Branch.Id}, 0, ''), ({club.Id}, {other.Id}, 0, '')"
@@ -208,8 +208,8 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     [Fact]
     public async Task A_joint_gathering_is_judged_by_each_branchs_own_14_registered_and_48_others()
     {
-        var year = await YearScene.Found(hub, Before, registered: 14, others: 48);
-        RosterNode[] branches = [year.Branch, YearScene.Node(year.Root), YearScene.Node(year.Root)];
+        var year = await YearFixture.Found(hub, Before, registered: 14, others: 48);
+        RosterNode[] branches = [year.Branch, YearFixture.Node(year.Root), YearFixture.Node(year.Root)];
         var (enough, few) = (await year.Add(branches[1], 14, 48), await year.Add(branches[2], 14, 48));
         Actor[] came = [.. year.Members[..7], .. enough[8..39], .. few[8..38]];
 
@@ -245,7 +245,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     [Fact]
     public async Task The_bulletin_and_the_debrief_count_a_lesson_of_the_level_above_and_one_within_a_theme_day_as_the_duties_do()
     {
-        var year = await YearScene.Found(hub, Before);
+        var year = await YearFixture.Found(hub, Before);
         await year.Hold("2026-02-13 16:00", ThemeDay, year.Members, agenda: ["书记讲党课"]);
         await year.Hold("2026-04-17 16:00", Lesson, [year.Above, .. year.Members], node: year.Root, actor: year.Above);
         Assert.Equal(
@@ -277,7 +277,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     [Fact]
     public async Task A_late_entry_within_7_days_does_a_missed_duty_withdraws_the_notice_and_loses_who_objects()
     {
-        var year = await YearScene.Found(hub, "2026-03-10 10:00");
+        var year = await YearFixture.Found(hub, "2026-03-10 10:00");
         year.Go("2026-04-29 10:00");
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-04") is { State: Open, DaysLeft: 2 });
         year.Go("2026-05-01 00:00");
@@ -367,7 +367,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
                         People.Request(),
                         ThemeDay,
                         "植树",
-                        YearScene.Moment(time).ToUnixTimeMilliseconds(),
+                        YearFixture.Moment(time).ToUnixTimeMilliseconds(),
                         60,
                         [year.Secretary.Member, year.Members[1].Member],
                         Excused: [year.Members[2].Member],
@@ -382,7 +382,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     [Fact]
     public async Task An_officer_cannot_enter_the_same_gathering_late_twice()
     {
-        var year = await YearScene.Found(hub, Before);
+        var year = await YearFixture.Found(hub, Before);
         year.Go("2026-03-20 18:00");
         var twice = await Task.WhenAll(Enter("14:00"), Enter("14:30"));
         Assert.Equal(
@@ -400,7 +400,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
                         People.Request(),
                         ThemeDay,
                         "植树",
-                        YearScene.Moment($"2026-03-20 {time}").ToUnixTimeMilliseconds(),
+                        YearFixture.Moment($"2026-03-20 {time}").ToUnixTimeMilliseconds(),
                         60,
                         [year.Secretary.Member]
                     )
@@ -409,7 +409,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
 
     private static Period Of(string period) => Period.Parse(period)!.Value;
 
-    private static async Task<(long, long)> Figure(YearScene year, Definition figure, string period)
+    private static async Task<(long, long)> Figure(YearFixture year, Definition figure, string period)
     {
         var shares = await year.Get<DutyQueries>().Shares(figure, year.Root.Path, Of(period), default);
         return (shares.Sum(static it => it.Numerator), shares.Sum(static it => it.Denominator));

@@ -15,7 +15,7 @@ public sealed class PostgresContactTests(PostgresGrains hub) : ContactSuite(hub)
 /// <summary>An enterprise with a branch of its own and a contact, below a committee with two officers.</summary>
 public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
-    private readonly TreeScene _tree = new(hub);
+    private readonly TreeFixture _tree = new(hub);
     private RosterNode _branch = null!;
     private Actor _secretary = null!,
         _head = null!,
@@ -29,7 +29,7 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
 
     private DateOnly Today => Get<HubCalendar>().DateOf(hub.Clock.GetUtcNow());
 
-    private static string Request => TreeScene.Request();
+    private static string Request => TreeFixture.Request();
 
     public async Task InitializeAsync()
     {

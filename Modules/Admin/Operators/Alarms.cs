@@ -14,7 +14,7 @@ public sealed record OperatorAddress(DeliveryChannel Channel, string Address);
 /// <param name="Missed">Absent: it was sent.</param>
 /// <param name="Why">As in <see cref="ChannelFigures"/>.</param>
 /// <param name="Error">The provider's error, with its request id and what to do.</param>
-public sealed record Trial(Miss? Missed, string? Why, ProviderError? Error = null);
+public sealed record TestMessageResult(Miss? Missed, string? Why, ProviderError? Error = null);
 
 /// <summary>
 /// Collects the hub's troubles, and tells each operator of each once, on the first of their channels that works.
@@ -99,13 +99,13 @@ public sealed class Alarms(
     }
 
     /// <summary>Sends the operator a message as any member would get it.</summary>
-    public async Task<Trial> Try(Operator caller, DeliveryChannel way) =>
+    public async Task<TestMessageResult> Try(Operator caller, DeliveryChannel way) =>
         (await AddressesOf(caller.Id)).FirstOrDefault(it => it.Channel == way) is { } to
             ? await Send(to, Usual, awaitsReceipt: true)
-            : new Trial(Miss.Refused, null);
+            : new TestMessageResult(Miss.Refused, null);
 
     /// <summary>The same to the browser that the operator is using. Alarms do not go there.</summary>
-    public async Task<Trial> Try(PushBrowser browser) =>
+    public async Task<TestMessageResult> Try(PushBrowser browser) =>
         new(
             await push.Try(
                 browser,
@@ -175,7 +175,7 @@ public sealed class Alarms(
         return false;
     }
 
-    private async Task<Trial> Send(OperatorAddress to, string text, bool awaitsReceipt = false)
+    private async Task<TestMessageResult> Send(OperatorAddress to, string text, bool awaitsReceipt = false)
     {
         var now = clock.Now();
         var time = calendar.TimeOf(now);
@@ -189,7 +189,7 @@ public sealed class Alarms(
                     awaitsReceipt
                 )
                 : new SmsResult(null);
-            return new Trial(
+            return new TestMessageResult(
                 outcome switch
                 {
                     Outcome.Sent => null,
@@ -204,13 +204,13 @@ public sealed class Alarms(
 
         if (channels.FirstOrDefault(it => it.Way == to.Channel && it.IsOn) is not { } channel)
         {
-            return new Trial(Miss.Away, null);
+            return new TestMessageResult(Miss.Away, null);
         }
 
         var delivery = await channel.Send(
             [to.Address],
             new MessageCard($"{text} · {time}", Page, now + Lapses) { ForOperator = true }
         );
-        return new Trial(delivery.Of(to.Address), delivery.Why, delivery.Error);
+        return new TestMessageResult(delivery.Of(to.Address), delivery.Why, delivery.Error);
     }
 }

@@ -26,7 +26,7 @@ internal sealed class ChannelSettings<T>(string name) : IValidateOptions<T>
 /// A provider whose settings can be tried without a message to anybody. <c>hub check</c> finds it by the name of its
 /// section, alone or with <c>Trial</c> behind it.
 /// </summary>
-public interface ITriable
+public interface IProbeable
 {
     bool IsOn { get; }
 
@@ -34,18 +34,18 @@ public interface ITriable
     Uri? Address => null;
 
     /// <summary>Makes a real call that changes nothing.</summary>
-    Task<Tried> Try();
+    Task<ProbeResult> Probe();
 }
 
 /// <summary>What came of trying a provider. Neither text holds a secret.</summary>
 /// <param name="Fault">What will not work; null: nothing was found.</param>
 /// <param name="Doubt">What works less well than it could, or could not be tried.</param>
-public sealed record Tried(Bilingual? Fault, Bilingual? Doubt = null)
+public sealed record ProbeResult(Bilingual? Fault, Bilingual? Doubt = null)
 {
-    public static Tried Well { get; } = new(Fault: null);
+    public static ProbeResult Well { get; } = new(Fault: null);
 
     /// <summary>The provider has no call that changes nothing.</summary>
-    public static Tried Untried { get; } = new(Fault: null) { WasCalled = false };
+    public static ProbeResult Untried { get; } = new(Fault: null) { WasCalled = false };
 
     /// <summary>What was done, where it was more than signing in.</summary>
     public Bilingual? Done { get; init; }

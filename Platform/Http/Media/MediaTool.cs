@@ -109,9 +109,9 @@ public sealed partial class MediaTool(string[] names, int atOnce, ILogger log) :
         var trial = folder.CreateSubdirectory("trial");
         try
         {
-            await File.WriteAllTextAsync(Path.Combine(trial.FullName, ConfinementTrial.Outside), "", cancellation);
-            var start = Launching(required, OwnProgram.Path, OwnProgram.Arguments(ConfinementTrial.Argument));
-            return ConfinementTrial.ResultOf(
+            await File.WriteAllTextAsync(Path.Combine(trial.FullName, ConfinementProbe.Outside), "", cancellation);
+            var start = Launching(required, OwnProgram.Path, OwnProgram.Arguments(ConfinementProbe.Argument));
+            return ConfinementProbe.ResultOf(
                 await WatchAsync(start, trial.CreateSubdirectory("inside"), [], cancellation, isTrial: true)
             );
         }
@@ -145,7 +145,7 @@ public sealed partial class MediaTool(string[] names, int atOnce, ILogger log) :
         try
         {
             var (exitCode, complaint) = await RunToEndAsync(process, folder, cancellation);
-            if (exitCode != 0 && !(isTrial && ConfinementTrial.ResultOf(exitCode) is not null))
+            if (exitCode != 0 && !(isTrial && ConfinementProbe.ResultOf(exitCode) is not null))
             {
                 Failed(log, names[0], complaint ?? $"exit code {process.ExitCode}");
             }

@@ -9,7 +9,7 @@ namespace Platform.Notifications;
 internal static class AliyunCarriers
 {
     /// <param name="sign">The answer to GetSmsSign.</param>
-    public static Tried Judge(JsonNode sign)
+    public static ProbeResult Judge(JsonNode sign)
     {
         var carriers = (sign["SignIspRegisterDetailList"]?.AsArray() ?? [])
             .OfType<JsonNode>()
@@ -22,9 +22,9 @@ internal static class AliyunCarriers
             $"Sms:Sign 中的签名已通过审核，但尚未在这些运营商完成报备：{zh}",
             $"the signature in Sms:Sign is approved, but not registered (报备) with {en}"
         );
-        return carriers.Count == 0 ? Tried.Well
-            : carriers.Exists(static it => it.Status is "0" or "2" or "-2") ? new Tried(finding)
-            : new Tried(null, finding);
+        return carriers.Count == 0 ? ProbeResult.Well
+            : carriers.Exists(static it => it.Status is "0" or "2" or "-2") ? new ProbeResult(finding)
+            : new ProbeResult(null, finding);
     }
 
     private static Bilingual NameOf(string code) =>

@@ -49,12 +49,12 @@ internal sealed partial class AliyunSms(SmsOptions options, TimeProvider clock) 
         };
     }
 
-    public async Task<Tried> Examine()
+    public async Task<ProbeResult> Examine()
     {
         var sign = await Call("GetSmsSign", ("SignName", options.Sign));
         if ($"{sign["SignStatus"]}" != Approved)
         {
-            return new Tried(new Bilingual("Sms:Sign 中的签名未通过审核", "the signature in Sms:Sign is not approved"));
+            return new ProbeResult(new Bilingual("Sms:Sign 中的签名未通过审核", "the signature in Sms:Sign is not approved"));
         }
 
         foreach (
@@ -64,14 +64,14 @@ internal sealed partial class AliyunSms(SmsOptions options, TimeProvider clock) 
             var template = await Call("GetSmsTemplate", ("TemplateCode", id));
             if ($"{template["TemplateStatus"]}" != Approved)
             {
-                return new Tried(
+                return new ProbeResult(
                     new Bilingual($"Sms:{setting} 中的模板未通过审核", $"the template in Sms:{setting} is not approved")
                 );
             }
 
             if (Variable().Matches($"{template["TemplateContent"]}") is not [var only] || only.Value != $"${{{name}}}")
             {
-                return new Tried(
+                return new ProbeResult(
                     new Bilingual(
                         $"Sms:{setting} 中的模板必须有且只有一个变量：${{{name}}}",
                         $"the template in Sms:{setting} has to have one variable, ${{{name}}}"

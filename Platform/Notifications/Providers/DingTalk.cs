@@ -186,7 +186,7 @@ public sealed class DingTalk(
     /// Looks up somebody who does not exist. That takes the permission and the address that a sign-in needs. The directory
     /// is exempt from the monthly quota, so it also asks about a message that does not exist.
     /// </summary>
-    private protected override async Task<Tried> Examine()
+    private protected override async Task<ProbeResult> Examine()
     {
         var reply = await Post("user/getbyunionid", new { unionid = "hubcheck" });
         if (!reply.IsOk && ErrorOf(reply).Kind != ProviderErrorKind.Individual)
@@ -195,7 +195,7 @@ public sealed class DingTalk(
         }
 
         var result = await PostMetered(ResultCall, new { agent_id = _app.Agent, task_id = 0 });
-        return MessengerErrors.IsOverDingTalksQuota(result.Code) ? throw new RefusedException(result) : Tried.Well;
+        return MessengerErrors.IsOverDingTalksQuota(result.Code) ? throw new RefusedException(result) : ProbeResult.Well;
     }
 
     private protected override async Task<(string Text, TimeSpan Left)> Token()

@@ -233,14 +233,14 @@ public sealed class Feishu(
     }
 
     /// <summary>A message to one person needs fewer permissions than a summons, so 发给自己 does not show them all.</summary>
-    private protected override async Task<Tried> Examine()
+    private protected override async Task<ProbeResult> Examine()
     {
         const int Granted = 1;
         var bot = await Get("bot/v3/info");
         var listed = await Get("application/v6/scopes");
         if (bot.Status == HttpStatusCode.NotFound || listed.Status == HttpStatusCode.NotFound)
         {
-            return new Tried(
+            return new ProbeResult(
                 null,
                 new Bilingual(
                     "密钥有效，但该服务器不提供应用的权限列表",
@@ -257,7 +257,7 @@ public sealed class Feishu(
         string[][] needed = [SendToOne, [SendToMany]];
         if (needed.Where(any => !granted.Overlaps(any)).Select(static any => any[0]).ToList() is [_, ..] lacking)
         {
-            return new Tried(
+            return new ProbeResult(
                 new Bilingual(
                     $"应用缺少权限 {string.Join("、", lacking)}",
                     $"the app lacks the permission {string.Join(" and ", lacking)}"
@@ -267,7 +267,7 @@ public sealed class Feishu(
 
         if (_app.Tenant.Length == 0)
         {
-            return new Tried(
+            return new ProbeResult(
                 null,
                 new Bilingual(
                     "可以发消息，但没有设置 Feishu:Tenant，无法从飞书登录",
@@ -277,8 +277,8 @@ public sealed class Feishu(
         }
 
         return granted.Overlaps(ReadEmployee)
-            ? Tried.Well
-            : new Tried(
+            ? ProbeResult.Well
+            : new ProbeResult(
                 null,
                 new Bilingual(
                     $"缺少权限 {ReadEmployee[0]}，读不到工号，每位成员须输入一次密码",

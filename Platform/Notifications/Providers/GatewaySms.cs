@@ -43,5 +43,5 @@ internal sealed class GatewaySms(SmsOptions options, TimeProvider clock) : ISmsS
     }
 
     /// <summary>A gateway has no call that sends nothing.</summary>
-    public Task<Tried> Examine() => Task.FromResult(Tried.Untried);
+    public Task<ProbeResult> Examine() => Task.FromResult(ProbeResult.Untried);
 }

@@ -30,7 +30,7 @@ internal interface ISmsSender
     Task<SmsResult?> Receipt(string id, string phone, DateTimeOffset sentAt) => Task.FromResult<SmsResult?>(null);
 
     /// <summary>Asks about the key, the 签名 and the templates, and sends nothing.</summary>
-    Task<Tried> Examine();
+    Task<ProbeResult> Examine();
 
     static ISmsSender For(SmsOptions options, TimeProvider clock) =>
         options.Provider switch

@@ -69,7 +69,7 @@ public sealed class Mail(
     TimeProvider clock,
     ProviderErrors errors,
     RestoreHold? hold = null
-) : IChannel, ITriable, IFeature
+) : IChannel, IProbeable, IFeature
 {
     private const int ImplicitTls = 465;
     private static readonly TimeSpan MaxCall = TimeSpan.FromSeconds(10);
@@ -155,7 +155,7 @@ public sealed class Mail(
         return Delivery.Combine(each);
     }
 
-    public async Task<Tried> Try()
+    public async Task<ProbeResult> Probe()
     {
         var certificates = new MailCertificates();
         using var server = new SmtpClient();
@@ -163,13 +163,13 @@ public sealed class Mail(
         {
             await Open(server, certificates);
             await Within(end => server.DisconnectAsync(quit: true, end));
-            return Tried.Well;
+            return ProbeResult.Well;
         }
         catch (Exception fault) when (IsAway(fault))
         {
             var place = $"{options.Value.Host}:{options.Value.Port}";
             var error = MailErrors.Of(fault, certificates).Line();
-            return new Tried(new Bilingual($"{place}：{error.Zh}", $"{place}: {error.En}"));
+            return new ProbeResult(new Bilingual($"{place}：{error.Zh}", $"{place}: {error.En}"));
         }
     }
 

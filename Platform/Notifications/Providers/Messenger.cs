@@ -8,7 +8,7 @@ namespace Platform.Notifications;
 /// Messages through an app in a company's messenger, which also says who holds a phone. After a refusal of the whole app
 /// nobody asks again before the time is up, so a provider that is away costs a few calls and not one for each hundred people.
 /// </summary>
-public abstract class Messenger : IChannel, IProvider, ITriable
+public abstract class Messenger : IChannel, IProvider, IProbeable
 {
     private protected static readonly TimeSpan AfterRefusal = TimeSpan.FromSeconds(60);
     private protected static readonly HttpClient Http = ProviderCalls.Create();
@@ -43,7 +43,7 @@ public abstract class Messenger : IChannel, IProvider, ITriable
 
     public bool IsOn => _options is { Secret.Length: > 0, IsSafe: true };
 
-    Uri? ITriable.Address => _options.Base;
+    Uri? IProbeable.Address => _options.Base;
 
     /// <summary>Seals what only this app can have said.</summary>
     public string Secret => _options.Secret;
@@ -99,7 +99,7 @@ public abstract class Messenger : IChannel, IProvider, ITriable
         }
     }
 
-    public async Task<Tried> Try()
+    public async Task<ProbeResult> Probe()
     {
         try
         {
@@ -107,7 +107,7 @@ public abstract class Messenger : IChannel, IProvider, ITriable
         }
         catch (Exception fault) when (IsProviders(fault))
         {
-            return new Tried(ErrorOf(fault).Line());
+            return new ProbeResult(ErrorOf(fault).Line());
         }
     }
 
@@ -150,7 +150,7 @@ public abstract class Messenger : IChannel, IProvider, ITriable
     private protected abstract Task<OutsidePerson?> Holder(string code);
 
     /// <summary>Asks the provider about the app, without a message to anybody.</summary>
-    private protected abstract Task<Tried> Examine();
+    private protected abstract Task<ProbeResult> Examine();
 
     /// <summary>The page with a QR code to scan with the app. Most show one at the same address.</summary>
     private protected virtual Uri Scan(string state) => BuildSignInUrl(state);

@@ -40,7 +40,7 @@ internal sealed partial class TencentSms(SmsOptions options, TimeProvider clock)
         return null;
     }
 
-    public async Task<Tried> Examine()
+    public async Task<ProbeResult> Examine()
     {
         var signs = await Call("DescribeSmsSignList", new { International = Mainland, Limit = 100 });
         if (
@@ -48,7 +48,7 @@ internal sealed partial class TencentSms(SmsOptions options, TimeProvider clock)
                 .Any(sign => (string?)sign["SignName"] == options.Sign && (int?)sign["StatusCode"] == Usable)
         )
         {
-            return new Tried(
+            return new ProbeResult(
                 new Bilingual(
                     "Sms:Sign 中的签名不存在或未通过审核",
                     "the signature in Sms:Sign is unknown or not approved"
@@ -63,7 +63,7 @@ internal sealed partial class TencentSms(SmsOptions options, TimeProvider clock)
             var template = Items(found, "DescribeTemplateStatusSet").FirstOrDefault();
             if ((int?)template?["StatusCode"] != Usable)
             {
-                return new Tried(
+                return new ProbeResult(
                     new Bilingual(
                         $"Sms:{setting} 中的模板不存在或未通过审核",
                         $"the template in Sms:{setting} is unknown or not approved"
@@ -73,7 +73,7 @@ internal sealed partial class TencentSms(SmsOptions options, TimeProvider clock)
 
             if (Variable().Count($"{template["TemplateContent"]}") != 1)
             {
-                return new Tried(
+                return new ProbeResult(
                     new Bilingual(
                         $"Sms:{setting} 中的模板必须有且只有一个变量：{{1}}",
                         $"the template in Sms:{setting} has to have one variable, {{1}}"
@@ -94,7 +94,7 @@ internal sealed partial class TencentSms(SmsOptions options, TimeProvider clock)
                 EndTime = Hour(daysAgo: 1),
             }
         );
-        return Tried.Well;
+        return ProbeResult.Well;
     }
 
     private async Task<JsonNode> Call(string action, object parameters)

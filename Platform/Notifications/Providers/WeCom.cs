@@ -103,24 +103,24 @@ public sealed class WeCom(
     }
 
     /// <summary>A token is given to any address, so only a real call shows whether the hub's is trusted.</summary>
-    private protected override async Task<Tried> Examine()
+    private protected override async Task<ProbeResult> Examine()
     {
         var app = Checked(await Get("agent/get", $"agentid={_app.Agent}")).Body;
         if ((int?)app["close"] == 1)
         {
-            return new Tried(new Bilingual("应用已在企业微信中停用", "the app is disabled in 企业微信"));
+            return new ProbeResult(new Bilingual("应用已在企业微信中停用", "the app is disabled in 企业微信"));
         }
 
         return
             (string?)app["redirect_domain"] is { } domain
             && !domain.Equals(Back.Authority, StringComparison.OrdinalIgnoreCase)
-            ? new Tried(
+            ? new ProbeResult(
                 new Bilingual(
                     $"应用的可信域名是“{domain}”，须改为 {Back.Authority} 才能打开链接",
                     $"the app's 可信域名 is \"{domain}\", and links open only if it is {Back.Authority}"
                 )
             )
-            : Tried.Well;
+            : ProbeResult.Well;
     }
 
     private protected override async Task<(string Text, TimeSpan Left)> Token()

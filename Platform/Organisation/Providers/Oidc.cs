@@ -74,7 +74,7 @@ public sealed class Oidc(
     IOptions<InboxOptions> hub,
     TimeProvider clock,
     ProviderErrors errors
-) : IFeature, IProvider, ITriable, IDisposable
+) : IFeature, IProvider, IProbeable, IDisposable
 {
     /// <summary>
     /// How long the server's addresses and keys are believed. A token under an unknown key has them read again at once.
@@ -162,16 +162,16 @@ public sealed class Oidc(
     /// <summary>
     /// Offers a code that nobody has. A server that knows the hub objects to the code, and not to the client.
     /// </summary>
-    async Task<Tried> ITriable.Try()
+    async Task<ProbeResult> IProbeable.Probe()
     {
         try
         {
             await Read(Redeem(await Discover(again: true), "check", Digest("check")));
-            return Tried.Well;
+            return ProbeResult.Well;
         }
         catch (Exception fault) when (ErrorOf(fault) is { } error)
         {
-            return fault is OidcException { IsAboutTheRequest: true } ? Tried.Well : new Tried(error.Line());
+            return fault is OidcException { IsAboutTheRequest: true } ? ProbeResult.Well : new ProbeResult(error.Line());
         }
     }
 

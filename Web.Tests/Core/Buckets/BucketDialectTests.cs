@@ -22,8 +22,8 @@ public sealed class BucketDialectTests
             await bucket.PutAsync(name, new MemoryStream([1, 2, 3]), default);
         }
 
-        var tried = await new S3Trial(bucket).Try();
-        Assert.Equal(Tried.Well, tried with { Done = null });
+        var tried = await new S3Probe(bucket).Probe();
+        Assert.Equal(ProbeResult.Well, tried with { Done = null });
         Assert.StartsWith("wrote, read and deleted a trial object in ", tried.Done?.En, StringComparison.Ordinal);
 
         Assert.Equal(names, await bucket.ListAsync("", default).Select(static it => it.Name).ToListAsync());
@@ -50,12 +50,12 @@ public sealed class BucketDialectTests
             StringComparison.Ordinal
         );
 
-        static async Task<Tried> TryAsync(Action<FakeBucket> change)
+        static async Task<ProbeResult> TryAsync(Action<FakeBucket> change)
         {
             using var store = FakeBucket.Cos();
             change(store);
             using var bucket = store.Open(TimeProvider.System);
-            var tried = await new S3Trial(bucket).Try();
+            var tried = await new S3Probe(bucket).Probe();
             Assert.Empty(store.Objects);
             return tried;
         }
@@ -67,11 +67,11 @@ public sealed class BucketDialectTests
         using var store = FakeBucket.Oss();
         store.BoundDomain = "files.company.example";
         using var usual = store.Open(TimeProvider.System);
-        Assert.Matches("PublicEndpointForbidden.*-internal.*OwnDomain", (await new S3Trial(usual).Try()).Fault!.En);
+        Assert.Matches("PublicEndpointForbidden.*-internal.*OwnDomain", (await new S3Probe(usual).Probe()).Fault!.En);
 
         (store.Settings.Endpoint, store.Settings.OwnDomain) = (new Uri("https://files.company.example"), true);
         using var bound = store.Open(TimeProvider.System);
-        Assert.Null((await new S3Trial(bound).Try()).Fault);
+        Assert.Null((await new S3Probe(bound).Probe()).Fault);
         await bound.PutAsync("a", new MemoryStream([1]), default);
         Assert.Equal(["media/a"], store.Objects.Keys);
         store.IsPublic = true;

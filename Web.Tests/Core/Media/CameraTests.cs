@@ -136,7 +136,7 @@ public sealed class CameraTests(HubServer hub) : IClassFixture<HubServer>
     public async Task A_lesson_plays_everywhere_and_names_no_place(string name)
     {
         Tools.Require("ffmpeg");
-        var id = await LessonScene.SendAsync(hub, SampleRecordings.Geotagged(name));
+        var id = await LessonFixture.SendAsync(hub, SampleRecordings.Geotagged(name));
 
         using var listener = await hub.CallAsync(Tenant.Officer);
         var stored = await listener.GetAsync($"/api/lessons/{id}/recording");

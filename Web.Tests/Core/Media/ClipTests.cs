@@ -166,7 +166,7 @@ public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
     [Fact]
     public async Task A_lesson_is_served_in_ranges_counts_as_listening_and_is_gone_once_withdrawn()
     {
-        var id = await LessonScene.SendAsync(hub);
+        var id = await LessonFixture.SendAsync(hub);
         using var listener = await hub.CallAsync(Tenant.Officer);
         var range = new HttpRequestMessage(HttpMethod.Get, $"/api/lessons/{id}/recording")
         {

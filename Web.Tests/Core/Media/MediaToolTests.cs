@@ -82,7 +82,7 @@ public sealed class MediaToolTests : IDisposable
             Options.Create(new UploadOptions()),
             NullLogger<OfficeConverter>.Instance
         );
-        using var trial = new SlideTrial(new Spool(_folder.Path), office, NullLogger.Instance);
+        using var trial = new SlideProbe(new Spool(_folder.Path), office, NullLogger.Instance);
         office.Tool.IsNeverConfined = true;
 
         Assert.False(await trial.DocxLeaksAsync(default));

@@ -11,7 +11,7 @@ using Platform.Core;
 using Platform.Organisation;
 using Web.Tests.Matrix;
 using Web.Tests.Support;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Web.Tests.Dues;
 
@@ -53,7 +53,7 @@ public sealed class PayingHub : IAsyncLifetime
 [Trait("Database", "Both")]
 public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, IAsyncLifetime
 {
-    private readonly DuesScene _scene = new(paying.Hub.Services, paying.Hub.Clock);
+    private readonly DuesFixture _scene = new(paying.Hub.Services, paying.Hub.Clock);
     private Actor _member = null!;
 
     public static TheoryData<PayChannel> Channels => [PayChannel.WeChat, PayChannel.Alipay, PayChannel.Wallet];

@@ -2,7 +2,7 @@ using System.Net;
 using Modules.Dues;
 using Platform.Core;
 using Web.Tests.Support;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Web.Tests.Dues;
 

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using System.Web;
 using Demo.Simulate;
 using Modules.Dues;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Web.Tests.Dues;
 

@@ -45,7 +45,7 @@ internal sealed partial class Payer(
                 {
                     token,
                     channel,
-                    upTo = Testing.DuesScene.June,
+                    upTo = Testing.DuesFixture.June,
                     fen = 50_00,
                     device,
                     weChatCode,

@@ -7,7 +7,7 @@ using Modules.Dues;
 using Platform.Core;
 using Platform.Organisation;
 using Web.Tests.Support;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Web.Tests.Dues;
 
@@ -16,7 +16,7 @@ public abstract class PayingSuite(PayingHub paying) : IAsyncLifetime
 {
     private protected PayingHub Paying => paying;
 
-    private protected DuesScene Scene { get; } = new(paying.Hub.Services, paying.Hub.Clock);
+    private protected DuesFixture Scene { get; } = new(paying.Hub.Services, paying.Hub.Clock);
 
     private protected Actor Member { get; private set; } = null!;
 

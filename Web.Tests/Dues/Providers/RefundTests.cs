@@ -3,7 +3,7 @@ using Demo.Simulate;
 using Modules.Dues;
 using Platform.Core;
 using Web.Tests.Support;
-using static Testing.DuesScene;
+using static Testing.DuesFixture;
 
 namespace Web.Tests.Dues;
 

@@ -57,7 +57,7 @@ public sealed partial class StageTests
 
         Assert.Equal("film.format", film.GetProperty("fault").GetProperty("rule").GetString());
         await Do(Chair, $"{id}/stage/film", new { film = film.GetProperty("id") }, "film.not-ready");
-        Assert.Equal("film.empty", (await UploadFilm(id, ShowScene.NewFilmId(), [])).Rule);
+        Assert.Equal("film.empty", (await UploadFilm(id, ShowFixture.NewFilmId(), [])).Rule);
     }
 
     [Fact]
@@ -68,7 +68,7 @@ public sealed partial class StageTests
         await AddFilm(id, "不是影片"u8.ToArray());
         var again = await AddFilm(id, "还不是影片"u8.ToArray());
 
-        var other = ShowScene.NewFilmId();
+        var other = ShowFixture.NewFilmId();
         await Send(Chair, HttpMethod.Post, $"{id}/films?film={other}&name=另一个.mp4", new StringContent("也不是"));
         await hub.Services.SettleAsync();
 
@@ -103,7 +103,7 @@ public sealed partial class StageTests
             Assert.True((await AddFilm(id, SampleRecordings.Read("h264.mp4"))).GetProperty("ready").GetBoolean());
             Assert.Equal(
                 "film.no-converter",
-                (await UploadFilm(id, ShowScene.NewFilmId(), SampleRecordings.Read("hevc.mp4"))).Rule
+                (await UploadFilm(id, ShowFixture.NewFilmId(), SampleRecordings.Read("hevc.mp4"))).Rule
             );
         }
         finally
@@ -166,16 +166,16 @@ public sealed partial class StageTests
     public async Task A_screen_a_video_and_new_slides_take_each_others_place_and_music_plays_beside_them()
     {
         var (id, chair) = (await Open(), await hub.ActorAsync(Chair));
-        var video = new StageFilm(ShowScene.NewFilmId(), "宣传片", Video: true, 60_000, 0, 0, Playing: true, Chair.Id);
+        var video = new StageFilm(ShowFixture.NewFilmId(), "宣传片", Video: true, 60_000, 0, 0, Playing: true, Chair.Id);
         await Share(Chair, id);
 
         await hub.SubmitAsync(id, new CueFilm(chair, video));
         Assert.True(await ProceedingsOf(id) is { Screen: null, Film.Video: true });
         await Share(Chair, id, tap: "t-2");
         Assert.True(await ProceedingsOf(id) is { Screen: not null, Film: null });
-        await ShowScene.PlayAsync(hub, id, Chair.Id);
+        await ShowFixture.PlayAsync(hub, id, Chair.Id);
         Assert.True(await ProceedingsOf(id) is { Screen: not null, Film.Video: false });
-        await StageScene.ShowAsync(hub, id, Chair.Id);
+        await StageFixture.ShowAsync(hub, id, Chair.Id);
         Assert.True(await ProceedingsOf(id) is { Screen: null, Film.Video: false, Stage: not null });
     }
 
@@ -184,7 +184,7 @@ public sealed partial class StageTests
 
     private async Task<JsonElement> AddFilm(string id, byte[] file)
     {
-        var film = ShowScene.NewFilmId();
+        var film = ShowFixture.NewFilmId();
         (await UploadFilm(id, film, file)).Expect(HttpStatusCode.OK);
         await hub.Services.SettleAsync();
         return (await Read(Chair, $"{id}/films", "films"))

@@ -57,7 +57,7 @@ public sealed partial class StageTests
     public async Task A_film_without_a_small_rendition_gives_its_only_one()
     {
         var id = await Open("lesson", Member);
-        var film = await ShowScene.PlayAsync(hub, id, Chair.Id);
+        var film = await ShowFixture.PlayAsync(hub, id, Chair.Id);
 
         var file = await Get(Member, $"{id}/films/{film}/file?small=true");
 
@@ -90,7 +90,7 @@ public sealed partial class StageTests
         await (
             meanwhile switch
             {
-                "slides" => StageScene.ShowAsync(hub, id, Chair.Id),
+                "slides" => StageFixture.ShowAsync(hub, id, Chair.Id),
                 "recording" => Do(Chair, $"{id}/recording", new { on = true }),
                 "stopped" => Send(Chair, HttpMethod.Delete, $"{id}/feeds/{lost}"),
                 _ => Hall(id).Tick(),

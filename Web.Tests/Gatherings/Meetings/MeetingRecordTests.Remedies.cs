@@ -212,7 +212,7 @@ public sealed partial class MeetingRecordTests
     [Fact]
     public async Task A_meeting_with_a_counted_vote_is_voided_and_restored_by_the_level_above()
     {
-        var (id, chair) = (await VoteScene.SeatAsync(hub), await As(Secretary));
+        var (id, chair) = (await VoteFixture.SeatAsync(hub), await As(Secretary));
         var motion = new VoteRequest("v-1", Motions.Resolution, VoteMethod.Open, Title: "年度计划");
         foreach (var order in new VoteOrder[] { new OpenVote(motion), new CloseVote("v-1") })
         {

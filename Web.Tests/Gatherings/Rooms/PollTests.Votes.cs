@@ -9,7 +9,7 @@ public sealed partial class PollTests
     [Fact]
     public async Task The_room_sees_the_number_of_ballots_and_then_a_result_that_nobody_typed()
     {
-        var meeting = await VoteScene.SeatAsync(server);
+        var meeting = await VoteFixture.SeatAsync(server);
         using var chair = await server.CallAsync(Tenant.Officer);
         await using var member = await RoomClient.EnterAsync(server, Tenant.Member, meeting);
         var votes = $"/api/gatherings/{meeting}/votes";

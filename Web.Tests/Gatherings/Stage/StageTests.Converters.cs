@@ -94,9 +94,9 @@ public sealed partial class StageTests
     [Fact]
     public async Task A_long_picture_keeps_its_width_and_is_cut_between_its_lines()
     {
-        var (id, deck) = (await Open(), StageScene.NewDeckId());
+        var (id, deck) = (await Open(), StageFixture.NewDeckId());
 
-        var made = (await Upload(id, deck, StageScene.LongPicture())).Expect(HttpStatusCode.OK);
+        var made = (await Upload(id, deck, StageFixture.LongPicture())).Expect(HttpStatusCode.OK);
 
         var (pages, height) = (made.Json.GetProperty("pages").GetInt32(), 0);
         Assert.InRange(pages, 8, 10);
@@ -125,7 +125,7 @@ public sealed partial class StageTests
 
     private async Task<(SKColor[] Pixels, string? Text)> FirstPage(byte[] file)
     {
-        var (id, deck) = (await Open(), StageScene.NewDeckId());
+        var (id, deck) = (await Open(), StageFixture.NewDeckId());
         (await Upload(id, deck, file)).Expect(HttpStatusCode.OK);
         var page = (await Get(Chair, $"{id}/decks/{deck}/pages/1")).Json;
         using var picture = SKBitmap.Decode(page.GetProperty("picture").GetBytesFromBase64());

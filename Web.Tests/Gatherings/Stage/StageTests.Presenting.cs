@@ -131,8 +131,8 @@ public sealed partial class StageTests
 
     private async Task<string> AddDeck(string id)
     {
-        var deck = StageScene.NewDeckId();
-        (await Upload(id, deck, StageScene.Pdf(pages: 3))).Expect(HttpStatusCode.OK);
+        var deck = StageFixture.NewDeckId();
+        (await Upload(id, deck, StageFixture.Pdf(pages: 3))).Expect(HttpStatusCode.OK);
         return deck;
     }
 }

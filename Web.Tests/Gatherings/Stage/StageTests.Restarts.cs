@@ -15,7 +15,7 @@ public sealed partial class StageTests
     [InlineData(3, "film.interrupted")]
     public async Task An_acknowledged_film_is_tried_three_times_from_its_stored_file(int failures, string? fault)
     {
-        var (id, film) = (await Open(), ShowScene.NewFilmId());
+        var (id, film) = (await Open(), ShowFixture.NewFilmId());
         var (maker, database) = (
             hub.Services.GetRequiredService<FilmMaker>(),
             hub.Services.GetRequiredService<HubDatabase>()
@@ -47,7 +47,7 @@ public sealed partial class StageTests
         var deck = await HalfDrawnDeck(id);
         await hub
             .Services.GetRequiredService<UnfinishedWork>()
-            .Record(maker.Info, deck, new MemoryStream(StageScene.Pdf(pages: 2)));
+            .Record(maker.Info, deck, new MemoryStream(StageFixture.Pdf(pages: 2)));
         await hub.Services.RunJobsAsync(maker);
         Assert.False((await Read(Chair, $"{id}/stage", "decks"))[0].GetProperty("ready").GetBoolean());
 
@@ -66,12 +66,12 @@ public sealed partial class StageTests
             .Services.GetRequiredService<HubDatabase>()
             .Execute($"update deck set at = at - 3600000 where id = {deck}");
 
-        Assert.True((await Upload(id, deck, StageScene.Pdf(pages: 2))).Json.GetProperty("ready").GetBoolean());
+        Assert.True((await Upload(id, deck, StageFixture.Pdf(pages: 2))).Json.GetProperty("ready").GetBoolean());
     }
 
     private async Task<string> HalfDrawnDeck(string id)
     {
-        var (decks, deck) = (hub.Services.GetRequiredService<Decks>(), StageScene.NewDeckId());
+        var (decks, deck) = (hub.Services.GetRequiredService<Decks>(), StageFixture.NewDeckId());
         Assert.Null(await decks.Begin(deck, id, Chair.Id, "课件"));
         Assert.True(await decks.Add(deck, new Slide(1, "第一页", null, null), pages: 2));
         return deck;

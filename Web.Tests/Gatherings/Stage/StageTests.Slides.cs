@@ -19,7 +19,7 @@ public sealed partial class StageTests
             Tools.Require("soffice", "libreoffice");
         }
 
-        var (id, deck) = (await Open(), StageScene.NewDeckId());
+        var (id, deck) = (await Open(), StageFixture.NewDeckId());
 
         (await Upload(id, deck, Sample(file))).Expect(HttpStatusCode.OK);
 
@@ -33,7 +33,7 @@ public sealed partial class StageTests
     [Fact]
     public async Task A_paper_without_fonts_is_drawn_and_members_get_only_the_pages_shown_and_the_next()
     {
-        var (id, deck) = (await Open("lesson", Member), StageScene.NewDeckId());
+        var (id, deck) = (await Open("lesson", Member), StageFixture.NewDeckId());
         await Send(
             Chair,
             HttpMethod.Post,
@@ -70,19 +70,19 @@ public sealed partial class StageTests
             (Sample("no-fonts.pdf")[..200], "slides.damaged"),
             (Sample("slides.pptx")[..2_000], "slides.damaged"),
             (Sample("cut-off.ppt"), "slides.damaged"),
-            (StageScene.Pdf(pages: 301), "slides.pages"),
+            (StageFixture.Pdf(pages: 301), "slides.pages"),
             (new byte[(100 << 20) + 1], "slides.size"),
         ];
         foreach (var (file, rule) in files)
         {
-            Assert.Equal(rule, (await Upload(id, StageScene.NewDeckId(), file)).Rule);
+            Assert.Equal(rule, (await Upload(id, StageFixture.NewDeckId(), file)).Rule);
         }
     }
 
     [Fact]
     public async Task A_file_that_encryption_software_has_wrapped_is_refused_with_advice()
     {
-        var reply = await Upload(await Open(), StageScene.NewDeckId(), OfficeFiles.Wrapped());
+        var reply = await Upload(await Open(), StageFixture.NewDeckId(), OfficeFiles.Wrapped());
 
         Assert.Equal("slides.format", reply.Rule);
         Assert.Contains("ask IT", reply.Text, StringComparison.Ordinal);

@@ -162,7 +162,7 @@ public sealed class RoomTurnTests(FaultyHub hub) : IClassFixture<FaultyHub>
         {
             RoomKind.Meeting => await MeetAsync(),
             RoomKind.Chat => RoomId.OfChat(Tenant.Branch),
-            RoomKind.Group => (await StageScene.SetAsync(hub, static it => it == "/breakouts", MeetAsync)).Group,
+            RoomKind.Group => (await StageFixture.SetAsync(hub, static it => it == "/breakouts", MeetAsync)).Group,
             RoomKind.StudyItem => await hub.PublishItemAsync(),
             _ => await hub.AskAsync(),
         };

@@ -239,7 +239,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         var (hall, officer) = (await Hub.OpenAsync(), await OfficerFromElsewhereAsync());
         await Hub.SubmitAsync(hall, new Enter(await Hub.ActorAsync(Tenant.NonRegistered), "d-1"));
         var group = (
-            await StageScene.SetAsync(Hub, static it => it == "/breakouts", () => Task.FromResult(hall))
+            await StageFixture.SetAsync(Hub, static it => it == "/breakouts", () => Task.FromResult(hall))
         ).Group;
         await using var losing = await ConnectAsync(officer);
         await SubscribeAsync(losing, "Join", group);

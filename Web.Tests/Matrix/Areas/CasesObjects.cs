@@ -21,7 +21,7 @@ internal sealed class CasesObjects(Setting on)
             ["sealed", var step] => SealedAsync(step),
             ["case-code", "mediation", ..] => MediationCodeAsync(),
             ["mediations", _, "steps"] => MediationAsync(),
-            ["joint-cases"] => TalkScene.SetAsync(on.Hub, static noun => noun == "/joint-cases/{id}"),
+            ["joint-cases"] => TalkFixture.SetAsync(on.Hub, static noun => noun == "/joint-cases/{id}"),
             _ => Task.CompletedTask,
         };
 

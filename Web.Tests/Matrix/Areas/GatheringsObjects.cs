@@ -64,9 +64,9 @@ internal sealed class GatheringsObjects(Setting on)
                 $"select member from roster_line where gathering = {id} and name like '周经理%'"
             );
             await on.PostAsync(Tenant.Officer, $"/api/gatherings/{id}/lecturer", new { member });
-            var deck = await StageScene.ShowAsync(on.Hub, id, member!);
+            var deck = await StageFixture.ShowAsync(on.Hub, id, member!);
             (on.Given["/deck"], on.Given["deck"]) = (deck, deck);
-            var film = await ShowScene.PlayAsync(on.Hub, id, member!);
+            var film = await ShowFixture.PlayAsync(on.Hub, id, member!);
             (on.Given["/film"], on.Given["film"], on.Given["/feed"]) = (film, film, 1);
         }
     }
@@ -89,8 +89,8 @@ internal sealed class GatheringsObjects(Setting on)
         var pairing = new { requestId = Moves.Request(), code };
         var paired = await officer.SendAsync($"/api/gatherings/{id}/screens", pairing);
         Assert.True((int)paired.Status < 300, paired.Text);
-        on.Given["/deck"] = await StageScene.ShowAsync(on.Hub, id, Tenant.Officer.Id);
-        on.Given["/film"] = await ShowScene.PlayAsync(on.Hub, id, Tenant.Officer.Id);
+        on.Given["/deck"] = await StageFixture.ShowAsync(on.Hub, id, Tenant.Officer.Id);
+        on.Given["/film"] = await ShowFixture.PlayAsync(on.Hub, id, Tenant.Officer.Id);
     }
 
     private async Task CalendarAsync() =>
@@ -113,7 +113,7 @@ internal sealed class GatheringsObjects(Setting on)
         (on.Given["/id"], on.Given["/proposal"]) = (meeting, id);
     }
 
-    private async Task MeetingAsync() => on.Given["/id"] = await VoteScene.SeatAsync(on.Hub);
+    private async Task MeetingAsync() => on.Given["/id"] = await VoteFixture.SeatAsync(on.Hub);
 
     private async Task PaperVoteAsync()
     {
@@ -121,7 +121,7 @@ internal sealed class GatheringsObjects(Setting on)
         string[] scrutineers = [Tenant.Officer.Id, Tenant.Member.Id];
         var vote = new
         {
-            id = VoteScene.Open,
+            id = VoteFixture.Open,
             topic = "resolution",
             method = "paper",
             title = "预算",

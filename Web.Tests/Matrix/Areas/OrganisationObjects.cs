@@ -8,7 +8,7 @@ namespace Web.Tests.Matrix;
 
 internal sealed class OrganisationObjects(Setting on)
 {
-    private const string Enterprise = $"/api/enterprises/{OrganisationScene.Enterprise}";
+    private const string Enterprise = $"/api/enterprises/{OrganisationFixture.Enterprise}";
 
     public Task MakeAsync() =>
         on.Operation.Words switch

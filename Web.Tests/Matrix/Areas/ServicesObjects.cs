@@ -50,7 +50,7 @@ internal sealed class ServicesObjects(Setting on)
 
     private async Task AgencyAsync()
     {
-        var id = (await BookingScene.SetAsync(on.Hub, static _ => true)).Id;
+        var id = (await BookingFixture.SetAsync(on.Hub, static _ => true)).Id;
         await on.Database.Execute(
             $"""
             insert into agency_contact (id, agency, name, phone, secret, linked_at, created_at)

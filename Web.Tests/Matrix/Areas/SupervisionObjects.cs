@@ -28,7 +28,7 @@ internal sealed class SupervisionObjects(Setting on)
 
     private Task ContactAsync()
     {
-        on.GiveKey("link", ContactScene.Link);
+        on.GiveKey("link", ContactFixture.Link);
         return on.Operation.Words is [_, "choice"] ? ShortlistAsync() : Task.CompletedTask;
     }
 
@@ -42,7 +42,7 @@ internal sealed class SupervisionObjects(Setting on)
             statement = "经历",
             link,
         };
-        await on.PostAsync(null, $"/api/vacancies/{ContactScene.Id}/apply", application);
+        await on.PostAsync(null, $"/api/vacancies/{ContactFixture.Id}/apply", application);
         on.GiveKey("link", link);
         on.Given["application"] = await on.Database.First<string>(
             $"select id from selection_application where name = '赵新'"
@@ -56,7 +56,7 @@ internal sealed class SupervisionObjects(Setting on)
             await on.Database.Execute(
                 $"""
                 insert into selection_score (application, part, score, given_by, at)
-                values ({ContactScene.Id}, {part}, 80, {Tenant.OffRoster.Id}, {on.Now})
+                values ({ContactFixture.Id}, {part}, 80, {Tenant.OffRoster.Id}, {on.Now})
                 """
             );
         }
@@ -69,7 +69,7 @@ internal sealed class SupervisionObjects(Setting on)
         await on.Database.Execute(
             $"""
             insert into enterprise_tie (id, enterprise, member, kind, node, since, tied_by)
-            values ({id}, {OrganisationScene.Enterprise}, {Tenant.Member.Id}, 'Instructor', {Tenant.Root}, {on.Now}, {Tenant.Officer.Id})
+            values ({id}, {OrganisationFixture.Enterprise}, {Tenant.Member.Id}, 'Instructor', {Tenant.Root}, {on.Now}, {Tenant.Officer.Id})
             """
         );
         on.Given["/id"] = id;

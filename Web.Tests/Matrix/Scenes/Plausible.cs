@@ -95,7 +95,7 @@ internal sealed class Plausible(DateTimeOffset now, int guess, JsonObject given)
                 Tenant.Member.Id,
                 Tenant.Officer.Id
             ),
-            "enterprise" => OrganisationScene.Enterprise,
+            "enterprise" => OrganisationFixture.Enterprise,
             "password" or "next" => Operators.Password,
             "code" or "receipt" => Scene.NewReceipt(),
             "link" or "ticket" => Moves.NewId(""),

@@ -34,7 +34,7 @@ internal sealed class Props(Setting on)
                 on.File = new FrameHeader(FrameTraits.Key, 0, 1, 1280, 720, 0, 0).Before([0, 0, 1, .. new byte[100]]);
                 break;
             case "Lesson":
-                on.Given["lesson"] = await LessonScene.SendAsync(on.Hub);
+                on.Given["lesson"] = await LessonFixture.SendAsync(on.Hub);
                 break;
             case "Callback":
                 await SignCallbackAsync();

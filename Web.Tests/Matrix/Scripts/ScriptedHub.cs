@@ -33,7 +33,7 @@ internal sealed class ScriptedHub(HubServer hub, Callers callers, Func<Task> res
         var callers = new Callers(hub);
         if (!empty)
         {
-            await OrganisationScene.SetAsync(hub);
+            await OrganisationFixture.SetAsync(hub);
             foreach (var column in Operation.Table.Columns.Append(Tenant.Spare.Key))
             {
                 await callers.OfAsync(column);

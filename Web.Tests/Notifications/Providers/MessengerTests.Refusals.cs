@@ -123,7 +123,7 @@ public sealed partial class MessengerTests
     public async Task DingTalk_names_its_monthly_quota_in_a_lasting_error_and_in_the_check()
     {
         var dingTalk = DingTalk();
-        Assert.Equal(Tried.Well, await dingTalk.Try());
+        Assert.Equal(ProbeResult.Well, await dingTalk.Probe());
         _provider.Faults = new ProviderFaults(Spent: true);
 
         var delivery = await dingTalk.Send(["a"], Summons);
@@ -131,7 +131,7 @@ public sealed partial class MessengerTests
         Assert.Equal([("a", Miss.Away)], Missed(delivery));
         Assert.Equal(ProviderErrorKind.Lasting, delivery.Error?.Kind);
         Assert.Matches("^Error .* DingTalk messages: error 90020 .*monthly quota", Log);
-        Assert.Matches("^90020.*本月的钉钉接口调用量已用完", (await dingTalk.Try()).Fault?.Zh);
+        Assert.Matches("^90020.*本月的钉钉接口调用量已用完", (await dingTalk.Probe()).Fault?.Zh);
     }
 
     [Theory]

@@ -12,7 +12,7 @@ public sealed class ActivityTests(HubServer hub) : IClassFixture<HubServer>
     [Fact]
     public async Task Whoever_has_the_page_open_hears_of_a_place_that_is_taken_and_the_look_at_the_roster_is_on_record()
     {
-        var (id, person) = ((await ActivityScene.SetAsync(hub, static _ => true)).Id, await hub.AddMemberAsync());
+        var (id, person) = ((await ActivityFixture.SetAsync(hub, static _ => true)).Id, await hub.AddMemberAsync());
         using var member = await hub.CallAsync(person);
         using var host = await hub.CallAsync(Tenant.Officer);
         using var onlooker = await hub.CallAsync(Tenant.Activist);

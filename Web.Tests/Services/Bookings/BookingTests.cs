@@ -15,7 +15,7 @@ public sealed class BookingTests(HubServer hub) : IClassFixture<HubServer>
     public async Task An_open_page_hears_of_a_slot_that_is_taken_and_the_person_of_a_day_that_the_agency_cancels_by_its_link()
     {
         var (id, code, database) = (
-            (await BookingScene.SetAsync(hub, static _ => true)).Id,
+            (await BookingFixture.SetAsync(hub, static _ => true)).Id,
             Scene.NewReceipt(),
             hub.Services.GetRequiredService<HubDatabase>()
         );

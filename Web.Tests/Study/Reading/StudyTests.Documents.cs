@@ -51,7 +51,7 @@ public sealed partial class StudyTests
         var item = await PublishAsync("正文");
         (byte[] File, string Cause)[] files =
         [
-            (StageScene.Pdf(pages: 1), "scan"),
+            (StageFixture.Pdf(pages: 1), "scan"),
             (
                 await File.ReadAllBytesAsync(Path.Combine(Repository.Root(), "Bench/Fuzz/corpus/slides/locked.pdf")),
                 "password"

@@ -104,9 +104,9 @@ public sealed partial class HandbookTests
             "甲",
             await File.ReadAllBytesAsync(Path.Combine(Repository.Root(), "Bench/Fuzz/corpus/slides/locked.pdf"))
         );
-        await Attach(chair, id, "乙", StageScene.Pdf(pages: 1)[..100]);
+        await Attach(chair, id, "乙", StageFixture.Pdf(pages: 1)[..100]);
         await Attach(chair, id, "丙", Pictures.Png(4, 4));
-        await Attach(chair, id, "丁", StageScene.Pdf(pages: 2_000));
+        await Attach(chair, id, "丁", StageFixture.Pdf(pages: 2_000));
 
         using var file = await WordFile.GetAsync(hub, chair, $"/api/gatherings/{id}/minutes.docx");
 

@@ -10,9 +10,9 @@ namespace Web.Tests.Cases;
 /// A suggestion, a mediation and a topic by "member" at the branch, and its secretary's request to the committee's.
 /// Each is made once.
 /// </summary>
-public sealed record TalkScene(Dictionary<string, string> Ids)
+public sealed record TalkFixture(Dictionary<string, string> Ids)
 {
-    public static async Task<TalkScene> SetAsync(HubServer hub, Func<string, bool> speaks)
+    public static async Task<TalkFixture> SetAsync(HubServer hub, Func<string, bool> speaks)
     {
         var ids = new Dictionary<string, string>();
         await MakeAsync<SuggestionService>("suggestions", Tenant.Member, static (it, actor) =>
@@ -47,7 +47,7 @@ public sealed record TalkScene(Dictionary<string, string> Ids)
 
             return await it.Request(actor, new RequestPeerHelp("r-matrix-joint", Tenant.OfficerAbove.Id, "借用仓库", ""));
         });
-        return new TalkScene(ids);
+        return new TalkFixture(ids);
 
         async Task MakeAsync<T>(string noun, Person by, Func<T, Actor, Task<CommandOutcome>> make)
             where T : notnull

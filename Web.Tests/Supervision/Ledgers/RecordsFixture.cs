@@ -9,13 +9,13 @@ namespace Web.Tests.Supervision;
 /// The committee's form, which waits for the branch; and the branch's published bulletin and waiting result, which both
 /// name "member".
 /// </summary>
-public sealed record RecordsScene(string Id = "none")
+public sealed record RecordsFixture(string Id = "none")
 {
-    public static async Task<RecordsScene> SetAsync(HubServer hub, Func<string, bool> speaks)
+    public static async Task<RecordsFixture> SetAsync(HubServer hub, Func<string, bool> speaks)
     {
         if (!speaks("/forms/") && !speaks("/bulletins/") && !speaks("/results/"))
         {
-            return new RecordsScene();
+            return new RecordsFixture();
         }
 
         var (id, database, far) = (
@@ -42,7 +42,7 @@ public sealed record RecordsScene(string Id = "none")
             """
         );
         await database.Execute($"insert into result_person (result, member) values ({id}, {Tenant.Member.Id})");
-        return new RecordsScene(id);
+        return new RecordsFixture(id);
     }
 
     public string? Target(string path) =>

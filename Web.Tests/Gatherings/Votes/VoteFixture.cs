@@ -11,7 +11,7 @@ namespace Web.Tests.Gatherings;
 /// A members' meeting with "officer" in the chair and "member" on site, one closed vote and an open one, and a request
 /// for an exclusion, and a 补录 that was withdrawn.
 /// </summary>
-public sealed record VoteScene(string Meeting = "g-none")
+public sealed record VoteFixture(string Meeting = "g-none")
 {
     public const string Open = "v-open";
     private const string Closed = "v-closed";
@@ -27,7 +27,7 @@ public sealed record VoteScene(string Meeting = "g-none")
         "Cast",
     ];
 
-    public static async Task<VoteScene> SetAsync(HubServer hub, Func<string, bool> speaks)
+    public static async Task<VoteFixture> SetAsync(HubServer hub, Func<string, bool> speaks)
     {
         if (speaks("/backfills/"))
         {
@@ -43,7 +43,7 @@ public sealed record VoteScene(string Meeting = "g-none")
 
         if (!Parts.Any(speaks))
         {
-            return new VoteScene();
+            return new VoteFixture();
         }
 
         await hub
@@ -60,7 +60,7 @@ public sealed record VoteScene(string Meeting = "g-none")
             Assert.Null((await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Conduct(chair, order)).Refusal);
         }
 
-        return new VoteScene(id);
+        return new VoteFixture(id);
 
         static OpenVote Motion(string vote) =>
             new(new VoteRequest(vote, Motions.Resolution, VoteMethod.Open, Title: "年度计划"));

@@ -6,9 +6,9 @@ using Web.Tests.Support;
 namespace Web.Tests.Study;
 
 /// <summary>A lesson by "member", and the branch's call for lessons.</summary>
-public sealed record LessonScene(string Lesson = "y-none", string Call = "z-none")
+public sealed record LessonFixture(string Lesson = "y-none", string Call = "z-none")
 {
-    public static async Task<LessonScene> SetAsync(HubServer hub, Func<string, bool> speaks) =>
+    public static async Task<LessonFixture> SetAsync(HubServer hub, Func<string, bool> speaks) =>
         new(
             speaks("/lessons/{id}") ? await SendWithSlideAsync(hub) : "y-none",
             speaks("/lesson-calls/") ? await CallAsync(hub) : "z-none"

@@ -13,7 +13,7 @@ namespace Grains.Tests.Supervision;
 /// <summary>
 /// A committee with a branch, at days that the test names. The first of the branch's members is its secretary.
 /// </summary>
-internal sealed class YearScene(GrainsOverStorage hub)
+internal sealed class YearFixture(GrainsOverStorage hub)
 {
     public RosterNode Root { get; private set; } = null!;
     public RosterNode Branch { get; private set; } = null!;
@@ -33,9 +33,9 @@ internal sealed class YearScene(GrainsOverStorage hub)
         return new RosterNode(id, parent?.Id, kind, id, $"{parent?.Path ?? "/"}{id}/");
     }
 
-    public static async Task<YearScene> Found(GrainsOverStorage hub, string time, int registered = 4, int others = 0)
+    public static async Task<YearFixture> Found(GrainsOverStorage hub, string time, int registered = 4, int others = 0)
     {
-        var scene = new YearScene(hub) { Root = Node(null, NodeKind.Committee) };
+        var scene = new YearFixture(hub) { Root = Node(null, NodeKind.Committee) };
         scene.Go(time);
         scene.Above = (await scene.Add(scene.Root, 1, leader: Role.Secretary))[0];
         scene.Branch = Node(scene.Root);

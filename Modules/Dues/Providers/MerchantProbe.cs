@@ -3,7 +3,7 @@ using System.Text;
 namespace Modules.Dues;
 
 /// <summary>Tries a merchant's settings for <c>hub check</c>. It orders nothing and moves no money.</summary>
-public sealed class MerchantTrial(Merchant merchant, bool acceptsSimulator, TimeProvider clock) : IDisposable
+public sealed class MerchantProbe(Merchant merchant, bool acceptsSimulator, TimeProvider clock) : IDisposable
 {
     private readonly HttpClient _http = ProviderLink.CreateClient();
 

@@ -5,7 +5,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Organisation;
 
 /// <summary>For the matrix: a change about the activist that was declined, and an import into the branch that was undone.</summary>
-internal static class RosterScene
+internal static class RosterFixture
 {
     private const string Id = "u-matrix";
 

@@ -7,7 +7,7 @@ namespace Platform.Storage;
 /// <summary>Something that the hub asks of its database, and what came of trying it.</summary>
 /// <param name="Fault">In the database's own words; null: it works.</param>
 /// <param name="Skipped">It could not be tried, which says nothing against it.</param>
-public sealed record TriedConstruct(string Zh, string Construct, string? Fault, bool Skipped = false);
+public sealed record ProbedConstruct(string Zh, string Construct, string? Fault, bool Skipped = false);
 
 /// <summary>What a database says about itself.</summary>
 /// <param name="Schema">The last step of the schema that it has taken; 0: it is empty.</param>
@@ -23,7 +23,7 @@ public sealed record DatabaseInfo(string Version, long Schema, TimeSpan Ahead, D
 /// Tries each construct that the hub uses, for databases that speak PostgreSQL's protocol without being it. Each has a
 /// transaction that is rolled back, under names that the hub does not use, so a hub may be serving meanwhile.
 /// </summary>
-public static class DatabaseTrial
+public static class DatabaseProbe
 {
     private const string Table = """
         create table hub_trial (id bigint not null primary key, name text not null, size bigint);
@@ -178,18 +178,18 @@ public static class DatabaseTrial
 
     /// <param name="database">On SQLite an empty one.</param>
     /// <exception cref="DbException">The database does not answer.</exception>
-    public static async Task<List<TriedConstruct>> RunAsync(HubDatabase database, CancellationToken cancellation)
+    public static async Task<List<ProbedConstruct>> RunAsync(HubDatabase database, CancellationToken cancellation)
     {
         var onPostgres = database.Product != "sqlite";
         using var lease = await database.WriteAsync(cancellation);
-        var trials = new List<TriedConstruct>();
+        var trials = new List<ProbedConstruct>();
         foreach (var (zh, construct, sql) in (onPostgres ? Postgres : Sqlite).Concat(Shared))
         {
-            trials.Add(new TriedConstruct(zh, construct, await TryAsync(transaction => AskAsync(transaction, sql))));
+            trials.Add(new ProbedConstruct(zh, construct, await TryAsync(transaction => AskAsync(transaction, sql))));
         }
 
         trials.Add(
-            new TriedConstruct(
+            new ProbedConstruct(
                 "批量写入",
                 "rows in bulk",
                 await TryAsync(async transaction =>
@@ -214,8 +214,8 @@ public static class DatabaseTrial
             Apart = "create schema hub_trial; set local search_path = hub_trial; select 'ok'";
         trials.Add(
             onPostgres && await TryAsync(transaction => AskAsync(transaction, Apart)) is { } refused
-                ? new TriedConstruct(WholeZh, Whole, refused, Skipped: true)
-                : new TriedConstruct(
+                ? new ProbedConstruct(WholeZh, Whole, refused, Skipped: true)
+                : new ProbedConstruct(
                     WholeZh,
                     Whole,
                     await TryAsync(async transaction =>

@@ -3,22 +3,22 @@ using Microsoft.Extensions.Options;
 namespace Modules.Admin;
 
 /// <summary>Reads the directory to its end, as a night's run would, and keeps nothing.</summary>
-public sealed class DirectoryTrial(IOptions<DirectoryOptions> options, TimeProvider clock) : IFeature, ITriable
+public sealed class DirectoryProbe(IOptions<DirectoryOptions> options, TimeProvider clock) : IFeature, IProbeable
 {
     public bool IsOn => options.Value.IsOn;
 
-    public Task<Tried> Try() =>
+    public Task<ProbeResult> Probe() =>
         Task.Run(() =>
         {
             try
             {
                 var any = false;
                 options.Value.Read(clock.Now(), employee => any |= employee.StaffNumber.Length > 0);
-                return any ? Tried.Well : new Tried(new Bilingual("所有条目都没有工号", "not one entry has a 工号"));
+                return any ? ProbeResult.Well : new ProbeResult(new Bilingual("所有条目都没有工号", "not one entry has a 工号"));
             }
             catch (IncompleteException incomplete)
             {
-                return new Tried(Why(incomplete));
+                return new ProbeResult(Why(incomplete));
             }
         });
 

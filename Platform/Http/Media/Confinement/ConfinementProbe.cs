@@ -15,7 +15,7 @@ public enum Confined
 }
 
 /// <summary>The child process that is started like a tool, and tries what no tool should be able to do.</summary>
-public static class ConfinementTrial
+public static class ConfinementProbe
 {
     public const string Argument = "try-confinement";
 

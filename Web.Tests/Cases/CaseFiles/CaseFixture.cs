@@ -9,9 +9,9 @@ namespace Web.Tests.Cases;
 /// An appeal by "member" against the branch, which the committee has not accepted yet. No row changes it, so all share
 /// one.
 /// </summary>
-public sealed record CaseScene(string Appeal = "cs-none")
+public sealed record CaseFixture(string Appeal = "cs-none")
 {
-    public static async Task<CaseScene> SetAsync(HubServer hub)
+    public static async Task<CaseFixture> SetAsync(HubServer hub)
     {
         var typed = new TypedDecision(DecisionKind.Appraisal, Tenant.Branch, new DateOnly(2020, 1, 1), null);
         var filed = await hub
@@ -21,7 +21,7 @@ public sealed record CaseScene(string Appeal = "cs-none")
                 new FileAppeal("r-matrix-appeal", null, typed, "对鉴定不服", "事实不清")
             );
         Assert.Null(filed.Refusal);
-        return new CaseScene(filed.Result);
+        return new CaseFixture(filed.Result);
     }
 
     public string? Target(string path) =>

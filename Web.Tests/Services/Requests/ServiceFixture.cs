@@ -8,9 +8,9 @@ namespace Web.Tests.Services;
 /// An agency in the branch's directory, and a request by "member" that the branch has not accepted yet. No row changes
 /// them, so all share one.
 /// </summary>
-public sealed record ServiceScene(string Agency = "ag-none", string Request = "cs-none")
+public sealed record ServiceFixture(string Agency = "ag-none", string Request = "cs-none")
 {
-    public static async Task<ServiceScene> SetAsync(HubServer hub)
+    public static async Task<ServiceFixture> SetAsync(HubServer hub)
     {
         var agency = await hub
             .Services.GetRequiredService<AgencyService>()
@@ -25,7 +25,7 @@ public sealed record ServiceScene(string Agency = "ag-none", string Request = "c
                 new FileServiceRequest("r-matrix-request", null, "装修", "加隔断", false, null, null, null)
             );
         Assert.Null(agency.Refusal ?? filed.Refusal);
-        return new ServiceScene(agency.Result, filed.Result);
+        return new ServiceFixture(agency.Result, filed.Result);
     }
 
     public string? Target(string path) =>

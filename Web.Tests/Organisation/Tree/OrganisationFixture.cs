@@ -9,7 +9,7 @@ namespace Web.Tests.Organisation;
 /// <summary>
 /// An enterprise that the branch covers, and how the routes of the tree and of enterprises are tried on it.
 /// </summary>
-public static class OrganisationScene
+public static class OrganisationFixture
 {
     public const string Enterprise = "e-000000000000000matrix1";
 

@@ -10,7 +10,7 @@ namespace Grains.Tests.Study;
 /// The centre with Beijing, Henan and a company; the company's branch in Beijing stands on both lines. Each node has a
 /// secretary and a publicity officer.
 /// </summary>
-internal sealed class StudyScene(GrainsOverStorage hub)
+internal sealed class StudyFixture(GrainsOverStorage hub)
 {
     private static int _requests;
     private readonly Dictionary<string, (Actor Writer, Actor Editor)> _officers = [];
@@ -27,7 +27,7 @@ internal sealed class StudyScene(GrainsOverStorage hub)
     /// <summary>Where the courier's relation is.</summary>
     public RosterNode Village { get; private set; } = null!;
 
-    public async Task<StudyScene> SetAsync()
+    public async Task<StudyFixture> SetAsync()
     {
         Centre = await NodeAsync(null, "中央", NodeKind.Committee);
         Beijing = await NodeAsync(Centre, "北京", NodeKind.Committee);

@@ -22,7 +22,7 @@ internal sealed record Asked(string On, object Command, Actor? Actor = null)
 /// <summary>
 /// An organisation of its own below a root of its own, its officer, and short ways to change and read it.
 /// </summary>
-internal sealed class TreeScene(GrainsOverStorage hub)
+internal sealed class TreeFixture(GrainsOverStorage hub)
 {
     private static int _requests;
 
@@ -39,7 +39,7 @@ internal sealed class TreeScene(GrainsOverStorage hub)
     /// <summary>Organisation officer of the root.</summary>
     public Actor Officer { get; private set; } = null!;
 
-    public async Task<TreeScene> SetAsync()
+    public async Task<TreeFixture> SetAsync()
     {
         Root = await Scene.NodeAsync(null, "集团党委", NodeKind.Committee);
         var officer = await Scene.MemberAsync(Root, "组织委员");

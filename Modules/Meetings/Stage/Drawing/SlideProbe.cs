@@ -6,7 +6,7 @@ using SkiaSharp;
 namespace Modules.Meetings;
 
 /// <summary>Converts samples as an upload would be, for <c>hub check</c>. The caller removes the spool.</summary>
-public sealed class SlideTrial(Spool spool, OfficeConverter office, ILogger log) : IDisposable
+public sealed class SlideProbe(Spool spool, OfficeConverter office, ILogger log) : IDisposable
 {
     private readonly ChildHub _drawer = new(atOnce: 1, log);
 

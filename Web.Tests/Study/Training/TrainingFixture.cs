@@ -10,9 +10,9 @@ namespace Web.Tests.Study;
 /// <summary>
 /// A running class of the branch in which the member has a certificate, and a base with a visit. All share one id.
 /// </summary>
-public sealed record TrainingScene(string Id, DateTimeOffset Now)
+public sealed record TrainingFixture(string Id, DateTimeOffset Now)
 {
-    public static readonly TrainingScene None = new("tc-none", DateTimeOffset.UnixEpoch);
+    public static readonly TrainingFixture None = new("tc-none", DateTimeOffset.UnixEpoch);
     private static readonly QuizQuestion[] Questions = [new("q", "对吗", ["对", "错"], 0, "见条例")];
 
     private ClassPlan Plan =>
@@ -31,9 +31,9 @@ public sealed record TrainingScene(string Id, DateTimeOffset Now)
             30
         );
 
-    public static async Task<TrainingScene> SetAsync(HubServer hub)
+    public static async Task<TrainingFixture> SetAsync(HubServer hub)
     {
-        var scene = new TrainingScene($"tc-{Guid.NewGuid():N}", hub.Clock.GetUtcNow());
+        var scene = new TrainingFixture($"tc-{Guid.NewGuid():N}", hub.Clock.GetUtcNow());
         var (id, now, member) = (scene.Id, scene.Now, Tenant.Member.Id);
         Assert.Null(
             await hub

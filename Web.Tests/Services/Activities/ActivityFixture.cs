@@ -11,9 +11,9 @@ namespace Web.Tests.Services;
 /// An activity that the branch hosts itself, a project of the committee that the branch has, and a stint of "member"
 /// that the branch has confirmed. All share one id.
 /// </summary>
-public sealed record ActivityScene(string Id, string Picture, DateTimeOffset Now)
+public sealed record ActivityFixture(string Id, string Picture, DateTimeOffset Now)
 {
-    public static readonly ActivityScene None = new("ac-none", "p-none", DateTimeOffset.UnixEpoch);
+    public static readonly ActivityFixture None = new("ac-none", "p-none", DateTimeOffset.UnixEpoch);
     private static readonly string[] Nouns = ["/api/activities", "/api/projects", "/api/volunteering"];
     private static readonly ProjectPlan Project = new("驿站", "共建", "", "", 10, []);
 
@@ -29,7 +29,7 @@ public sealed record ActivityScene(string Id, string Picture, DateTimeOffset Now
 
     private StintFacts Facts => new(DateOnly.FromDateTime(Now.UtcDateTime), 120, true, Moves.Request());
 
-    public static async Task<ActivityScene> SetAsync(HubServer hub, Func<string, bool> speaks)
+    public static async Task<ActivityFixture> SetAsync(HubServer hub, Func<string, bool> speaks)
     {
         if (!Nouns.Any(speaks))
         {
@@ -41,7 +41,7 @@ public sealed record ActivityScene(string Id, string Picture, DateTimeOffset Now
         var picture = await hub
             .Services.GetRequiredService<MediaStore>()
             .SaveAsync(new NewMedia(Tenant.Officer.Id, id, MediaPurpose.Original, null, "image/png", 8, 8), bytes);
-        var scene = new ActivityScene(id, picture.Id, now);
+        var scene = new ActivityFixture(id, picture.Id, now);
         Assert.Null(
             await hub
                 .Services.GetRequiredService<CommandRunner>()

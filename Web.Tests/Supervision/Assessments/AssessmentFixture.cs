@@ -10,7 +10,7 @@ namespace Web.Tests.Supervision;
 /// An audit with a finding, a task book with a measure, and a secretary's file. Those who may, ask for what a rule
 /// refuses, so one scene serves all rows.
 /// </summary>
-public static class AssessmentScene
+public static class AssessmentFixture
 {
     private const string Id = "x-matrix";
     private static readonly string[] Nouns =

@@ -6,16 +6,16 @@ using Web.Tests.Support;
 namespace Web.Tests.Gatherings;
 
 /// <summary>For the matrix: a room with "member" inside, in which the secretary shares a screen and plays music.</summary>
-public sealed record ShowScene(string Room = "g-none", long Feed = 0, string Film = "f-none")
+public sealed record ShowFixture(string Room = "g-none", long Feed = 0, string Film = "f-none")
 {
     private static readonly string[] Paths = ["{id}/feeds", "{id}/pictures", "/hall/pictures", "/film"];
 
     /// <param name="open">Opens a gathering of the branch with the secretary inside.</param>
-    public static async Task<ShowScene> SetAsync(HubServer hub, Func<string, bool> speaks, Func<Task<string>> open)
+    public static async Task<ShowFixture> SetAsync(HubServer hub, Func<string, bool> speaks, Func<Task<string>> open)
     {
         if (!Paths.Any(speaks))
         {
-            return new ShowScene();
+            return new ShowFixture();
         }
 
         var room = await open();
@@ -25,7 +25,7 @@ public sealed record ShowScene(string Room = "g-none", long Feed = 0, string Fil
             new Enter(await hub.ActorAsync(Tenant.Member), "d-member"),
             new OpenFeed(await hub.ActorAsync(Tenant.Officer), FeedKind.Screen, "t-1")
         );
-        return new ShowScene(room, answers[1].Seq, film);
+        return new ShowFixture(room, answers[1].Seq, film);
     }
 
     public static string NewFilmId() => $"f-{Guid.NewGuid().ToString("N")[..22]}";

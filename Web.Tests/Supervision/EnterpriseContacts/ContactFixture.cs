@@ -9,11 +9,11 @@ namespace Web.Tests.Supervision;
 /// <summary>
 /// The enterprise's contact, with a filing, a selection and an attestation that wait. They share one id.
 /// </summary>
-public static class ContactScene
+public static class ContactFixture
 {
     public const string Id = "ec-matrix";
     public const string Link = "MatrixContactLink-0123";
-    private const string Enterprise = OrganisationScene.Enterprise;
+    private const string Enterprise = OrganisationFixture.Enterprise;
 
     public static bool IsOf(string row) =>
         row.Contains("/enterprises/{id}/contact", StringComparison.Ordinal)

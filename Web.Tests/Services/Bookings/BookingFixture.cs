@@ -11,7 +11,7 @@ namespace Web.Tests.Services;
 /// A venue of the branch that "member" has asked for, and an agency of the committee on duty, with an appointment that
 /// "member" has missed. All share one id.
 /// </summary>
-public sealed record BookingScene(string Id = "vn-none")
+public sealed record BookingFixture(string Id = "vn-none")
 {
     private static readonly string[] Nouns = ["/api/venue", "/api/duty-days", "/api/appointments"];
     private static readonly string[] Others =
@@ -35,11 +35,11 @@ public sealed record BookingScene(string Id = "vn-none")
         Position
     );
 
-    public static async Task<BookingScene> SetAsync(HubServer hub, Func<string, bool> speaks)
+    public static async Task<BookingFixture> SetAsync(HubServer hub, Func<string, bool> speaks)
     {
         if (!Nouns.Any(speaks))
         {
-            return new BookingScene();
+            return new BookingFixture();
         }
 
         var (id, now, member) = (Moves.NewId("vn-"), hub.Clock.Now(), Tenant.Member.Id);
@@ -69,7 +69,7 @@ public sealed record BookingScene(string Id = "vn-none")
                         .Must($"update appointment set state = 'NoShow' where id = {id}")
                 )
         );
-        return new BookingScene(id);
+        return new BookingFixture(id);
     }
 
     /// <summary>Null for a path that is about something else.</summary>

@@ -3,13 +3,13 @@ using Microsoft.Extensions.Options;
 namespace Platform.Notifications;
 
 /// <summary>Asks the SMS provider whether it would take the hub's messages.</summary>
-public sealed class SmsTrial(IOptions<SmsOptions> options, TimeProvider clock) : IFeature, ITriable
+public sealed class SmsProbe(IOptions<SmsOptions> options, TimeProvider clock) : IFeature, IProbeable
 {
     public bool IsOn => options.Value.IsOn;
 
     public Uri? Address => options.Value.Address;
 
-    public async Task<Tried> Try()
+    public async Task<ProbeResult> Probe()
     {
         try
         {
@@ -19,18 +19,18 @@ public sealed class SmsTrial(IOptions<SmsOptions> options, TimeProvider clock) :
         {
             // A key may be limited to sending.
             return refused.Error.En == SmsErrors.Unpermitted.En
-                ? new Tried(
+                ? new ProbeResult(
                     null,
                     new Bilingual(
                         $"密钥有效，但无权读取签名和模板：{refused.Error.Line().Zh}",
                         $"it knows the key, but does not let it read the signature and the templates: {refused.Error}"
                     )
                 )
-                : new Tried(refused.Error.Line());
+                : new ProbeResult(refused.Error.Line());
         }
         catch (Exception fault) when (ISmsSender.IsUnanswered(fault))
         {
-            return new Tried(ProviderError.Unanswered(fault).Line());
+            return new ProbeResult(ProviderError.Unanswered(fault).Line());
         }
     }
 }

@@ -14,7 +14,7 @@ public sealed record DuesUnit(RosterNode Node, Actor Secretary, Actor Finance)
 }
 
 /// <summary>A root, a committee and a branch of their own, on 10 June 2026. The books begin with that month.</summary>
-public sealed class DuesScene(IServiceProvider services, ShiftedClock clock)
+public sealed class DuesFixture(IServiceProvider services, ShiftedClock clock)
 {
     public static readonly DateOnly June = new(2026, 6, 1);
     private static int _serial;

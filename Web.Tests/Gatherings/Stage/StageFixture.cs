@@ -9,7 +9,7 @@ namespace Web.Tests.Gatherings;
 /// For the matrix: a hall with the secretary's page on stage and "member" in a group, and a closed gathering in which the
 /// secretary was recorded.
 /// </summary>
-public sealed record StageScene(
+public sealed record StageFixture(
     string Hall = "g-none",
     string Deck = "k-none",
     string Group = "grp-none",
@@ -20,9 +20,9 @@ public sealed record StageScene(
     private static readonly string[] OfHall = ["{id}/stage", "/decks", "/conference", "/breakouts"];
 
     /// <param name="open">Opens a gathering of the branch with the secretary and one more member inside.</param>
-    public static async Task<StageScene> SetAsync(HubServer hub, Func<string, bool> speaks, Func<Task<string>> open)
+    public static async Task<StageFixture> SetAsync(HubServer hub, Func<string, bool> speaks, Func<Task<string>> open)
     {
-        var scene = OfHall.Any(speaks) ? await SplitAsync(hub, await open()) : new StageScene();
+        var scene = OfHall.Any(speaks) ? await SplitAsync(hub, await open()) : new StageFixture();
         return speaks("/replay") ? scene with { Recorded = await RecordAsync(hub, await open()) } : scene;
     }
 
@@ -108,7 +108,7 @@ public sealed record StageScene(
             _ => null,
         };
 
-    private static async Task<StageScene> SplitAsync(HubServer hub, string hall)
+    private static async Task<StageFixture> SplitAsync(HubServer hub, string hall)
     {
         var (officer, member) = (await hub.ActorAsync(Tenant.Officer), await hub.ActorAsync(Tenant.Member));
         await hub.SubmitAsync(hall, new Enter(member, "d-member"));
@@ -122,7 +122,7 @@ public sealed record StageScene(
                 0
             ].Refusal
         );
-        return new StageScene(hall, await ShowAsync(hub, hall, officer.Member), group);
+        return new StageFixture(hall, await ShowAsync(hub, hall, officer.Member), group);
     }
 
     private static async Task<string> RecordAsync(HubServer hub, string gathering)

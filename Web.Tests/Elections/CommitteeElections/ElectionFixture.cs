@@ -8,7 +8,7 @@ namespace Web.Tests.Elections;
 /// <summary>
 /// The branch's election, which is collecting names, and its open ballots on a post and on "member". All share one id.
 /// </summary>
-public static class ElectionScene
+public static class ElectionFixture
 {
     private const string Id = "e-matrix";
     private const string PostBox = $"{Id}-1";

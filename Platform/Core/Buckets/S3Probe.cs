@@ -3,11 +3,11 @@ using System.Security.Cryptography;
 namespace Platform.Core;
 
 /// <summary>For <c>hub check</c>: does with an object of its own all that the hub does with media.</summary>
-public sealed class S3Trial(Bucket bucket) : IFeature, ITriable
+public sealed class S3Probe(Bucket bucket) : IFeature, IProbeable
 {
     public bool IsOn => bucket.Options.IsOn;
 
-    public async Task<Tried> Try()
+    public async Task<ProbeResult> Probe()
     {
         var (name, bytes) = ($"trial-{Guid.NewGuid():N}", RandomNumberGenerator.GetBytes(1024));
         var step = new Bilingual("写入", "writing");
@@ -35,7 +35,7 @@ public sealed class S3Trial(Bucket bucket) : IFeature, ITriable
 
             step = new Bilingual("删除", "deleting");
             await bucket.DeleteAsync(name, default);
-            return new Tried(
+            return new ProbeResult(
                 fault
                     ?? (
                         await bucket.LengthAsync(name, default) is null
@@ -58,7 +58,7 @@ public sealed class S3Trial(Bucket bucket) : IFeature, ITriable
         }
         catch (BucketException refused)
         {
-            return new Tried(
+            return new ProbeResult(
                 new Bilingual($"{step.Zh}测试对象失败：{refused.Zh}", $"{step.En} a trial object: {refused.Message}")
             );
         }
