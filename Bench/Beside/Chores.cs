@@ -24,7 +24,7 @@ internal sealed class Chores(HubDatabase database, CancellationToken cancellatio
     private const int EventsEach = 600;
 
     private readonly HandbookYear _year = new(Branches: 60, Meetings: 60, FirstPhotos: 60, Photos: 40);
-    private readonly Month _month = Month.Of(DateOnly.FromDateTime(TestDate.Now.UtcDateTime).AddDays(-1)).Add(-1);
+    private readonly Month _month = Month.From(DateOnly.FromDateTime(TestDate.Now.UtcDateTime).AddDays(-1)).Add(-1);
     private string _secretary = "";
 
     private HandbookPhotos Photos => field ??= new HandbookPhotos(_year, database);

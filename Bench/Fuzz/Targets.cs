@@ -28,7 +28,7 @@ public static class Targets
         new("picture", Picture),
         new("camera", Camera),
         new("text", Typed),
-        new("slides", static bytes => SlideFormats.Of(new MemoryStream(bytes))),
+        new("slides", static bytes => SlideFormats.Get(new MemoryStream(bytes))),
         new("sound", Sound),
         new("backup", static bytes => BackupTarget.TryAsync(bytes).GetAwaiter().GetResult()),
         new("feed", static bytes => FrameHeader.Check(bytes)),

@@ -106,7 +106,7 @@ internal sealed class Lunch(string url, Uplink uplink, TimeSpan length, Cancella
 
     /// <summary>Waits until the hub has stored the last reader's totals.</summary>
     public Task ReadingStoredAsync() =>
-        AtAsync(_lastRead + ReadingBeats.ReportEvery + ReadingPauses.Pause + TimeSpan.FromSeconds(5));
+        AtAsync(_lastRead + ReadingHeartbeats.ReportEvery + ReadingPauses.Pause + TimeSpan.FromSeconds(5));
 
     /// <summary>What one minute of reading causes: four heartbeats and one report for each reader.</summary>
     public Task ReadOneMinuteAsync(Phone[] phones) => EachAsync(phones, async (phone, turn) =>
@@ -114,7 +114,7 @@ internal sealed class Lunch(string url, Uplink uplink, TimeSpan length, Cancella
             await Task.Delay(Phone.Heartbeat * turn, cancellation);
             await Task.WhenAll(
                 phone.ReadAsync(Phone.Heartbeat * 3),
-                Task.Delay(ReadingBeats.ReportEvery + TimeSpan.FromSeconds(3), cancellation)
+                Task.Delay(ReadingHeartbeats.ReportEvery + TimeSpan.FromSeconds(3), cancellation)
             );
         });
 

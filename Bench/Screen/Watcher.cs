@@ -60,7 +60,7 @@ internal sealed class Watcher : IDisposable
                 (filled, isWhole) = (filled + first.Count, first.EndOfMessage);
             }
 
-            var header = FrameHeader.Of(_buffer);
+            var header = FrameHeader.From(_buffer);
             var copy = header.Traits == FrameTraits.List ? null : Copy;
             copy?.Write(_buffer.AsSpan(FrameHeader.Bytes..filled));
             while (!isWhole)

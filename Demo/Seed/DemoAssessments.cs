@@ -67,7 +67,7 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
 
     private void Judge()
     {
-        var (period, actorId) = (Period.Of(Cycle.HalfYear, Today).Previous, _secretaries[_headquarters.Id]);
+        var (period, actorId) = (Period.From(Cycle.HalfYear, Today).Previous, _secretaries[_headquarters.Id]);
         string[] criteria =
         [
             .. Scheme.Default.Criteria.Where(static it => it.Figures.Length == 0).Select(static it => it.Name),

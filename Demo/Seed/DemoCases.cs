@@ -124,7 +124,7 @@ internal sealed class DemoCases(IServiceProvider services)
         WrittenAnswer? answer = null
     ) =>
         Ago<CaseService>(days)
-            .Take(CaseCaller.Of(actor), id, new TakeCaseStep(Request, step, text, Readers.All, null, answer));
+            .Take(CaseCaller.From(actor), id, new TakeCaseStep(Request, step, text, Readers.All, null, answer));
 
     private async Task<Actor> ActorAsync(string member) => (await _organisation.Actor(member, default))!;
 

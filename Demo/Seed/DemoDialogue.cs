@@ -58,7 +58,7 @@ internal sealed class DemoDialogue(
                 )
         ).Result;
         var (desk, step) = (
-            CaseCaller.Of(secretary),
+            CaseCaller.From(secretary),
             new TakeMediationStep(
                 null,
                 MediationStep.Invite,
@@ -136,7 +136,7 @@ internal sealed class DemoDialogue(
         foreach (var step in new[] { CaseStep.Accept, CaseStep.Answer })
         {
             await Ago<CaseService>(3)
-                .Take(CaseCaller.Of(secretary), id, new TakeCaseStep(Request, step, null, null, null, answer));
+                .Take(CaseCaller.From(secretary), id, new TakeCaseStep(Request, step, null, null, null, answer));
         }
 
         await Ago<SuggestionService>(1)

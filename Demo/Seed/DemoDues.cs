@@ -169,7 +169,7 @@ internal static class DemoDues
     {
         // A secretary sees the id of a receipt that is voided, so it must not name the member.
         var (fen, prefix) = (
-            Pricing.Of(month, [same], static _ => DuesPolicy.Regulation, [])!.Fen,
+            Pricing.Find(month, [same], static _ => DuesPolicy.Regulation, [])!.Fen,
             Guid.NewGuid().ToString("N")[..20]
         );
         return new Changes()

@@ -40,7 +40,7 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
     /// </param>
     public async Task RecordAsync(HubDatabase database, string own, string absent)
     {
-        var (home, month) = (plan.Nodes.First(it => it.Id == own), Period.Of(Cycle.Month, _calendar.DateOf(now)));
+        var (home, month) = (plan.Nodes.First(it => it.Id == own), Period.From(Cycle.Month, _calendar.DateOf(now)));
         var arrived = (
             await database.Query<(string Member, DateTimeOffset Since)>(
                 $"select s.member, s.since from node n join membership s on s.node = n.id where n.parent = {home.Parent} and s.kind = 'Home' and s.until is null"

@@ -26,7 +26,7 @@ internal static class DemoLessons
             .Select(static it => it.Id)
             .TakeLast(4)
             .ToList();
-        var lastMonth = calendar.At(Month.Of(calendar.DateOf(now)).Add(-1).First.AddDays(17), new TimeOnly(12, 40));
+        var lastMonth = calendar.At(Month.From(calendar.DateOf(now)).Add(-1).First.AddDays(17), new TimeOnly(12, 40));
         (string File, string Title, string Speaker, DateTimeOffset At, bool Released)[] lessons =
         [
             ("handover", "交接班前的二十分钟", people[0], lastMonth, true),

@@ -281,7 +281,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
     private static IEnumerable<RoomCommand> Proceed(DemoTalk talk, Actor chair, Actor recorder) =>
         [
             new SetAgenda(chair, [.. talk.Agenda.Select(static item => new AgendaItem(item.Title))]),
-            new NameRecorder(chair, NamedPerson.Of(recorder)),
+            new NameRecorder(chair, NamedPerson.From(recorder)),
             .. Gists(talk).Select(it => new GoToItem(chair, it.Item)),
         ];
 

@@ -19,7 +19,7 @@ internal static class DemoMonth
             where node in (select n.id from node b join node n on n.parent = b.parent where b.id = {branch})
             """;
         var calendar = new HubCalendar();
-        var (today, last) = (calendar.DateOf(now), Month.Of(calendar.DateOf(now)).Add(-1));
+        var (today, last) = (calendar.DateOf(now), Month.From(calendar.DateOf(now)).Add(-1));
         var items = await database.Query<(string Id, StudyColumn Column, DateTimeOffset At)>(
             $"select i.id, i.col, p.at from study_item i join study_place p on p.item = i.id and p.node = i.node where i.col <> {StudyColumn.News} order by p.at desc, i.id"
         );

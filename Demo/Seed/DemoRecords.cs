@@ -99,7 +99,7 @@ internal static class DemoRecords
             return;
         }
 
-        var (forms, quarter) = (services.GetRequiredService<FormService>(), Period.Of(Cycle.Quarter, today));
+        var (forms, quarter) = (services.GetRequiredService<FormService>(), Period.From(Cycle.Quarter, today));
         await forms.Issue(
             above,
             root,
@@ -108,7 +108,7 @@ internal static class DemoRecords
                 "月度报告",
                 "集团党委议事规则第十二条",
                 "掌握各支部组织生活和党费情况",
-                Period.Of(Cycle.Month, today.AddDays(-14)).Id,
+                Period.From(Cycle.Month, today.AddDays(-14)).Id,
                 today.AddDays(2),
                 ["duties", "attendance", "duesSettled", "registered"],
                 null,

@@ -71,7 +71,7 @@ internal sealed class FakeAliyunSms(Simulator phones)
     {
         var action = $"{request.Headers["x-acs-action"]}";
         var template = Templates.GetValueOrDefault($"{request.Query["TemplateCode"]}");
-        if (phones.Of(DeliveryChannel.Sms).IsLacking($"dysms:{action}"))
+        if (phones.Get(DeliveryChannel.Sms).IsLacking($"dysms:{action}"))
         {
             return Answer("isp.RAM_PERMISSION_DENY");
         }
@@ -111,7 +111,7 @@ internal sealed class FakeAliyunSms(Simulator phones)
         };
     }
 
-    private int StatusAt(string carrier) => phones.Of(DeliveryChannel.Sms).Carriers?.GetValueOrDefault(carrier, 3) ?? 3;
+    private int StatusAt(string carrier) => phones.Get(DeliveryChannel.Sms).Carriers?.GetValueOrDefault(carrier, 3) ?? 3;
 
     /// <summary>SendStatus 1 waits for the carrier, 2 has failed and 3 was delivered.</summary>
     private IResult Receipt(IQueryCollection query)
@@ -121,7 +121,7 @@ internal sealed class FakeAliyunSms(Simulator phones)
             out var isDelivered
         );
         var (status, code) =
-            phones.Of(DeliveryChannel.Sms).Undecided ? (1, "")
+            phones.Get(DeliveryChannel.Sms).Undecided ? (1, "")
             : isDelivered ? (3, "DELIVERED")
             : (2, "UNDELIV");
         object[] details = isKnown ? [new { SendStatus = status, ErrCode = code }] : [];
@@ -137,7 +137,7 @@ internal sealed class FakeAliyunSms(Simulator phones)
 
     private IResult Send(string phone, string template, string parameters)
     {
-        var faults = phones.Of(DeliveryChannel.Sms);
+        var faults = phones.Get(DeliveryChannel.Sms);
         var values = JsonSerializer.Deserialize<Dictionary<string, string>>(parameters)!;
         var text = values.Aggregate(template, static (text, value) => text.Replace($"${{{value.Key}}}", value.Value));
         var refusal =

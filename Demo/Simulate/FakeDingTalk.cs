@@ -30,7 +30,7 @@ internal sealed class FakeDingTalk(Simulator phones)
 
     private readonly List<(long SentAt, Func<IResult> Answer)> _results = [];
 
-    private ProviderFaults Faults => phones.Of(DeliveryChannel.DingTalk);
+    private ProviderFaults Faults => phones.Get(DeliveryChannel.DingTalk);
 
     public void Map(WebApplication app)
     {

@@ -33,7 +33,7 @@ internal sealed class FakeFeishu(Simulator phones)
     private readonly Dictionary<string, List<DateTimeOffset>> _calls = [];
     private readonly HashSet<(string Person, string Id)> _sent = [];
 
-    private ProviderFaults Faults => phones.Of(DeliveryChannel.Feishu);
+    private ProviderFaults Faults => phones.Get(DeliveryChannel.Feishu);
 
     public void Map(WebApplication app)
     {

@@ -70,7 +70,7 @@ internal sealed class FakeTencentSms(Simulator phones)
 
     private IResult Serve(string action, JsonNode request)
     {
-        if (phones.Of(DeliveryChannel.Sms).IsLacking($"sms:{action}"))
+        if (phones.Get(DeliveryChannel.Sms).IsLacking($"sms:{action}"))
         {
             return Refused("AuthFailure.UnauthorizedOperation");
         }
@@ -99,7 +99,7 @@ internal sealed class FakeTencentSms(Simulator phones)
                     })
             ),
             "SmsPackagesStatistics" => Answer("SmsPackagesStatisticsSet", Array.Empty<object>()),
-            _ when phones.Of(DeliveryChannel.Sms).Busy => Refused("RequestLimitExceeded"),
+            _ when phones.Get(DeliveryChannel.Sms).Busy => Refused("RequestLimitExceeded"),
             _ when (string?)request["SignName"] != Sign => Refused("FailedOperation.SignatureIncorrectOrUnapproved"),
             _ => Answer("SendStatusSet", new[] { new { Code = Send(request) } }),
         };
@@ -116,7 +116,7 @@ internal sealed class FakeTencentSms(Simulator phones)
             : values.Any(static value => value.Contains("://"))
                 ? "InvalidParameterValue.ProhibitedUseUrlInTemplateParameter"
             : template?.Count('{') != values.Length ? "FailedOperation.TemplateIncorrectOrUnapproved"
-            : phones.Of(DeliveryChannel.Sms).CodeFor(phone);
+            : phones.Get(DeliveryChannel.Sms).CodeFor(phone);
         if (refusal is null)
         {
             var text = string.Format(CultureInfo.InvariantCulture, template!, ["", .. values]);

@@ -20,7 +20,7 @@ internal sealed class FakeWeCom(Simulator phones)
     private static readonly TimeSpan China = TimeSpan.FromHours(8);
     private static readonly TimeSpan SameAgain = TimeSpan.FromMinutes(30);
 
-    private ProviderFaults Faults => phones.Of(DeliveryChannel.WeCom);
+    private ProviderFaults Faults => phones.Get(DeliveryChannel.WeCom);
 
     public void Map(WebApplication app)
     {

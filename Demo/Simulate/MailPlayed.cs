@@ -60,7 +60,7 @@ internal sealed class MailPlayed(Simulator phones) : MessageStore, IMailboxFilte
         CancellationToken cancellationToken
     ) =>
         phones.IsGone(DeliveryChannel.Mail, to.AsAddress()) ? throw new SmtpResponseException(SmtpResponse.MailboxUnavailable)
-        : phones.Of(DeliveryChannel.Mail).CodeFor(to.AsAddress())?.Split(' ', 2) is [var code, var text]
+        : phones.Get(DeliveryChannel.Mail).CodeFor(to.AsAddress())?.Split(' ', 2) is [var code, var text]
             // Such as "452 4.2.2 mailbox full" (RFC 5321, section 4.2, and RFC 3463).
             ? throw new SmtpResponseException(new SmtpResponse(Enum.Parse<SmtpReplyCode>(code), text))
         : Task.FromResult(true);
@@ -74,7 +74,7 @@ internal sealed class MailPlayed(Simulator phones) : MessageStore, IMailboxFilte
     {
         using var content = new MemoryStream(buffer.ToArray());
         var message = MimeMessage.Load(content, cancellationToken);
-        var faults = phones.Of(DeliveryChannel.Mail);
+        var faults = phones.Get(DeliveryChannel.Mail);
         if (faults.Hangs)
         {
             await phones.Hang();

@@ -146,7 +146,7 @@ internal sealed class Simulator(TimeProvider clock)
                         Calls.Add(context.Request.Path);
                     }
 
-                    var faults = Of(door.Channel);
+                    var faults = Get(door.Channel);
                     if (faults.Hangs)
                     {
                         await Hang();
@@ -222,7 +222,7 @@ internal sealed class Simulator(TimeProvider clock)
         }
     }
 
-    public ProviderFaults Of(DeliveryChannel channel) => Faults.Only is { } only && only != channel ? new ProviderFaults() : Faults;
+    public ProviderFaults Get(DeliveryChannel channel) => Faults.Only is { } only && only != channel ? new ProviderFaults() : Faults;
 
     /// <summary>One call of a provider at a time.</summary>
     public IResult Take(Func<IResult> call)
@@ -234,7 +234,7 @@ internal sealed class Simulator(TimeProvider clock)
     }
 
     public bool IsGone(DeliveryChannel channel, string user) =>
-        Of(channel).Gone?.Contains(user, StringComparer.OrdinalIgnoreCase) == true;
+        Get(channel).Gone?.Contains(user, StringComparer.OrdinalIgnoreCase) == true;
 
     /// <summary>What somebody got on a channel since then.</summary>
     public List<Rung> On(DeliveryChannel channel, string user, DateTimeOffset since) =>
@@ -252,7 +252,7 @@ internal sealed class Simulator(TimeProvider clock)
 
     public void Ring(DeliveryChannel channel, string user, string title, string url)
     {
-        if (Of(channel).Swallows)
+        if (Get(channel).Swallows)
         {
             return;
         }
@@ -267,7 +267,7 @@ internal sealed class Simulator(TimeProvider clock)
     /// <summary>Whether a token is good; null: it has run out.</summary>
     public bool? Knows(DeliveryChannel channel, string? token)
     {
-        if (Of(channel).Expired && Tokens.Knows(channel, token ?? "") == true)
+        if (Get(channel).Expired && Tokens.Knows(channel, token ?? "") == true)
         {
             // The next one works: it is the old one that ran out.
             Faults = Faults with { Expired = false };

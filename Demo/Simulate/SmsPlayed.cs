@@ -34,10 +34,10 @@ internal static class SmsPlayed
             var (phone, values) = ((string)sms["phone"]!, sms["values"]!);
             return phones.Take(() =>
             {
-                if (phones.Of(DeliveryChannel.Sms).Busy || phones.IsGone(DeliveryChannel.Sms, phone))
+                if (phones.Get(DeliveryChannel.Sms).Busy || phones.IsGone(DeliveryChannel.Sms, phone))
                 {
                     return Results.StatusCode(
-                        phones.Of(DeliveryChannel.Sms).Busy
+                        phones.Get(DeliveryChannel.Sms).Busy
                             ? StatusCodes.Status503ServiceUnavailable
                             : StatusCodes.Status422UnprocessableEntity
                     );

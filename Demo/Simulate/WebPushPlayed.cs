@@ -42,7 +42,7 @@ internal sealed class WebPushPlayed : IDisposable
                     return Results.StatusCode(StatusCodes.Status410Gone);
                 }
 
-                if (phones.Of(DeliveryChannel.WebPush).Busy)
+                if (phones.Get(DeliveryChannel.WebPush).Busy)
                 {
                     request.HttpContext.Response.Headers.RetryAfter = "60";
                     return Results.StatusCode(StatusCodes.Status429TooManyRequests);

@@ -38,7 +38,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     {
         await Begin(cancellationToken);
         this.RegisterGrainTimer(
-            static (grain, stop) => grain.Beat(stop),
+            static (grain, stop) => grain.OnTick(stop),
             this,
             new GrainTimerCreationOptions(Every, Every) { KeepAlive = true, Interleave = true }
         );
@@ -46,7 +46,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
 
     public Task<NodeCounts?> Read(string node, Line line) =>
         Task.FromResult(
-            _tree.Find(node) is { Row.Dissolved: false } found ? CountsReading.Of(_tree, found, line, Here()) : null
+            _tree.Find(node) is { Row.Dissolved: false } found ? CountsReading.Get(_tree, found, line, Here()) : null
         );
 
     public Task<bool> IsBelow(string node, string[] above, Line line)
@@ -116,7 +116,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     }
 
     // One at a time; whoever comes while it folds finds its change folded by the next beat.
-    private Task Beat(CancellationToken cancellation) =>
+    private Task OnTick(CancellationToken cancellation) =>
         _folding.IsCompleted ? Alone(() => Follow(cancellation)) : Task.CompletedTask;
 
     private async Task Follow(CancellationToken cancellation)

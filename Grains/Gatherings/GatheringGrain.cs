@@ -24,7 +24,7 @@ internal sealed class GatheringGrain(
     private string Id => this.GetPrimaryKeyString();
     private DateTimeOffset Now => _time?.Now ?? clock.Now();
     private RoomTurn<Room, Draft> Turn => field ??= new(this, journal, log);
-    private RoomBeat Beats => field ??= new(this, Beat);
+    private RoomTimer Beats => field ??= new(this, OnTick);
     private RoomReader Reader => field ??= new(store, ServiceProvider);
     private SoundRecorder Recorder => field ??= new(ServiceProvider, journal, log);
     private FeedTraffic Traffic => field ??= new(() => Turn.State, () => Now, Recorder, clock);
@@ -170,7 +170,7 @@ internal sealed class GatheringGrain(
             }
         }
 
-        await Beat();
+        await OnTick();
         if (Turn.State is not null)
         {
             // Live awards are paid as they are committed; these are what a crash left behind.
@@ -283,7 +283,7 @@ internal sealed class GatheringGrain(
         state.Feeds.Check(draft);
         // Before the commit: nobody is seen for longer because the database is slow.
         Traffic.Report(state);
-        if (draft.IsEmpty && (!draft.IsBeat || draft.At - _aliveAt < RoomLimits.AliveEvery))
+        if (draft.IsEmpty && (!draft.IsTick || draft.At - _aliveAt < RoomLimits.AliveEvery))
         {
             return null;
         }
@@ -382,7 +382,7 @@ internal sealed class GatheringGrain(
         }
     }
 
-    private async Task Beat()
+    private async Task OnTick()
     {
         if (Turn.State is not { IsOpen: true } open || _time is not { } time)
         {
@@ -395,7 +395,7 @@ internal sealed class GatheringGrain(
             await Reader.FollowRounds(open);
         }
 
-        await Recorder.Beat(open, Now);
+        await Recorder.OnTick(open, Now);
         await Turn.Change(
             (room, draft) =>
             {
@@ -404,8 +404,8 @@ internal sealed class GatheringGrain(
                     room.Attendance.LoseNode(node, draft.At);
                 }
 
-                draft.IsBeat = true;
-                room.Lifecycle.Beat(draft, time.Set);
+                draft.IsTick = true;
+                room.Lifecycle.OnTick(draft, time.Set);
             }
         );
     }
@@ -422,9 +422,9 @@ internal sealed class GatheringGrain(
         var microphones = room.Stage.Microphones.Book.State;
         // Ballots and arrivals make no entry, but they move the figures of a vote.
         var isNews = draft.Entries.Count > 0 || (room.TakesVotes && !draft.IsEmpty) || microphones != _toldMicrophones;
-        if (!_relays.IsEmpty && (isNews || draft.IsBeat))
+        if (!_relays.IsEmpty && (isNews || draft.IsTick))
         {
-            var roster = draft.IsBeat || !room.IsOpen ? room.Attendance.TakeChanges(draft.At) : [];
+            var roster = draft.IsTick || !room.IsOpen ? room.Attendance.TakeChanges(draft.At) : [];
             _toldMicrophones = microphones;
             _relays.Publish(room.Log.ToFrame(draft, room.Counts, roster) with { Microphones = microphones });
         }

@@ -196,7 +196,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         var called = Conversation.Named(message, names, message.Meant ?? [], RollCall.TakesPart);
         return message with
         {
-            Byline = Byline.Of(Info, author, Leads(author.Member) || message.ToAll == ToAll.Notified),
+            Byline = Byline.From(Info, author, Leads(author.Member) || message.ToAll == ToAll.Notified),
             Called = called.Length > 0 ? called : null,
         };
     }

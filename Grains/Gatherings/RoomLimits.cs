@@ -81,7 +81,7 @@ public static class RoomLimits
     /// <summary>How long the chair has to be gone before somebody else can take over.</summary>
     public static readonly TimeSpan ChairAway = TimeSpan.FromMinutes(3);
     public static readonly TimeSpan RelayLease = TimeSpan.FromSeconds(30);
-    public static readonly TimeSpan Beat = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// How often a live room stores that it is alive: the most by which a crash shortens an interval.

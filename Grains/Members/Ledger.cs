@@ -23,14 +23,14 @@ internal sealed class Ledger(
     /// Takes today's entries, among which sources that name today are then looked up. Should one stand under another day, the
     /// database refuses it a second time.
     /// </summary>
-    public Ledger Knowing(LedgerDay today)
+    public Ledger WithToday(LedgerDay today)
     {
         (_today, _days[today.Date]) = (today.Date, [.. today.Entries]);
         return this;
     }
 
     /// <summary>The entries under an award's rule and source.</summary>
-    public async Task<IReadOnlyList<LedgerEntry>> Same(Award award) =>
+    public async Task<IReadOnlyList<LedgerEntry>> FindDuplicates(Award award) =>
         [
             .. !award.Reverses
             && _today is { } today
@@ -75,7 +75,7 @@ internal sealed class Ledger(
     private async Task<LedgerEntry?> Decide(Award award, PointRule rule, DateOnly date)
     {
         var day = await Day(date);
-        var same = await Same(award);
+        var same = await FindDuplicates(award);
         if (same.Any(e => e.Reversal == award.Reverses))
         {
             return null;

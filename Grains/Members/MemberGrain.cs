@@ -20,7 +20,7 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         var now = clock.Now();
         var visit = $"{PointRules.Visit}/{calendar.DateOf(now):yyyy-MM-dd}";
         var award = new Award(Id, PointRules.Visit, visit, now);
-        if (await (await Open()).Same(award) is [])
+        if (await (await Open()).FindDuplicates(award) is [])
         {
             await Enter([award], [new ParticipationWrite(Id, "login", visit, now)]);
         }
@@ -79,7 +79,7 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         }
 
         var today = await store.Open(Id, calendar.DateOf(clock.Now()));
-        return (await OpenAt(today.Head)).Knowing(today);
+        return (await OpenAt(today.Head)).WithToday(today);
     }
 
     private async Task<Ledger> OpenAt(long head) =>

@@ -8,7 +8,7 @@ namespace Grains.VirtualBranches;
 [method: ExplicitConstructor]
 internal sealed record VirtualStamp(long Version, string Name, string? CountyPath, string? Secretary)
 {
-    public static VirtualStamp? Of(VirtualBranchRow? row) =>
+    public static VirtualStamp? From(VirtualBranchRow? row) =>
         row is null ? null : new(row.Version, row.Name, row.CountyPath, row.Secretary);
 }
 
@@ -28,7 +28,7 @@ internal sealed class VirtualBranchState(string node, VirtualQueries queries)
     /// <summary>Null where it was never founded.</summary>
     public async Task<VirtualBranchRow?> Current()
     {
-        if (await queries.Stamp(node) != VirtualStamp.Of(_row))
+        if (await queries.Stamp(node) != VirtualStamp.From(_row))
         {
             // In this order: a change between the two leaves an old version, on which nothing can be committed.
             var row = await queries.Row(node);

@@ -7,7 +7,7 @@ namespace Platform.Storage;
 public sealed record DiskSpace(long Used, long Free, long Total)
 {
     /// <summary>Null where it is unknown: on Windows, .NET takes drive letters but no <c>\\server\share</c>.</summary>
-    public static DiskSpace? Of(string folder)
+    public static DiskSpace? From(string folder)
     {
         try
         {

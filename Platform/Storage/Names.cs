@@ -5,7 +5,7 @@ namespace Platform.Storage;
 /// </summary>
 public static class Names
 {
-    public static string Of<T>(T value)
+    public static string Get<T>(T value)
         where T : struct, Enum => Table<T>.Names[value];
 
     private static class Table<T>

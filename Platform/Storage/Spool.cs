@@ -82,5 +82,5 @@ public sealed class Spool(string data)
     }
 
     /// <summary>Bytes that are free for the hub on that disk, where SQLite and its pictures stand too; null if unknown.</summary>
-    public long? Free() => DiskSpace.Of(PrivateFiles.Create(_folder))?.Free;
+    public long? Free() => DiskSpace.From(PrivateFiles.Create(_folder))?.Free;
 }

@@ -15,7 +15,7 @@ public sealed record UnixFile(uint Owner, uint Group, ulong Inode)
         InodeAt = 0x20;
 
     /// <summary>Null where there is no such file, and on other systems than Linux.</summary>
-    public static UnixFile? Of(string path)
+    public static UnixFile? From(string path)
     {
         var facts = new byte[Size];
         try

@@ -79,7 +79,7 @@ internal static class DataCheck
     /// <summary>Files that another user, such as root, has left among the hub's own.</summary>
     private static IEnumerable<Finding> Unreadable(string folder)
     {
-        if (FolderOwner.Of(folder) is not { } owner)
+        if (FolderOwner.Find(folder) is not { } owner)
         {
             return [];
         }
@@ -89,7 +89,7 @@ internal static class DataCheck
             .OwnEntries(folder)
             .SelectMany(it => it is DirectoryInfo below ? below.EnumerateFileSystemInfos("*", all).Prepend(it) : [it])
             .Where(it =>
-                UnixFile.Of(it.FullName) is { } file
+                UnixFile.From(it.FullName) is { } file
                 && file.Owner != owner.Owner
                 && !it.UnixFileMode.HasFlag(UnixFileMode.OtherRead)
             )

@@ -58,7 +58,7 @@ internal static class DatabaseCheck
                         $"{facts.Version}（经连接池，{mode} 模式）",
                         $"{facts.Version} behind a pooler in {mode.Name()}"
                     );
-            return (facts, [Schema(facts, version), .. (await DatabaseProbe.RunAsync(tried, cancellation)).Select(Of)]);
+            return (facts, [Schema(facts, version), .. (await DatabaseProbe.RunAsync(tried, cancellation)).Select(Get)]);
         }
         catch (DataFolderException refused)
         {
@@ -136,7 +136,7 @@ internal static class DatabaseCheck
             )
         : Finding.Ok(Subject, new($"{version.Zh}，表结构已是最新", $"{version.En}, up to date"));
 
-    private static Finding Of(ProbedConstruct trial) =>
+    private static Finding Get(ProbedConstruct trial) =>
         trial.Fault is null ? Finding.Ok(Subject, new(trial.Zh, trial.Construct))
         : trial.Skipped
             ? Finding.Warn(

@@ -33,7 +33,7 @@ internal static class HttpsCheck
             return found;
         }
 
-        var notice = SpeakingNotice.Of(settings, served, clock.GetUtcNow());
+        var notice = SpeakingNotice.From(settings, served, clock.GetUtcNow());
         return
         [
             .. found,
@@ -94,7 +94,7 @@ internal static class HttpsCheck
     }
 
     private static IEnumerable<Finding> Warnings(ServedCertificate? served) =>
-        (served is null ? [] : CertificateInfo.Of(served.Context.Value).Warnings).Select(static it =>
+        (served is null ? [] : CertificateInfo.From(served.Context.Value).Warnings).Select(static it =>
             Finding.Warn(
                 new("证书", "certificate"),
                 new(it.Zh, it.En),

@@ -45,7 +45,7 @@ internal static class MachineCheck
             );
         }
 
-        if (DiskSpace.Of(there) is not { } disk)
+        if (DiskSpace.From(there) is not { } disk)
         {
             return Finding.Warn(
                 subject,

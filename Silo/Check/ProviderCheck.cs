@@ -84,13 +84,13 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
             provider is null || reached.Exists(static it => it.Verdict == Verdict.Fail)
                 ? ProbeResult.Untried
                 : await provider.Probe();
-        foreach (var finding in tried.WasCalled ? [Of(subject, tried, provider is IChannel or SmsProbe)] : reached)
+        foreach (var finding in tried.WasCalled ? [Get(subject, tried, provider is IChannel or SmsProbe)] : reached)
         {
             yield return finding;
         }
     }
 
-    private static Finding Of(Bilingual subject, ProbeResult tried, bool sends)
+    private static Finding Get(Bilingual subject, ProbeResult tried, bool sends)
     {
         Bilingual advice = new(
             $"请按 docs/operate/providers 中的说明，核对 {subject.En}:… 各项设置和服务商的管理后台",

@@ -40,7 +40,7 @@ internal static class RecoveryCheck
                     offsite.Place,
                     cancellation
                 );
-                findings.AddRange(settings.Demo ? [] : Of(view, doubt));
+                findings.AddRange(settings.Demo ? [] : GetAll(view, doubt));
                 if (await DisputeAsync(database, options, place, cancellation) is { } dispute)
                 {
                     findings.Add(
@@ -114,7 +114,7 @@ internal static class RecoveryCheck
         }
     }
 
-    private static IEnumerable<Finding> Of(DisasterRecoveryView view, Bilingual? doubt)
+    private static IEnumerable<Finding> GetAll(DisasterRecoveryView view, Bilingual? doubt)
     {
         var (subject, state) = (new Bilingual("灾难恢复", "recovery"), new Bilingual(view.Zh, view.En));
         if (doubt is not null)

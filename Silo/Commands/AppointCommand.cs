@@ -68,7 +68,7 @@ internal static class AppointCommand
             if (
                 !request.Replace
                 && !Rights.IsSecretary(member, node.Id)
-                && await secretaries.Of(node.Id, now) is { } holder
+                && await secretaries.Get(node.Id, now) is { } holder
             )
             {
                 throw new CommandException(

@@ -139,7 +139,7 @@ internal static class BackupCommand
         using var places = new BackupPlaces(server, options.Data, keyFile);
         var (key, encrypts) = await KeyAsync(places.KeysOf(database), keyFile, output, cancellation);
         using var earlier = new BackupFolder(places.Folder, places.Spool, key);
-        using var bucket = new OpenBucket(database, SettingLayers.Of<BucketOptions>(server));
+        using var bucket = new OpenBucket(database, SettingLayers.Get<BucketOptions>(server));
         var manifest = await Modules.Admin.Backup.WriteAsync(
             database,
             new BackupOrder(file, key)
@@ -201,10 +201,10 @@ internal static class BackupCommand
         }
 
         var own = Path.Combine(DataOptions.Writable(options.Data), BackupKey.FileName);
-        var set = SettingLayers.Of<BackupOptions>(server).Key();
+        var set = SettingLayers.Get<BackupOptions>(server).Key();
         using var places = new BackupPlaces(server, options.Data, keyFile);
         var key = places.Key();
-        var bucket = SettingLayers.Of<BucketOptions>(server);
+        var bucket = SettingLayers.Get<BucketOptions>(server);
         RestoreReport report;
         string mediaFolder;
         using (options.Postgres is null ? DataOptions.Hold(options.Data) : null)

@@ -11,12 +11,12 @@ namespace Silo.Commands;
 /// <summary>Finds backups and their key by the settings alone, since the database may be gone.</summary>
 internal sealed class BackupPlaces(ServerSettings? server, string data, string? keyFile) : IDisposable
 {
-    private readonly BackupOptions _options = SettingLayers.Of<BackupOptions>(server);
+    private readonly BackupOptions _options = SettingLayers.Get<BackupOptions>(server);
 
     private BackupKey? _active;
 
     public Offsite Offsite { get; } =
-        new(Options.Create(SettingLayers.Of<OffsiteOptions>(server)), ProcessClock.Current);
+        new(Options.Create(SettingLayers.Get<OffsiteOptions>(server)), ProcessClock.Current);
 
     public Spool Spool { get; } = new(data);
 

@@ -65,14 +65,14 @@ internal static class FolderOwner
     }
 
     /// <summary>The user whose hub it is. Null: the folder has no hub's files yet.</summary>
-    public static UnixFile? Of(string folder) =>
-        UnixFile.Of(Path.Combine(folder, "hub.db")) ?? UnixFile.Of(Path.Combine(folder, FolderMark.FileName));
+    public static UnixFile? Find(string folder) =>
+        UnixFile.From(Path.Combine(folder, "hub.db")) ?? UnixFile.From(Path.Combine(folder, FolderMark.FileName));
 
     /// <summary>Null where the caller owns the hub, or cannot write there anyway.</summary>
     private static UnixFile? OtherThanCaller(string folder)
     {
         // A volume in a container is often root's and open to the hub's user, so the folder itself counts only against root.
-        if ((Of(folder) ?? (Environment.IsPrivilegedProcess ? UnixFile.Of(folder) : null)) is not { } owner)
+        if ((Find(folder) ?? (Environment.IsPrivilegedProcess ? UnixFile.From(folder) : null)) is not { } owner)
         {
             return null;
         }
@@ -82,7 +82,7 @@ internal static class FolderOwner
         try
         {
             using var made = File.Create(probe, 1, FileOptions.DeleteOnClose);
-            return UnixFile.Of(probe)?.Owner == owner.Owner ? null : owner;
+            return UnixFile.From(probe)?.Owner == owner.Owner ? null : owner;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

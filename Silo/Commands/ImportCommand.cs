@@ -90,7 +90,7 @@ internal static class ImportCommand
             if (result.Tokens is [var word] && RosterWords.ToCategory(word.Value) is null)
             {
                 result.AddError(
-                    $"--category is one of {string.Join(", ", Enum.GetValues<Category>().Select(RosterWords.Of))}"
+                    $"--category is one of {string.Join(", ", Enum.GetValues<Category>().Select(RosterWords.Get))}"
                 );
             }
         });

@@ -117,7 +117,7 @@ internal static class HubHost
         if (settings.Roles.HasFlag(Roles.Web))
         {
             var served = app.Services.GetRequiredService<OwnHttps>().Served;
-            var speaking = SpeakingNotice.Of(settings, served, TimeProvider.System.Now());
+            var speaking = SpeakingNotice.From(settings, served, TimeProvider.System.Now());
             await settings.Output.WriteLineAsync($"Voice: {speaking.En}.\n语音：{speaking.Zh}");
         }
 

@@ -20,7 +20,7 @@ internal sealed record SpeakingNotice(string En, string Zh, Bilingual? Advice)
     );
 
     /// <param name="served">May be null for a self-made one.</param>
-    public static SpeakingNotice Of(RunSettings settings, ServedCertificate? served, DateTimeOffset now)
+    public static SpeakingNotice From(RunSettings settings, ServedCertificate? served, DateTimeOffset now)
     {
         if (served is { Source: not CertificateSource.SelfMade })
         {

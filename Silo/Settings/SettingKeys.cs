@@ -40,7 +40,7 @@ internal sealed partial class SettingKeys(Command root)
     /// </summary>
     public (Setting Setting, string Key)? Find(string key)
     {
-        if (_options.Find(it => Same(KeyOf(it.Name), key)) is { } option)
+        if (_options.Find(it => AreEqual(KeyOf(it.Name), key)) is { } option)
         {
             return (new Setting(KeyOf(option.Name), ""), KeyOf(option.Name));
         }
@@ -48,7 +48,7 @@ internal sealed partial class SettingKeys(Command root)
         var index = Index().Match(key);
         var sought = index.Success ? key.Remove(index.Index, index.Length).Insert(index.Index, Setting.AnyIndex) : key;
         return
-            Sections.SelectMany(static section => section.Settings).FirstOrDefault(it => Same(it.Key, sought))
+            Sections.SelectMany(static section => section.Settings).FirstOrDefault(it => AreEqual(it.Key, sought))
                 is { } setting
             && !key.Contains(Setting.AnyIndex)
             ? (setting, setting.Key.Replace(Setting.AnyIndex, index.Value, StringComparison.Ordinal))
@@ -64,7 +64,7 @@ internal sealed partial class SettingKeys(Command root)
                 .Concat(_options.Select(static it => KeyOf(it.Name)))
         );
 
-    private static bool Same(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
+    private static bool AreEqual(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
 
     private static IEnumerable<Option> OptionsBelow(Command command) =>
         OptionsOf(command).Concat(command.Subcommands.SelectMany(OptionsBelow));

@@ -23,7 +23,7 @@ internal static class SettingLayers
 
     /// <summary>One section as the server sets it, for a command that runs no hub.</summary>
     /// <exception cref="OptionsValidationException">A hub would not start with it.</exception>
-    public static T Of<T>(ServerSettings? server)
+    public static T Get<T>(ServerSettings? server)
         where T : class
     {
         var services = new ServiceCollection().AddSingleton<IConfiguration>(

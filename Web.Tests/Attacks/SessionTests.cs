@@ -87,7 +87,7 @@ public sealed class SessionTests(HubServer server) : IClassFixture<HubServer>
         );
 
         Assert.Equal("signed-out", (await socket.HearAsync("bye")).GetProperty("code").GetString());
-        Assert.Empty(server.Services.GetRequiredService<HubConnections>().Of(Tenant.Spare.Id));
+        Assert.Empty(server.Services.GetRequiredService<HubConnections>().GetAll(Tenant.Spare.Id));
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class SessionTests(HubServer server) : IClassFixture<HubServer>
     {
         using var caller = await server.SignInAsync(Tenant.NonRegistered);
         using var socket = await HubSocket.OpenAsync(server.Origin, caller.Token, server.Origin);
-        server.Services.GetRequiredService<LiveSockets>().Beat(Environment.TickCount64 + 34_000);
+        server.Services.GetRequiredService<LiveSockets>().SendHeartbeats(Environment.TickCount64 + 34_000);
 
         await Assert.ThrowsAnyAsync<WebSocketException>(() => socket.HearAsync("nothing"));
     }

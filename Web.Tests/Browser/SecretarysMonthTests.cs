@@ -32,7 +32,7 @@ public sealed class SecretarysMonthTests(SmallHub hub) : IClassFixture<SmallHub>
     public async Task InitializeAsync()
     {
         _secretary = await hub.AddSecretaryAsync();
-        _month = Period.Of(Cycle.Month, new DateOnly(Calendar.DateOf(hub.Clock.Now()).Year + 1, 2, 1));
+        _month = Period.From(Cycle.Month, new DateOnly(Calendar.DateOf(hub.Clock.Now()).Year + 1, 2, 1));
         RosterMember[] others =
         [
             .. Enumerable
@@ -222,7 +222,7 @@ public sealed class SecretarysMonthTests(SmallHub hub) : IClassFixture<SmallHub>
             .Read(
                 await hub.ActorAsync(_secretary),
                 (await Get<IOrganisationStore>().Node(_secretary.Node, default))!,
-                Period.Of(Cycle.Year, _month.First)
+                Period.From(Cycle.Year, _month.First)
             );
 
     private async Task<string[]> DoneAsync() =>

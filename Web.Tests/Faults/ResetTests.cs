@@ -48,8 +48,8 @@ public sealed class ResetTests : IAsyncLifetime
 
         for (var second = 0; second < 60; second++)
         {
-            connection.Beat();
-            other.Beat();
+            connection.SendHeartbeat();
+            other.SendHeartbeat();
         }
 
         Assert.Equal("{\"type\":6}\u001e", await NextMessageAsync(bystander));
@@ -91,12 +91,12 @@ public sealed class ResetTests : IAsyncLifetime
             {
                 while (!pinged.IsCompleted)
                 {
-                    sockets.Beat();
+                    sockets.SendHeartbeats();
                 }
 
                 for (var i = 0; i < 100; i++)
                 {
-                    sockets.Beat();
+                    sockets.SendHeartbeats();
                 }
             });
             await pinged;
@@ -130,7 +130,7 @@ public sealed class ResetTests : IAsyncLifetime
         {
             while (!Volatile.Read(ref over))
             {
-                sockets.Beat();
+                sockets.SendHeartbeats();
                 connections.Sweep();
             }
         });

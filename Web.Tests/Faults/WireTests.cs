@@ -89,7 +89,7 @@ public sealed class WireTests : IAsyncLifetime
         await came.Task.WaitAsync(Patience);
 
         // The kernel takes some megabytes for a loopback socket before a write is stuck.
-        var live = Assert.Single(_server.Services.GetRequiredService<HubConnections>().Of(Tenant.Member.Id));
+        var live = Assert.Single(_server.Services.GetRequiredService<HubConnections>().GetAll(Tenant.Member.Id));
         var text = new string('议', RoomLimits.DecisionCodePoints);
         using var hang = new CancellationTokenSource(Patience);
         var (clock, free) = (Stopwatch.StartNew(), TimeSpan.Zero);

@@ -242,7 +242,7 @@ internal sealed class World(int seed, ModelHub hub)
         var fresh = new RoomModel();
         fresh.Replace(
             ModelClient.Parse(
-                SharedSnapshot.Of(stored.Row.Info, stored.Row.Terms, state, new Counts(0, 0, 0, 0, 0, 0))
+                SharedSnapshot.From(stored.Row.Info, stored.Row.Terms, state, new Counts(0, 0, 0, 0, 0, 0))
             )
         );
         var hidden = stored

@@ -96,7 +96,7 @@ public sealed class ForeignUserTests : IDisposable
 
         Assert.True(File.Exists(Path.Combine(data, "hub.key")));
         Assert.All(Directory.GetFileSystemEntries(data, "*", SearchOption.AllDirectories), it =>
-            Assert.Equal(UnixFile.Of(data)!.Owner, UnixFile.Of(it)!.Owner)
+            Assert.Equal(UnixFile.From(data)!.Owner, UnixFile.From(it)!.Owner)
         );
     }
 

@@ -78,6 +78,6 @@ public sealed class LeftoverTests
         );
 
         async Task<int> DaysLeftAsync(string member) =>
-            (int)Math.Round(((await hub.Get<CalendarAddresses>().Of(member, default))!.Until - now).TotalDays);
+            (int)Math.Round(((await hub.Get<CalendarAddresses>().Get(member, default))!.Until - now).TotalDays);
     }
 }

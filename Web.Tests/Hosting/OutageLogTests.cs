@@ -54,7 +54,7 @@ public sealed class OutageLogTests
         Assert.All(others, static fault => Assert.True(HasFrames(fault)));
 
         static bool HasFrames(Exception fault) =>
-            FaultReport.Of(From("Caller", fault)).Text.Contains("at Caller", StringComparison.Ordinal);
+            FaultReport.From(From("Caller", fault)).Text.Contains("at Caller", StringComparison.Ordinal);
     }
 
     private static NpgsqlException Refused() => new("", new SocketException((int)SocketError.ConnectionRefused));

@@ -38,7 +38,7 @@ public sealed class ClusterNodeTests(NodeOfACluster node) : IClassFixture<NodeOf
             var beats = 0;
             for (; !mailbox.Filled.IsCompleted && beats < 100; beats++)
             {
-                connection.Beat();
+                connection.SendHeartbeat();
             }
 
             Assert.Equal(seconds, beats);

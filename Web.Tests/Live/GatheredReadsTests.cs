@@ -22,7 +22,7 @@ public sealed class GatheredReadsTests
         var store = new CountingStore();
         var reader = new ActorReader(store, new LiveOptions(), TestDate.Clock);
 
-        var standings = await Task.WhenAll(Enumerable.Range(0, Storm).Select(i => reader.Of($"m-{i}").AsTask()));
+        var standings = await Task.WhenAll(Enumerable.Range(0, Storm).Select(i => reader.Find($"m-{i}").AsTask()));
 
         Assert.Equal(Enumerable.Range(0, Storm).Select(static i => $"m-{i}"), standings.Select(static s => s!.Member));
         Assert.InRange(store.Reads, Storm / GatheredReads<Actor>.MaxKeys, MaxReads);

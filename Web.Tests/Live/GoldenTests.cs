@@ -123,7 +123,7 @@ public sealed class GoldenTests
             ),
         ["answer-highlights"] = static () =>
             Answer(
-                Highlighted.Of(
+                Highlighted.From(
                     new HighlightsView(
                         9,
                         [
@@ -140,7 +140,7 @@ public sealed class GoldenTests
                             ),
                         ],
                         [
-                            QuestionView.Of(
+                            QuestionView.From(
                                 new QuestionState(
                                     new(4, EntryKind.Question, At, "m-3", "张三", Text: "何时？"),
                                     Votes: 5,
@@ -290,7 +290,7 @@ public sealed class GoldenTests
                     You = new(false, true, false, At) { From = 1 },
                     Epoch = "e1",
                     Head = 4,
-                    Snapshot = SharedSnapshot.Of(
+                    Snapshot = SharedSnapshot.From(
                         Info,
                         Terms,
                         RoomState.Before(Terms) with
@@ -517,8 +517,8 @@ public sealed class GoldenTests
                     1,
                     new HallSeats(10, 4, 3, 1),
                     null,
-                    HallSpeaker.Of(new Speaker("m-2", "李二", At, EndsAt: 1_767_225_720_000)),
-                    HallPoll.Of(
+                    HallSpeaker.From(new Speaker("m-2", "李二", At, EndsAt: 1_767_225_720_000)),
+                    HallPoll.From(
                         new PollState(
                             new(2, EntryKind.PollOpened, At, "m-1", "王一", Value: 9, Poll: Poll),
                             4,
@@ -735,7 +735,7 @@ public sealed class GoldenTests
     }
 
     private static SharedSnapshot Snapshot() =>
-        SharedSnapshot.Of(
+        SharedSnapshot.From(
             Info,
             Terms,
             new RoomState(

@@ -73,7 +73,7 @@ public sealed class ModelTests
             var fresh = new RoomModel();
             fresh.Replace(
                 ModelClient.Parse(
-                    SharedSnapshot.Of(
+                    SharedSnapshot.From(
                         FakeGathering.BuildInfo(_clock.GetUtcNow()),
                         Terms(gathering),
                         gathering.State(gathering.Log.Count),

@@ -93,7 +93,7 @@ public sealed class PollingTests(HubServer hub) : IClassFixture<HubServer>
         using var owner = await hub.CallAsync(await hub.AddMemberAsync());
         var (unused, silent) = (await NegotiateAsync(owner), await OpenAsync(owner, await NegotiateAsync(owner)));
 
-        hub.Services.GetRequiredService<LivePolls>().Beat(Environment.TickCount64 + 121_000);
+        hub.Services.GetRequiredService<LivePolls>().CheckHeartbeats(Environment.TickCount64 + 121_000);
 
         (await owner.GetAsync(unused)).Expect(HttpStatusCode.NotFound);
         (await owner.GetAsync(silent)).Expect(HttpStatusCode.NotFound);

@@ -44,7 +44,7 @@ public sealed class SessionWatchTests : IAsyncLifetime
         await AssertSignedOutAsync(client);
         Assert.Equal(
             0,
-            Assert.Single(_hub.Services.GetRequiredService<HubConnections>().Of(Tenant.NonRegistered.Id)).CutAt
+            Assert.Single(_hub.Services.GetRequiredService<HubConnections>().GetAll(Tenant.NonRegistered.Id)).CutAt
         );
     }
 
@@ -78,7 +78,7 @@ public sealed class SessionWatchTests : IAsyncLifetime
     {
         var sessions = _hub.Services.GetRequiredService<SessionCache>();
         await using var client = await RoomClient.EnterAsync(_hub, Tenant.Member, await _hub.OpenAsync());
-        var session = _hub.Services.GetRequiredService<HubConnections>().Of(Tenant.Member.Id)[0].Session;
+        var session = _hub.Services.GetRequiredService<HubConnections>().GetAll(Tenant.Member.Id)[0].Session;
         _watch.Start();
         await CheckAfterAsync(3);
         Assert.False((await sessions.FindAsync(session, default))!.MustChange);

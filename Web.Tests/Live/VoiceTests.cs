@@ -115,7 +115,7 @@ public sealed class VoiceTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Equal(head, await HeadAsync());
         // Closing saves whatever sound the room holds. On PostgreSQL no file would show it.
         await hub.SubmitAsync(room, new Close(await hub.ActorAsync(Tenant.Officer)));
-        Assert.Empty(await hub.Services.GetRequiredService<Recordings>().Of(room));
+        Assert.Empty(await hub.Services.GetRequiredService<Recordings>().GetAll(room));
         var files = Directory.Exists(hub.Storage.Data)
             ? Directory.GetFiles(hub.Storage.Data!, "*", SearchOption.AllDirectories)
             : [];

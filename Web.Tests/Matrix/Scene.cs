@@ -263,7 +263,7 @@ public sealed record Scene(
                 new MemoryStream(Pictures.Png(4, 4))
             )
         );
-        return (await papers.Of(gathering))[0].Media;
+        return (await papers.GetAll(gathering))[0].Media;
     }
 
     private static async Task<string> AddScanAsync(HubServer hub, string gathering)

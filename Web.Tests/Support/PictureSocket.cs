@@ -38,7 +38,7 @@ public sealed class PictureSocket : IDisposable
     {
         while (await NextAsync() is { } message)
         {
-            if (FrameHeader.Of(message) is { Traits: not FrameTraits.List } header)
+            if (FrameHeader.From(message) is { Traits: not FrameTraits.List } header)
             {
                 return header;
             }
@@ -54,7 +54,7 @@ public sealed class PictureSocket : IDisposable
         {
             var message = await NextAsync();
             Assert.NotNull(message);
-            if (FrameHeader.Of(message).Traits != FrameTraits.List)
+            if (FrameHeader.From(message).Traits != FrameTraits.List)
             {
                 pictures++;
             }

@@ -185,7 +185,7 @@ internal sealed class StoredHub : IAsyncDisposable
             )
             : Database.Execute($"update media_blob set bytes = {new byte[row.Bytes]} where sha256 = {row.Sha256}");
 
-    public Task LoseAsync(MediaRow row) => IMediaBlobs.Of(Database).RemoveAsync(row.Sha256, default);
+    public Task LoseAsync(MediaRow row) => IMediaBlobs.From(Database).RemoveAsync(row.Sha256, default);
 
     /// <summary>What lies in its folder of the bucket.</summary>
     public async Task<List<string>> ObjectsAsync() =>

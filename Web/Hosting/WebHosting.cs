@@ -53,7 +53,7 @@ public static class WebHosting
         services.AddFeatures(Features.Implementing<IWebFeature>(Types));
         services.AddSections(typeof(WebHosting).Assembly.GetTypes());
         services.AddSingleton(static provider =>
-            CountyTable.Of(provider.GetRequiredService<IOptions<CountyOptions>>().Value)
+            CountyTable.From(provider.GetRequiredService<IOptions<CountyOptions>>().Value)
         );
         services.AddHubLive(live => (live.Node, live.IsInCluster) = (settings.Node, settings.IsInCluster));
         services.AddSingleton<NodeGauges>();

@@ -39,7 +39,7 @@ public sealed partial class ActivityHub(
     public async Task<IHubAnswer> Hello(HelloRequest? request)
     {
         var me = Me();
-        var actor = await actors.Of(me);
+        var actor = await actors.Get(me);
         var missed = request?.PointsSeq is { } seq and >= 0 ? await grains.Member(me.Member).Replay(seq) : [];
         return new Welcome(actor, time.GetUtcNow(), missed, await running.For(actor))
         {
@@ -70,7 +70,7 @@ public sealed partial class ActivityHub(
             return new Joined { Refusal = CommonRefusals.TooMany };
         }
 
-        var actor = await actors.Of(me);
+        var actor = await actors.Get(me);
         var entered = await relays
             .Gate(gathering)
             .Submit(new Enter(actor, me.Id, watching) { IsProgram = me.IsProgram, Session = me.Session });
@@ -251,7 +251,7 @@ public sealed partial class ActivityHub(
             return new Done(CommonRefusals.Invalid);
         }
 
-        await reading.Beat(Me(), item, heard);
+        await reading.RecordHeartbeat(Me(), item, heard);
         return new Done();
     }
 
@@ -266,7 +266,7 @@ public sealed partial class ActivityHub(
 
         if (on)
         {
-            return new Done(await reflections.Watch(me, await actors.Of(me), item));
+            return new Done(await reflections.Watch(me, await actors.Get(me), item));
         }
 
         reflections.Unwatch(me, item);
@@ -370,7 +370,7 @@ public sealed partial class ActivityHub(
             return new Done(GatheringRefusals.NotInside);
         }
 
-        var actor = await actors.Of(me);
+        var actor = await actors.Get(me);
         if (relay.Room.AuthorizeRoster(actor) is { } notYours)
         {
             return new Done(notYours);
@@ -399,7 +399,7 @@ public sealed partial class ActivityHub(
             return new BranchWatched(new BranchLive(node, 0, time.GetUtcNow()));
         }
 
-        var live = await branches.Watch(me, await actors.Of(me), node);
+        var live = await branches.Watch(me, await actors.Get(me), node);
         // Who has just founded or joined something looks at its page before the standing read before has aged.
         if (live is null && OutsideTree.IsId(node) && await actors.Again(me.Member) is { } fresh)
         {
@@ -455,7 +455,7 @@ public sealed partial class ActivityHub(
         }
 
         using var activity = LiveMeter.Source.StartActivity("command");
-        var requested = command(await actors.Of(me));
+        var requested = command(await actors.Get(me));
         var answer = await relays.Gate(gathering).Submit(requested);
         if (
             answer.Refusal?.Rule == GatheringRefusals.NotInside.Rule
@@ -473,7 +473,7 @@ public sealed partial class ActivityHub(
             .SetTag("command", requested.GetType().Name)
             .SetTag("seq", answer.Seq)
             .SetTag("refusal", answer.Refusal?.Rule);
-        return Ack.Of(answer, clientId);
+        return Ack.From(answer, clientId);
     }
 
     private LiveConnection Me() => connections.Find(Context.ConnectionId) ?? throw new HubException();

@@ -10,7 +10,7 @@ namespace Web.Reference;
 [Tags("Api")]
 public sealed class RulesRoutes : IRoutes
 {
-    private static readonly RuleView[] All = [.. HubModules.Refusals.Select(RuleView.Of)];
+    private static readonly RuleView[] All = [.. HubModules.Refusals.Select(RuleView.From)];
 
     public void Map(IEndpointRouteBuilder api) =>
         api.MapLazyGet("/rules", static () => Answers.Ok(All)).AllowAnonymous();

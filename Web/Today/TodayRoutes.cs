@@ -71,7 +71,7 @@ public sealed class TodayRoutes : IRoutes
             var moves = transfers.Read(acting, cancellation);
             var owed = pays ? dues.Own(acting) : Task.FromResult(DuesView.None(acting.Actor.Name, parts.Today));
             return new TodayCardsView(
-                OwnStateView.Of(await state),
+                OwnStateView.From(await state),
                 await news,
                 await threads,
                 await moves,

@@ -38,14 +38,14 @@ internal sealed class SecretVote(ProxiedStage stage, Crowd crowd, string id)
         await _casting;
         await using var database = await HubDatabase.OpenAsync(stage.Storage, cancellation);
         var votes = new VoteQueries(database);
-        if ((await votes.Of(stage.Gathering, cancellation))[^1].State == VoteState.Open)
+        if ((await votes.GetAll(stage.Gathering, cancellation))[^1].State == VoteState.Open)
         {
             await stage.PostAsync($"gatherings/{stage.Gathering}/votes/{id}/close", new { });
         }
 
         var voters = crowd.Members.Length;
         var ayes = Enumerable.Range(0, voters).Count(static nth => ChoiceOf(nth) == Choice.Aye);
-        return (await votes.Of(stage.Gathering, cancellation))[^1].Result is { } result
+        return (await votes.GetAll(stage.Gathering, cancellation))[^1].Result is { } result
             && (result.Ballots, result.Ayes, result.Noes) == (voters, ayes, voters - ayes);
     }
 

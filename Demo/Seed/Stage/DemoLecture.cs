@@ -45,7 +45,7 @@ internal sealed class DemoLecture(
         var running = await database.First<string>(
             $"select id from gathering where topic = {Topic} and summoner = {lecturer.Member} and state = 'Open' and closes_at > {now}"
         );
-        var plan = Proceedings.None with { Voice = VoiceMode.Turns, Lecturer = NamedPerson.Of(lecturer) };
+        var plan = Proceedings.None with { Voice = VoiceMode.Turns, Lecturer = NamedPerson.From(lecturer) };
         _id = running
             ?? await CallAsync(services, lecturer, GatheringType.Lesson, Topic, Length, plan, guests: newcomers);
         await _seats.MoveAsync(_id, [lecturer]);

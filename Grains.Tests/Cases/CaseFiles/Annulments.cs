@@ -28,7 +28,7 @@ internal static class Annulments
             );
             Assert.Null(refusal);
             var file = (await cases.Open(CaseCaller.Hub, id))!;
-            var reviewer = CaseCaller.Of(
+            var reviewer = CaseCaller.From(
                 (
                     await hub
                         .Services.GetRequiredService<IOrganisationStore>()

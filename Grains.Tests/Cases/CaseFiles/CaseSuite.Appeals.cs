@@ -22,7 +22,7 @@ public abstract partial class CaseSuite
             ("机关", "钱纪检", EndOf(10, 13), EndOf(11, 29)),
             (filed.Summary.NodeName, filed.Summary.Officer, filed.Summary.NextAt, filed.DueAt)
         );
-        Assert.Null(await _cases.Open(CaseCaller.Of(_secretary), id));
+        Assert.Null(await _cases.Open(CaseCaller.From(_secretary), id));
         Assert.Equal(CaseRefusals.Taken, await TryAsync(_above, id, CaseStep.Accept));
 
         MoveTo(10, 12);
@@ -36,7 +36,7 @@ public abstract partial class CaseSuite
 
         Assert.Equal("explained", (await ViewAsync(id)).Summary.Parts[0].Outcome);
         Assert.Equal(CaseRefusals.DeskOnly, await TryAsync(_secretary, id, CaseStep.Answer));
-        Assert.Null(await _cases.Open(CaseCaller.Of(_deputy), id));
+        Assert.Null(await _cases.Open(CaseCaller.From(_deputy), id));
     }
 
     [Fact]
@@ -159,7 +159,7 @@ public abstract partial class CaseSuite
         Assert.Null(
             await exclusions.Decide(
                 _above,
-                (await exclusions.Of(_branch.Id))[0].Id,
+                (await exclusions.GetAll(_branch.Id))[0].Id,
                 new DecideExclusion(NewId, ExclusionState.Consented)
             )
         );
@@ -167,7 +167,7 @@ public abstract partial class CaseSuite
 
         Assert.Equal([DecisionKind.Exclusion], await hub.AnnulAllAsync(_member));
 
-        Assert.Equal(ExclusionState.Declined, (await exclusions.Of(_branch.Id))[0].State);
+        Assert.Equal(ExclusionState.Declined, (await exclusions.GetAll(_branch.Id))[0].State);
     }
 
     [Fact]
@@ -315,14 +315,14 @@ public abstract partial class CaseSuite
         );
 
         hub.Commits.BreakBefore();
-        Assert.NotNull(await _cases.Take(CaseCaller.Of(_top), id, annul));
+        Assert.NotNull(await _cases.Take(CaseCaller.From(_top), id, annul));
         await hub.UpAsync();
         Assert.Equal(
             (0, 0),
             ((await AnewAsync(_deputy)).Offices.Length, (await ViewAsync(id, _deputy)).Answers.Length)
         );
 
-        Assert.Null(await _cases.Take(CaseCaller.Of(_top), id, annul));
+        Assert.Null(await _cases.Take(CaseCaller.From(_top), id, annul));
         Assert.Equal(Role.Deputy, Assert.Single((await AnewAsync(_deputy)).Offices).Role);
         Assert.Equal(
             AppealRefusals.Annulled,

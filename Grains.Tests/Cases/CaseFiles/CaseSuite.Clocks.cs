@@ -148,7 +148,7 @@ public abstract partial class CaseSuite
 
         Assert.Equal(
             (Limit.CalendarDays(90), Limit.CalendarDays(45)),
-            (await limits.Of(CaseLimit.Mediation, Now), await limits.Of(CaseLimit.Mediation, Now.AddDays(1)))
+            (await limits.Get(CaseLimit.Mediation, Now), await limits.Get(CaseLimit.Mediation, Now.AddDays(1)))
         );
     }
 }

@@ -45,7 +45,7 @@ public abstract partial class CaseSuite
         Assert.Equal(MediationRefusals.Names, await TryAsync(_above, id, CaseStep.Write, "王　小明同意面谈"));
         Assert.Equal(MediationRefusals.Names, await StepAsync(_above, id, MediationStep.Propose, "付给王小明四千"));
 
-        var read = CaseView.Of((await _cases.Open(Employer, id))!);
+        var read = CaseView.From((await _cases.Open(Employer, id))!);
         Assert.Equal(
             ["请按合同算", "最多给五千"],
             read.Entries.Select(static it => it.Text).Where(static it => it != "")
@@ -59,11 +59,11 @@ public abstract partial class CaseSuite
             ["九月的加班费没有发", "底线是三千", "2026-09-30\n家里急用钱", "请按合同算"],
             (await ViewAsync(id)).Entries.Select(static it => it.Text).Where(static it => it != "")
         );
-        Assert.Null(await _cases.Open(CaseCaller.Of(_secretary), id));
+        Assert.Null(await _cases.Open(CaseCaller.From(_secretary), id));
 
         Assert.Equal(MediationRefusals.SideOnly, await StepAsync(_above, id, MediationStep.Name));
         Assert.Null(await StepAsync(_member, id, MediationStep.Name));
-        Assert.Contains(CaseView.Of((await _cases.Open(Employer, id))!).Parties, static it => it.Name == "王小明");
+        Assert.Contains(CaseView.From((await _cases.Open(Employer, id))!).Parties, static it => it.Name == "王小明");
     }
 
     [Fact]
@@ -129,7 +129,7 @@ public abstract partial class CaseSuite
             var id = IdOf(await Mediations.Raise(liaison, raise with { RequestId = NewId, Second = "老赵" }));
             Assert.Equal(
                 (PartyRole.Follower, false),
-                ((await _cases.Open(CaseCaller.Of(liaison), id))!.Me!.Role, await SeesAsync(_above, id))
+                ((await _cases.Open(CaseCaller.From(liaison), id))!.Me!.Role, await SeesAsync(_above, id))
             );
         }
     }
@@ -224,7 +224,7 @@ public abstract partial class CaseSuite
         Assert.Equal(
             MediationRefusals.Invite,
             await Mediations.Take(
-                CaseCaller.Of(_secretary),
+                CaseCaller.From(_secretary),
                 id,
                 invite with
                 {
@@ -261,7 +261,7 @@ public abstract partial class CaseSuite
         );
         Assert.Null(
             await Mediations.Take(
-                CaseCaller.Of(_above),
+                CaseCaller.From(_above),
                 id,
                 Step(MediationStep.Invite) with
                 {
@@ -280,5 +280,5 @@ public abstract partial class CaseSuite
         StepAsync(actor, id, Step(step, text));
 
     private Task<Refusal?> StepAsync(Actor actor, string id, TakeMediationStep step) =>
-        Mediations.Take(CaseCaller.Of(actor), id, step);
+        Mediations.Take(CaseCaller.From(actor), id, step);
 }

@@ -79,7 +79,7 @@ public abstract partial class CaseSuite
         await EndOfficeAsync(_above, _secretary);
 
         var former = await AnewAsync(_secretary);
-        Assert.Empty(await _desk.Of(former, threads: false));
+        Assert.Empty(await _desk.GetAll(former, threads: false));
         Assert.Equal(CommonRefusals.NotFound, await JointAsync(former, id, JointStep.Propose));
         await TakeAsync(_above, id, CaseStep.Withdraw);
     }

@@ -29,10 +29,10 @@ public abstract partial class CaseSuite
 
         Assert.Equal(
             (2, 3),
-            await Broker.Read(CaseCaller.Of(_member), id) is { } read ? (read.AnsweredOn, read.Days) : default
+            await Broker.Read(CaseCaller.From(_member), id) is { } read ? (read.AnsweredOn, read.Days) : default
         );
         Assert.Equal("同意办理\n消防：喷淋头不得遮挡", (await RequestAsync(id)).Answers.Single().Decision);
-        Assert.Empty((await Get<AgencyParts>().Of(bodies[0])).Parts);
+        Assert.Empty((await Get<AgencyParts>().Get(bodies[0])).Parts);
         Assert.Equal(CaseRefusals.MovedOn, await SayAsync(bodies[0], id, PartAnswer.No, "改主意了"));
     }
 
@@ -57,12 +57,12 @@ public abstract partial class CaseSuite
             await Broker.Send(_above, id, new SendParts(NewId, [bodies[1].Agency], "王小明改了图纸"))
         );
 
-        var part = Assert.Single((await Get<AgencyParts>().Of(bodies[0])).Parts);
+        var part = Assert.Single((await Get<AgencyParts>().Get(bodies[0])).Parts);
         Assert.Equal(["三层加隔断", "几点进场？", "晚上七点"], part.Texts.Select(static it => it.Text));
         Assert.Null(part.Filer);
-        Assert.Equal(CaseRefusals.FilerOnly, await Broker.Name(CaseCaller.Of(_above), id, new NameFiler(NewId, true)));
-        Assert.Null(await Broker.Name(CaseCaller.Of(_member), id, new NameFiler(NewId, true)));
-        Assert.Equal("王小明", (await Get<AgencyParts>().Of(bodies[0])).Parts[0].Filer);
+        Assert.Equal(CaseRefusals.FilerOnly, await Broker.Name(CaseCaller.From(_above), id, new NameFiler(NewId, true)));
+        Assert.Null(await Broker.Name(CaseCaller.From(_member), id, new NameFiler(NewId, true)));
+        Assert.Equal("王小明", (await Get<AgencyParts>().Get(bodies[0])).Parts[0].Filer);
         Assert.Equal(CommonRefusals.NotFound, await SayAsync(await ListAsync("税务"), id, PartAnswer.Yes));
     }
 
@@ -132,7 +132,7 @@ public abstract partial class CaseSuite
         Task<Refusal?> InformAsync(string decision) =>
             Get<CaseService>()
                 .Take(
-                    CaseCaller.Of(_above),
+                    CaseCaller.From(_above),
                     id,
                     new TakeCaseStep(
                         NewId,
@@ -261,7 +261,7 @@ public abstract partial class CaseSuite
         Assert.Equal(id, IdOf(await Get<ServiceRequests>().File(_above, requested with { RequestId = NewId })));
         var (found, by) = (await Get<CaseService>().ByCode(code))!;
         Assert.Equal((id, PartyRole.Owner), (found, (await Get<CaseService>().Open(by, id))!.Me!.Role));
-        Assert.True((await Get<CaseService>().Open(CaseCaller.Of(_above), id))!.AtDesk);
+        Assert.True((await Get<CaseService>().Open(CaseCaller.From(_above), id))!.AtDesk);
     }
 
     [Fact]
@@ -289,9 +289,9 @@ public abstract partial class CaseSuite
         var filed = await Task.WhenAll(
             people.Select(async it => IdOf(await Get<ServiceRequests>().File(it, Asking(service))))
         );
-        Assert.Single(await Get<Pools>().Of(_above));
+        Assert.Single(await Get<Pools>().GetAll(_above));
         await TakeAsync(people[0], filed[0], CaseStep.Withdraw);
-        Assert.Empty(await Get<Pools>().Of(_above));
+        Assert.Empty(await Get<Pools>().GetAll(_above));
     }
 
     [Fact]
@@ -304,16 +304,16 @@ public abstract partial class CaseSuite
         await AskAsync(people[0]);
         MoveTo(10, 30, 23, 59);
         await AskAsync(people[1], people[1], people[2], people[3]);
-        Assert.Empty(await pools.Of(_above));
+        Assert.Empty(await pools.GetAll(_above));
         Assert.Null(await AskedByAsync());
 
         await AskAsync(people[4]);
-        Assert.Equal([new Pool(service, "居住证", "公安", _committee.Id, 5)], await pools.Of(_above));
+        Assert.Equal([new Pool(service, "居住证", "公安", _committee.Id, 5)], await pools.GetAll(_above));
         Assert.Equal("公安", Assert.Single(await ((IWorklistSource)pools).GetWorkItems(_above, Now, default)).Title);
         Assert.Equal(5, await AskedByAsync());
         Assert.Equal(CommonRefusals.NotFound, await pools.Settle(_secretary, service, NewId));
         Assert.Null(await pools.Settle(_above, service, NewId));
-        Assert.Empty(await pools.Of(_above));
+        Assert.Empty(await pools.GetAll(_above));
         MoveTo(10, 31, 0, 0);
         Assert.Null(await AskedByAsync());
 
@@ -368,7 +368,7 @@ public abstract partial class CaseSuite
             await Broker.Send(
                 _above,
                 id,
-                new SendParts(NewId, (await Broker.Read(CaseCaller.Of(_above), id))!.Broker!.Usual, "三层加隔断")
+                new SendParts(NewId, (await Broker.Read(CaseCaller.From(_above), id))!.Broker!.Usual, "三层加隔断")
             )
         );
         return (id, bodies);
@@ -386,11 +386,11 @@ public abstract partial class CaseSuite
     private Task<Refusal?> StepAsync(Actor actor, string id, CaseStep step, string? text, string? readers) =>
         Get<CaseService>()
             .Take(
-                CaseCaller.Of(actor),
+                CaseCaller.From(actor),
                 id,
                 new TakeCaseStep(NewId, step, text, readers, null, Written with { Outcome = ServiceKind.Approved })
             );
 
     private async Task<CaseView> RequestAsync(string id, Actor? actor = null) =>
-        CaseView.Of((await Get<CaseService>().Open(CaseCaller.Of(actor ?? _member), id))!);
+        CaseView.From((await Get<CaseService>().Open(CaseCaller.From(actor ?? _member), id))!);
 }

@@ -40,7 +40,7 @@ public abstract partial class CaseSuite
         Assert.Equal(
             CaseRefusals.Decline,
             await _cases.Take(
-                CaseCaller.Of(_secretary),
+                CaseCaller.From(_secretary),
                 id,
                 new TakeCaseStep(NewId, CaseStep.Decline, "不归我们管", null, null, null)
             )
@@ -159,8 +159,8 @@ public abstract partial class CaseSuite
         {
             Secret = CaseCaller.SecretOf(NewId + "code"),
         };
-        var id = await FileAsync(Filing() with { Parties = [CaseParty.Of(_member) with { IsUnnamed = true }, other] });
-        Assert.Null(await _cases.Act(CaseCaller.Of(_secretary), id, NewId, "send", static file =>
+        var id = await FileAsync(Filing() with { Parties = [CaseParty.From(_member) with { IsUnnamed = true }, other] });
+        Assert.Null(await _cases.Act(CaseCaller.From(_secretary), id, NewId, "send", static file =>
             {
                 var refusal = file.Handle();
                 file.Assign(new CaseParty("fire", PartyRole.Consulted, "消防"), Limit.WorkingDays(2), "给消防");
@@ -173,8 +173,8 @@ public abstract partial class CaseSuite
         await AnswerAsync(_secretary, id);
 
         var (employer, agency) = (
-            CaseView.Of((await _cases.Open(CaseCaller.For(other.Side), id))!),
-            CaseView.Of((await _cases.Open(CaseCaller.For("fire"), id))!)
+            CaseView.From((await _cases.Open(CaseCaller.For(other.Side), id))!),
+            CaseView.From((await _cases.Open(CaseCaller.For("fire"), id))!)
         );
 
         Assert.Equal(["想办装修许可", "给消防", "背靠背", "内部", "给企业"], Texts(await ViewAsync(id, _secretary)));

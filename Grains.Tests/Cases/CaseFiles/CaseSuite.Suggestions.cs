@@ -108,7 +108,7 @@ public abstract partial class CaseSuite
             await lease.Connection.ExecuteAsync(copy);
         }
 
-        var answered = (await _cases.Open(CaseCaller.Of(_member), $"cs-{done[2..]}"))!;
+        var answered = (await _cases.Open(CaseCaller.From(_member), $"cs-{done[2..]}"))!;
         Assert.Equal(
             ("已换好", PartyRole.Follower),
             (answered.Answers.Single().Decision, answered.Party(follower.Member)!.Role)
@@ -132,7 +132,7 @@ public abstract partial class CaseSuite
         Assert.Null(await UnmergeAsync(_deputy));
         var row = (await Get<CaseService>().Open(CaseCaller.Hub, later))!.Row;
         Assert.Equal((CaseState.Accepted, null, deadline), (row.State, row.Ending, row.DueAt));
-        Assert.Null(await Get<CaseService>().Open(CaseCaller.Of(second), earlier));
+        Assert.Null(await Get<CaseService>().Open(CaseCaller.From(second), earlier));
         Assert.Contains(CaseStep.Withdraw, (await ViewAsync(earlier, _member)).May);
 
         Assert.Null(await Suggestions.Merge(_deputy, later, new MergeSuggestion(NewId, earlier)));

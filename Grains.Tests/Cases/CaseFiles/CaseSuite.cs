@@ -144,12 +144,12 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
         );
 
     private NewCase Filing(Actor? actor = null, RosterNode? at = null, string text = "想办装修许可") =>
-        new(CaseKind.Service, (at ?? _branch).Id, Limit.WorkingDays(3), "装修", text, CaseParty.Of(actor ?? _member));
+        new(CaseKind.Service, (at ?? _branch).Id, Limit.WorkingDays(3), "装修", text, CaseParty.From(actor ?? _member));
 
     private Task<CommandOutcome> TryFileAsync(NewCase filing, Actor? actor = null, string? request = null) =>
         Get<CommandRunner>()
             .RunFor((actor ?? _member).Member, request ?? NewId, "file", now =>
-                _cases.File(CaseCaller.Of(actor ?? _member), filing, now)
+                _cases.File(CaseCaller.From(actor ?? _member), filing, now)
             );
 
     private async Task<string> FileAsync(NewCase? filing = null, Actor? actor = null) =>
@@ -168,7 +168,7 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
         string? text = null,
         string? readers = Readers.All,
         WrittenAnswer? answer = null
-    ) => _cases.Take(CaseCaller.Of(actor), id, new TakeCaseStep(NewId, step, text, readers, "街道办", answer ?? Written));
+    ) => _cases.Take(CaseCaller.From(actor), id, new TakeCaseStep(NewId, step, text, readers, "街道办", answer ?? Written));
 
     private async Task TakeAsync(
         Actor actor,
@@ -189,12 +189,12 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     private async Task<CaseView> ViewAsync(string id, Actor? actor = null) =>
-        CaseView.Of((await _cases.Open(CaseCaller.Of(actor ?? _member), id))!);
+        CaseView.From((await _cases.Open(CaseCaller.From(actor ?? _member), id))!);
 
     private async Task<bool> SeesAsync(Actor person, string id)
     {
         var now = await AnewAsync(person);
-        var opens = await _cases.Open(CaseCaller.Of(now), id) is { AtDesk: true };
+        var opens = await _cases.Open(CaseCaller.From(now), id) is { AtDesk: true };
         Assert.Equal(
             opens,
             (await _desk.List(now, false, null))

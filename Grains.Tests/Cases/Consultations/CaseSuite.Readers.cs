@@ -97,7 +97,7 @@ public abstract partial class CaseSuite
         async Task<(bool, bool, int)> OpensAsync() =>
             (
                 await ReadsQuestionAsync(_member, question),
-                await _cases.Open(CaseCaller.Of(_member), filed) is not null,
+                await _cases.Open(CaseCaller.From(_member), filed) is not null,
                 await Get<MyDataQueries>()
                     .ReadAsync(Get<MyDataQueries>().Parts.Single(static it => it.Key == "caseTexts"), _member.Member)
                     .CountAsync() - 1

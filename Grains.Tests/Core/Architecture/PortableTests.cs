@@ -31,8 +31,8 @@ public sealed class PortableTests
     [Fact]
     public void Free_space_is_unknown_where_the_system_refuses_the_name()
     {
-        Assert.Null(DiskSpace.Of(OperatingSystem.IsWindows() ? @"\\localhost\hub" : "no\0name"));
-        var disk = DiskSpace.Of(".")!;
+        Assert.Null(DiskSpace.From(OperatingSystem.IsWindows() ? @"\\localhost\hub" : "no\0name"));
+        var disk = DiskSpace.From(".")!;
         Assert.InRange(disk.Free, 1, disk.Total);
     }
 

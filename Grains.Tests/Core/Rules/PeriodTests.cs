@@ -11,7 +11,7 @@ public sealed class PeriodTests
     [InlineData(Cycle.Year, "2026", "2026-12-31")]
     public void A_day_lies_in_one_period_of_each_cycle(Cycle cycle, string id, string last)
     {
-        var period = Period.Of(cycle, new DateOnly(2026, 11, 20));
+        var period = Period.From(cycle, new DateOnly(2026, 11, 20));
 
         Assert.Equal((id, last), (period.Id, $"{period.Last:yyyy-MM-dd}"));
         Assert.Equal(period, Period.Parse(id));

@@ -26,7 +26,7 @@ public sealed class WholePeriodTests
             Duties = [new(DutyIds.Lesson, "党课", "Lesson", Cycle.Month)],
         };
         var periods = new DutyVersions([DutyPolicy.Default, monthly])
-            .Schedule(Period.Of(Cycle.Year, June))
+            .Schedule(Period.From(Cycle.Year, June))
             .Where(static it => it.Rule.Id == DutyIds.Lesson)
             .Select(static it => it.Period)
             .OrderBy(static it => it.First);

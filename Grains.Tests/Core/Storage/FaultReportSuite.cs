@@ -22,7 +22,7 @@ public abstract class FaultReportSuite(DatabaseFixture fixture, string code)
             fixture.Database.First<string>($"select zhang_san from member")
         );
 
-        var report = FaultReport.Of(
+        var report = FaultReport.From(
             new AggregateException(new TimeoutException(), new IOException("zhang_san", inner))
         );
 
@@ -31,6 +31,6 @@ public abstract class FaultReportSuite(DatabaseFixture fixture, string code)
         Assert.All(["TimeoutException", "IOException", code, inner.StackTrace!], part =>
             Assert.Contains(part, report.Text, StringComparison.Ordinal)
         );
-        Assert.NotEqual(report.Id, FaultReport.Of(inner).Id);
+        Assert.NotEqual(report.Id, FaultReport.From(inner).Id);
     }
 }

@@ -81,7 +81,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
             [new(_gathering, null, Presence.Absent, Inside: false, MayLapse: false)],
             await gatherings.Places(_people["庚"].Id, [_gathering])
         );
-        Assert.Equal(3, (await new FigureQueries(database).Of(_gathering)).Eligible);
+        Assert.Equal(3, (await new FigureQueries(database).Get(_gathering)).Eligible);
         Assert.Equal(
             ["甲", "丁"],
             (await new NodeQueries(database).Present(_branch.Id, [_people["甲"].Id, _people["丁"].Id]))
@@ -185,7 +185,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var query = new GatheringQueries(fixture.Database);
         var summary = (await query.One(_gathering))!;
-        var counts = (await new FigureQueries(fixture.Database).Of(_gathering)).Counts();
+        var counts = (await new FigureQueries(fixture.Database).Get(_gathering)).Counts();
 
         Assert.Equal((5, 3, 1, 1), (counts.Expected, counts.Present, counts.Excused, counts.Absent));
         Assert.Equal((7L, GatheringState.Closed), (summary.Head, summary.Terms.State));

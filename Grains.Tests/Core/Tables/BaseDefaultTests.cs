@@ -15,7 +15,7 @@ public sealed class BaseDefaultTests
     [InlineData("养老保险缴费基数,税后工资\n祁望川,4000,8810", "养老保险缴费基数")]
     public void A_base_of_something_else_is_never_stored_without_a_question(string table, string named)
     {
-        var file = TableFile.Of($"{September}姓名,{table}");
+        var file = TableFile.From($"{September}姓名,{table}");
 
         Assert.Empty(Bases(file, out var reading));
         Assert.Contains(named, Assert.Single(reading.Problems).Zh, StringComparison.Ordinal);
@@ -31,7 +31,7 @@ public sealed class BaseDefaultTests
     public void The_check_names_everybody_for_whom_the_hub_computes_other_dues(string title, string right)
     {
         var bases = Bases(
-            TableFile.Of($"{title}姓名,党费基数,应交党费\n祁望川,8810,{right}\n闻人夏,5970,60"),
+            TableFile.From($"{title}姓名,党费基数,应交党费\n祁望川,8810,{right}\n闻人夏,5970,60"),
             out var reading
         );
 
@@ -50,7 +50,7 @@ public sealed class BaseDefaultTests
     [InlineData(September + "姓名,基数,人员类别\n岑溪,4200,事业编", "Monthly")]
     [InlineData("2026年9月退休党员党费表\n姓名,基数,人员类别\n岑溪,4200,干部", "Retired")]
     public void Title_heading_and_rates_tell_a_pension(string text, string kind) =>
-        Assert.Equal([$"岑溪 {kind} 420000 2026-09"], Bases(TableFile.Of(text), out _));
+        Assert.Equal([$"岑溪 {kind} 420000 2026-09"], Bases(TableFile.From(text), out _));
 
     [Theory]
     [InlineData("附件2\n2026年7-9月党费收缴明细表", "2026-07")]
@@ -65,7 +65,7 @@ public sealed class BaseDefaultTests
     public void A_period_counts_in_any_title_line_and_the_day_of_making_does_not(string titles, string? since) =>
         Assert.Equal(
             since is null ? [] : [$"岑溪 Monthly 420000 {since}"],
-            Bases(TableFile.Of($"{titles}\n姓名\t基数\n岑溪\t4200"), out _)
+            Bases(TableFile.From($"{titles}\n姓名\t基数\n岑溪\t4200"), out _)
         );
 
     [Theory]
@@ -88,7 +88,7 @@ public sealed class BaseDefaultTests
     {
         Assert.Equal(
             ["岑溪 Monthly 833333 2026-09"],
-            Bases(TableFile.Of($"{September}姓名,基数\n岑溪,8333.33333333333\n祁望川,8.333"), out var reading)
+            Bases(TableFile.From($"{September}姓名,基数\n岑溪,8333.33333333333\n祁望川,8.333"), out var reading)
         );
         Assert.Equal([(4, "amount")], reading.Problems.Select(static it => (it.Line, it.Kind)));
     }
@@ -99,7 +99,7 @@ public sealed class BaseDefaultTests
     [InlineData("工号,姓名,基数\n001202,,4800", "闻人夏")]
     [InlineData("工号,姓名,基数\n7777,古丽娜·艾山,4800", "古丽娜·艾山")]
     public void A_staff_number_finds_people(string table, string name) =>
-        Assert.Equal([$"{name} Monthly 480000 2026-09"], Bases(TableFile.Of(September + table), out _));
+        Assert.Equal([$"{name} Monthly 480000 2026-09"], Bases(TableFile.From(September + table), out _));
 
     [Theory]
     [InlineData("007777,祁望川")]
@@ -107,7 +107,7 @@ public sealed class BaseDefaultTests
     [InlineData("001202,古丽娜·艾山")]
     public void A_name_with_another_staff_number_is_a_problem(string person)
     {
-        Assert.Empty(Bases(TableFile.Of($"{September}工号,姓名,基数\n{person},21000"), out var reading));
+        Assert.Empty(Bases(TableFile.From($"{September}工号,姓名,基数\n{person},21000"), out var reading));
         Assert.Equal([(3, "staff-number")], reading.Problems.Select(static it => (it.Line, it.Kind)));
     }
 }

@@ -29,7 +29,7 @@ public sealed class BaseStartTests
     [InlineData("2026年3月党费表\n姓名,应发工资\n岑溪,4300", "column-missing")]
     public void A_year_or_month_on_the_line_or_in_a_title_is_used_or_asked_about(string table, string result)
     {
-        var bases = Bases(TableFile.Of(table), out var reading);
+        var bases = Bases(TableFile.From(table), out var reading);
 
         Assert.Equal(
             result,

@@ -30,7 +30,7 @@ internal static class HandwrittenTables
             "XLSX",
             [
                 .. sheets.Select(static it =>
-                    TableFile.Of(it.Text).Tables[0] with
+                    TableFile.From(it.Text).Tables[0] with
                     {
                         Sheet = it.Name,
                         IsDelimited = false,
@@ -44,7 +44,7 @@ internal static class HandwrittenTables
         TableChoices? choices = null,
         StoredRoster? stored = null,
         Actor? actor = null
-    ) => Check(TableFile.Of(text), choices ?? Branch, stored, actor);
+    ) => Check(TableFile.From(text), choices ?? Branch, stored, actor);
 
     public static RosterVerdict Check(
         TableFile file,

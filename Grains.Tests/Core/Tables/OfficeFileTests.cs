@@ -119,7 +119,7 @@ public sealed class OfficeFileTests
     [InlineData("姓名,起始月份,基数,,\n祁望川,2026-10,3,200,\n")]
     public void An_amount_that_its_comma_has_cut_in_two_is_never_stored(string? text)
     {
-        Assert.Empty(Bases(text is null ? OfficeFiles.Open("18") : TableFile.Of(text), out var reading));
+        Assert.Empty(Bases(text is null ? OfficeFiles.Open("18") : TableFile.From(text), out var reading));
         Assert.Equal([(2, "width")], reading.Problems.Select(static it => (it.Line, it.Kind)));
     }
 
@@ -137,12 +137,12 @@ public sealed class OfficeFileTests
         Assert.Contains(reading.Preview().Sheets[1].Passed, static it => it is { Line: 4, Kind: LineKind.Unfilled });
         Assert.Equal(2, reading.Preview().Note("since").Count);
 
-        Assert.Empty(Bases(TableFile.Of("姓名,基数\n祁望川,5000\n"), out reading));
+        Assert.Empty(Bases(TableFile.From("姓名,基数\n祁望川,5000\n"), out reading));
         Assert.Equal(("column-missing", "since"), (reading.Problems[0].Kind, reading.Problems[0].Field));
         var month = new TableChoices { Values = { ["since"] = "2026年12月" } };
         Assert.Equal(
             ["祁望川 Monthly 500000 2026-12"],
-            Bases(TableFile.Of("姓名,基数\n祁望川,5000 元\n"), out _, month)
+            Bases(TableFile.From("姓名,基数\n祁望川,5000 元\n"), out _, month)
         );
     }
 
@@ -152,33 +152,33 @@ public sealed class OfficeFileTests
     [InlineData("姓名,起始月份,2026年基数,是否退休\n岑溪,2026-10,3200,是", "岑溪 Retired 320000 2026-10")]
     [InlineData("姓名,起始月份,基数\n退休者,2026-10,3200", "退休者 Retired 320000 2026-10")]
     public void The_unit_and_kind_of_a_base_are_those_that_the_table_or_the_last_base_says(string text, string read) =>
-        Assert.Equal([read], Bases(TableFile.Of(text), out _));
+        Assert.Equal([read], Bases(TableFile.From(text), out _));
 
     [Theory]
     [InlineData("姓名,党费基数,,起始月份\n,调整前,调整后,\n祁望川,5000,5600,2026-10")]
     [InlineData("姓名,党费基数,,,起始月份\n,岗位工资,津贴,合计,\n祁望川,4000,1600,5600,2026-10")]
     public void Of_the_columns_below_one_heading_the_base_is_the_new_one_or_the_sum(string text) =>
-        Assert.Equal(["祁望川 Monthly 560000 2026-10"], Bases(TableFile.Of(text), out _));
+        Assert.Equal(["祁望川 Monthly 560000 2026-10"], Bases(TableFile.From(text), out _));
 
     [Theory]
     [InlineData("姓名,2025年基数,2026年基数,起始月份\n祁望川,5000,5600,2026-10", "2026年基数")]
     [InlineData("姓名,党费基数,,起始月份\n,上半年,下半年,\n祁望川,5000,5600,2026-10", "下半年")]
     public void Between_two_columns_that_could_be_the_base_somebody_has_to_choose(string text, string heading)
     {
-        Assert.Empty(Bases(TableFile.Of(text), out var reading));
+        Assert.Empty(Bases(TableFile.From(text), out var reading));
         Assert.Contains(heading, Assert.Single(reading.Problems).Zh, StringComparison.Ordinal);
         Assert.Equal(2, reading.Preview().Sheets[0].Unread().Length);
 
         var chosen = new TableChoices { Columns = [ColumnChoice.Parse($"{heading}=基数", BaseSheet.Kind)!] };
-        Assert.Equal(["祁望川 Monthly 560000 2026-10"], Bases(TableFile.Of(text), out _, chosen));
+        Assert.Equal(["祁望川 Monthly 560000 2026-10"], Bases(TableFile.From(text), out _, chosen));
     }
 
     [Fact]
     public void A_yearly_or_foreign_amount_is_no_monthly_base_in_yuan()
     {
-        Bases(TableFile.Of("姓名,起始月份,党费基数（元/年）\n祁望川,2026-10,96000"), out var reading);
+        Bases(TableFile.From("姓名,起始月份,党费基数（元/年）\n祁望川,2026-10,96000"), out var reading);
         Assert.Equal("yearly", Assert.Single(reading.Problems).Kind);
-        Bases(TableFile.Of("姓名,起始月份,基数（美元）\n祁望川,2026-10,2000"), out reading);
+        Bases(TableFile.From("姓名,起始月份,基数（美元）\n祁望川,2026-10,2000"), out reading);
         Assert.Equal("Bases in USD: 1", reading.Preview().Note("currency").En);
     }
 }

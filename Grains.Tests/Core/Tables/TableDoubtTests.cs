@@ -71,7 +71,7 @@ public sealed class TableDoubtTests
         Assert.Equal(
             2,
             Bases(
-                TableFile.Of($"姓名,基数,起始月份\n祁望川,5000,2026-09\n岑溪,3000,2026-09\n{last}"),
+                TableFile.From($"姓名,基数,起始月份\n祁望川,5000,2026-09\n岑溪,3000,2026-09\n{last}"),
                 out var reading
             ).Length
         );
@@ -101,7 +101,7 @@ public sealed class TableDoubtTests
         Assert.Equal(
             ["岑溪 Monthly 300000 2026-09"],
             Bases(
-                TableFile.Of("姓名,工号,基数,起始月份\n岑溪1,001203,3000,2026-09\n祁望川2,,9000,2026-09"),
+                TableFile.From("姓名,工号,基数,起始月份\n岑溪1,001203,3000,2026-09\n祁望川2,,9000,2026-09"),
                 out var reading
             )
         );
@@ -135,7 +135,7 @@ public sealed class TableDoubtTests
             ["姓名", "类别", "基数", "起始月份"],
             ["6200.00", "免交", "已转出"],
             static text =>
-                Task.FromResult((string.Concat(Bases(TableFile.Of(text), out var reading)), reading.Preview()))
+                Task.FromResult((string.Concat(Bases(TableFile.From(text), out var reading)), reading.Preview()))
         );
 
     [Fact]
@@ -146,7 +146,7 @@ public sealed class TableDoubtTests
             ["已停用", "C", "答案有误"],
             static text =>
             {
-                var bank = QuestionBank.Read(TableFile.Of(text));
+                var bank = QuestionBank.Read(TableFile.From(text));
                 return Task.FromResult(
                     (
                         string.Concat(bank.Questions.Select(static it => string.Concat(it.Options) + it.Key)),

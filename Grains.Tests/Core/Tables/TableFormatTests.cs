@@ -39,7 +39,7 @@ public sealed class TableFormatTests
     [InlineData(101, "too-many")]
     public void One_record_too_many_is_refused_before_the_import_gets_any(int records, string? problem)
     {
-        using var file = TableFile.Of($"名册\n姓名\n{string.Concat(Enumerable.Repeat("沈砚\n", records))}合计");
+        using var file = TableFile.From($"名册\n姓名\n{string.Concat(Enumerable.Repeat("沈砚\n", records))}合计");
 
         var reading = new TableReading(file, Hundred);
 

@@ -17,7 +17,7 @@ public abstract partial class DuesSuite
     {
         await PayersAsync(1, Branch, extra);
         var books = await _scene.BalancesAsync();
-        Assert.Equal((balance, held), (books.Of(Committee.Id, FundSource.Dues), -books.On(FundAccount.HeldForCentre)));
+        Assert.Equal((balance, held), (books.Get(Committee.Id, FundSource.Dues), -books.On(FundAccount.HeldForCentre)));
         Assert.Equal(
             held > 0,
             (await _scene.Dues.LookAtGifts(Committee.Finance, Committee.Id)).Item2!.Gifts
@@ -56,7 +56,7 @@ public abstract partial class DuesSuite
             both.Select(it => Task.Run(() => _scene.SignAsync(Branch.Secretary, it.Result)))
         );
         Assert.Equal(FundsRefusals.Short, Assert.Single(signed, static it => it is not null));
-        Assert.Equal(40_00, (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Company));
+        Assert.Equal(40_00, (await _scene.BalancesAsync()).Get(Branch.Id, FundSource.Company));
 
         var reversal = new MakeFundEntry(
             NewId(),
@@ -66,7 +66,7 @@ public abstract partial class DuesSuite
         );
         await _scene.EnterAsync(Branch, reversal);
         Assert.Equal(FundsRefusals.Twice, (await MakeAsync(Branch, reversal with { RequestId = NewId() })).Refusal);
-        Assert.Equal(100_00, (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Company));
+        Assert.Equal(100_00, (await _scene.BalancesAsync()).Get(Branch.Id, FundSource.Company));
     }
 
     [Fact]
@@ -169,8 +169,8 @@ public abstract partial class DuesSuite
         Assert.Equal(
             (3_600_00, 720_00),
             (
-                (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Dues),
-                (await _scene.BalancesAsync(_scene.Root)).Of(_scene.Root.Id, FundSource.Dues)
+                (await _scene.BalancesAsync()).Get(Branch.Id, FundSource.Dues),
+                (await _scene.BalancesAsync(_scene.Root)).Get(_scene.Root.Id, FundSource.Dues)
             )
         );
     }
@@ -381,8 +381,8 @@ public abstract partial class DuesSuite
             await _scene.BalancesAsync(west),
             merged ? other.Id : Branch.Id
         );
-        Assert.Equal((0, 50_00), (left.Of(Branch.Id, FundSource.Company), left.On(FundAccount.Cash, Committee.Id)));
-        Assert.Equal((100_00, 50_00), (joined.Of(now, FundSource.Company), joined.DuesOf(2026, it => it == now)));
+        Assert.Equal((0, 50_00), (left.Get(Branch.Id, FundSource.Company), left.On(FundAccount.Cash, Committee.Id)));
+        Assert.Equal((100_00, 50_00), (joined.Get(now, FundSource.Company), joined.DuesOf(2026, it => it == now)));
     }
 
     [Fact]
@@ -489,7 +489,7 @@ public abstract partial class DuesSuite
             (0, 50_00),
             (
                 (await _scene.BalancesAsync()).On(FundAccount.HeldForPayer),
-                (await _scene.BalancesAsync(west)).Of(west.Id, FundSource.Dues)
+                (await _scene.BalancesAsync(west)).Get(west.Id, FundSource.Dues)
             )
         );
     }

@@ -504,7 +504,7 @@ public abstract partial class DuesSuite
                 await bases.Import(
                     officer,
                     (await bases.People(officer, Branch.Id))!,
-                    TableFile.Of("姓名,基数,起始月份\n顾心萱,5000,2026-06"),
+                    TableFile.From("姓名,基数,起始月份\n顾心萱,5000,2026-06"),
                     write: true
                 )
             )
@@ -567,7 +567,7 @@ public abstract partial class DuesSuite
             DuesRefusals.OwnBase,
             await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Retired, 6_000_00, Since: July))
         );
-        var file = TableFile.Of("组织路径,姓名,基数,起始月份\n市委/东区党委/一支部,顾心萱,3000,2026-06");
+        var file = TableFile.From("组织路径,姓名,基数,起始月份\n市委/东区党委/一支部,顾心萱,3000,2026-06");
         Assert.Equal(
             DuesRefusals.OwnBase.En,
             Assert
@@ -647,7 +647,7 @@ public abstract partial class DuesSuite
         );
         Assert.True(
             line is { Dues: null } or { Rough: true }
-                || line.Dues == (await _scene.BalancesAsync()).Of(Committee.Id, FundSource.Dues)
+                || line.Dues == (await _scene.BalancesAsync()).Get(Committee.Id, FundSource.Dues)
         );
         return line.Dues;
     }

@@ -15,7 +15,7 @@ public abstract partial class DuesSuite
     {
         var entry = await MakeAsync(Committee, Opening(5_000_00));
         Assert.Equal(FundsRefusals.Twice, (await MakeAsync(Committee, Opening(6_000_00))).Refusal);
-        Assert.Equal(0, (await _scene.BalancesAsync()).Of(Committee.Id, FundSource.Company));
+        Assert.Equal(0, (await _scene.BalancesAsync()).Get(Committee.Id, FundSource.Company));
         Done(await _scene.SignAsync(Committee.Secretary, entry.Result));
 
         var lower = await _scene.EnterAsync(Committee, Opening(500_00));

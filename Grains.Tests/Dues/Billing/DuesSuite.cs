@@ -156,7 +156,7 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
             int.MaxValue + 4L,
             await hub.Database.First<long>($"select max(number) from voucher where books = {Committee.Id}")
         );
-        Assert.Equal(105_351_600_000_01, (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Company));
+        Assert.Equal(105_351_600_000_01, (await _scene.BalancesAsync()).Get(Branch.Id, FundSource.Company));
         // The books are checked for gaps afterwards.
         await RenumberAsync(-int.MaxValue);
 
@@ -382,7 +382,7 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
                 await bases.Import(
                     Committee.Finance,
                     (await bases.People(Committee.Finance, Committee.Id))!,
-                    TableFile.Of(csv),
+                    TableFile.From(csv),
                     write
                 )
             ).Item2!;

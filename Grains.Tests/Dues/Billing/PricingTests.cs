@@ -71,7 +71,7 @@ public sealed class PricingTests
     {
         long At(int later) =>
             Pricing
-                .Of(
+                .Find(
                     June.AddMonths(later),
                     [Base(5_000_00), Base(pay, kind) with { Since = June.AddMonths(1) }],
                     _ => DuesPolicy.Regulation with { Yearly = yearly },
@@ -128,5 +128,5 @@ public sealed class PricingTests
         new("m", June, kind, fen, Money.Currency, "", default);
 
     private static long? Price(DuesBase it, DuesPolicy? policy = null, params ExchangeRate[] rates) =>
-        Pricing.Of(June, [it], _ => policy ?? DuesPolicy.Regulation, rates)?.Fen;
+        Pricing.Find(June, [it], _ => policy ?? DuesPolicy.Regulation, rates)?.Fen;
 }

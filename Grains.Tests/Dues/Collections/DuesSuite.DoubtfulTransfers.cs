@@ -191,7 +191,7 @@ public abstract partial class DuesSuite
     /// <param name="source">The number of an office's file, or CSV.</param>
     private async Task<TransferImport> ReadStatementAsync(string source, TableChoices? choices = null, long? fen = null)
     {
-        using var file = source.Contains(',') ? TableFile.Of(source) : OfficeFiles.Open(source);
+        using var file = source.Contains(',') ? TableFile.From(source) : OfficeFiles.Open(source);
         var (refusal, read) = await _scene
             .Get<TransferImports>()
             .Import(

@@ -122,7 +122,7 @@ public abstract partial class DuesSuite
         async Task<BaseImport> ImportAsync(string text)
         {
             var bases = _scene.Get<BaseService>();
-            using var file = TableFile.Of(text);
+            using var file = TableFile.From(text);
             var (refusal, result) = await bases.Import(
                 Branch.Finance,
                 (await bases.People(Branch.Finance, Branch.Id))!,
@@ -162,7 +162,7 @@ public abstract partial class DuesSuite
         Task<Dictionary<string, PaidUntilLine>?> ReadAsync(Actor actor) =>
             _scene
                 .Get<PaidUntilQueries>()
-                .Of(actor, Branch.Id, [early.Member, paying.Member, unknown.Member], June.AddMonths(6));
+                .Find(actor, Branch.Id, [early.Member, paying.Member, unknown.Member], June.AddMonths(6));
     }
 
     /// <param name="month">Counted from January 2026.</param>

@@ -50,7 +50,7 @@ public abstract partial class ElectionSuite
             Assert.Null(
                 await exclusions.Request(Secretary, Branch, new RequestExclusion(Request, away, ExclusionGround.Abroad))
             );
-            var requested = (await exclusions.Of(Branch)).Single(it => it.Member == away);
+            var requested = (await exclusions.GetAll(Branch)).Single(it => it.Member == away);
             Assert.Null(
                 await exclusions.Decide(_people.Above, requested.Id, new DecideExclusion(Request, ExclusionState.Consented))
             );

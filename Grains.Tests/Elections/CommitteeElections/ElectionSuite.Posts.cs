@@ -62,7 +62,7 @@ public abstract partial class ElectionSuite
         Assert.Null(await PostElections.Vote(Secretary, _id, ballot));
         var closed = await PostAsync();
         Assert.Equal([19, 1, 0], closed.Rounds[0].Counts!);
-        Assert.Null(await PollSeals.Of(hub.Database).Open(box, SecretBoxGrain.Seal, logged!));
+        Assert.Null(await PollSeals.From(hub.Database).Open(box, SecretBoxGrain.Seal, logged!));
         await PassAsync<SecretBoxes>(TimeSpan.FromHours(24));
         var voter = _members[5].Member;
         Assert.Empty(
@@ -85,7 +85,7 @@ public abstract partial class ElectionSuite
         Assert.Equal(OwnBallot.Cast, await Get<SecretBoxes>().Own(box, Secretary.Member));
 
         Assert.Null(await PostElections.Vote(_members[0], _id, new VoteForPost(Request, 1, 0)));
-        Assert.Null(await PollSeals.Of(hub.Database).Open(box, SecretBoxGrain.Seal, logged!));
+        Assert.Null(await PollSeals.From(hub.Database).Open(box, SecretBoxGrain.Seal, logged!));
         Assert.Equal(before, await Rows());
 
         await PassAsync<PostClock>(TimeSpan.FromDays(2));

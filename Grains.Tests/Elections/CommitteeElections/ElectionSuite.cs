@@ -85,7 +85,7 @@ public abstract partial class ElectionSuite(GrainsOverStorage hub)
         where T : IWorklistSource => [.. (await Get<T>().GetWorkItems(officer, Now, default)).Select(static it => it.Kind)];
 
     private async Task<ElectionNews?> NewsAsync(Actor member) =>
-        (await Get<ElectionNotices>().Of(member.Member, DateTimeOffset.UnixEpoch))
+        (await Get<ElectionNotices>().GetAll(member.Member, DateTimeOffset.UnixEpoch))
             .SingleOrDefault(it => it.Subject == _id)
             ?.News;
 

@@ -26,12 +26,12 @@ public abstract class FigureSuite(GrainsOverStorage hub)
         for (var step = 0; step < 80; step++)
         {
             await ChangeAsync(id, $"m-{random.Next(4)}", random);
-            Assert.Equal(Recounted(), await figures.Of(id));
+            Assert.Equal(Recounted(), await figures.Get(id));
 
             await CountAsync();
 
             Assert.Equal(Recounted().Expected, await StoredAsync(id));
-            Assert.Equal(Recounted(), await figures.Of(id));
+            Assert.Equal(Recounted(), await figures.Get(id));
         }
     }
 

@@ -54,7 +54,7 @@ public sealed class PastWorkTests(SqliteGrains hub) : IClassFixture<SqliteGrains
     private async Task ShowAsync(Task<IReadOnlyList<GatheringSummary>> list)
     {
         string[] ids = [.. (await list).Select(static it => it.Info.Id)];
-        Assert.Equal(Page, (await hub.Services.GetRequiredService<FigureQueries>().Of(ids)).Count);
+        Assert.Equal(Page, (await hub.Services.GetRequiredService<FigureQueries>().Get(ids)).Count);
     }
 
     /// <summary>Reads that follow each other use the same connection.</summary>

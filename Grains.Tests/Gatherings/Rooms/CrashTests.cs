@@ -75,7 +75,7 @@ public sealed class CrashTests(HubFixture hub) : IClassFixture<HubFixture>
         hub.Database.FailNext(gathering.Id, Commit.Unavailable, written: false);
         await gathering.Post("m-1", "c-1");
         await gathering.Counts();
-        await gathering.Pass(RoomLimits.Grace + RoomLimits.Beat);
+        await gathering.Pass(RoomLimits.Grace + RoomLimits.TickInterval);
         var status = await gathering.Status("m-1");
         Assert.False(status.Inside);
         Assert.InRange(status.Seconds, 60, 66);

@@ -127,7 +127,7 @@ public sealed class FloorTests(HubFixture hub) : IClassFixture<HubFixture>
         await gathering.Exit("m-1");
         await gathering.Do(new Mute(HubFixture.Secretary, "m-2", "离题"));
         await gathering.Exit("m-3", lost: true);
-        await gathering.Pass(RoomLimits.Grace + RoomLimits.Beat);
+        await gathering.Pass(RoomLimits.Grace + RoomLimits.TickInterval);
 
         Assert.Equal(["m-4"], await Queue(gathering));
         Assert.Equal("post.muted", (await Raise(gathering, "m-2")).Refusal!.Rule);

@@ -378,7 +378,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
         RoomCommand[] commands =
         [
             new SetAgenda(secretary, [new("学习", "s-1"), new("讨论")]),
-            new NameRecorder(secretary, NamedPerson.Of(member)),
+            new NameRecorder(secretary, NamedPerson.From(member)),
             new GoToItem(secretary, 2),
             new MarkOnSite(secretary, member.Member, On: true),
         ];
@@ -400,7 +400,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
             (
                 stored.Terms.Proceedings.Current,
                 stored.Terms.Proceedings.Recorder?.Member,
-                (await new FigureQueries(hub.Database).Of(meeting.Id)).Present
+                (await new FigureQueries(hub.Database).Get(meeting.Id)).Present
             )
         );
         Assert.Equal([new ItemGist(2, "周五前换灯")], await proceedings.Gists(meeting.Id));
@@ -409,7 +409,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
             Assert.Single(await _scene.Gatherings.Freeze(meeting, default), static line => line.OnSite).Member
         );
         Assert.True(
-            await hub.Services.GetRequiredService<DutyProofs>().Of(secretary, meeting)
+            await hub.Services.GetRequiredService<DutyProofs>().Get(secretary, meeting)
                 is { GroupStudy: true, EnoughPresent: true }
         );
     }

@@ -200,7 +200,7 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
             );
         }
 
-        var seals = PollSeals.Of(fixture.Database);
+        var seals = PollSeals.From(fixture.Database);
         var key = Assert.Single(await seals.Keys(id, "p-1")).ToArray();
         Assert.Equal([null, null, null, 4], await Opened());
         Assert.Single(kept.Select(static text => text.Length).Distinct());

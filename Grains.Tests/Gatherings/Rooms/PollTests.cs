@@ -68,9 +68,9 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         var gathering = await With(Form with { Most = 2 });
         await Vote(gathering, "m-1", 0, 1);
         await Vote(gathering, "m-2", 0);
-        await gathering.Pass(RoomLimits.Beat);
+        await gathering.Pass(RoomLimits.TickInterval);
         Assert.Null((await gathering.Do(new Vote(HubFixture.Actor("m-1"), "p-1", "b-again", [2]))).Refusal);
-        await gathering.Pass(RoomLimits.Beat);
+        await gathering.Pass(RoomLimits.TickInterval);
         Assert.Equal(
             (2L, "1 0 1"),
             (gathering.Stored.Log[^1].Value, string.Join(' ', gathering.Stored.Log[^1].Tally!))
@@ -151,7 +151,7 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
             "n-1",
             [.. Enumerable.Range(1, 60).Select(n => new Vote(HubFixture.Actor($"m-{n}"), "p-1", "b", [n % 3]))]
         );
-        await gathering.Pass(RoomLimits.Beat);
+        await gathering.Pass(RoomLimits.TickInterval);
         var told = gathering.Stored.Log.Skip(before).ToArray();
         Assert.All(told, static e => Assert.Equal(EntryKind.PollTally, e.Kind));
         Assert.InRange(told.Length, 1, 2);
@@ -176,12 +176,12 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
     {
         var gathering = await With(Form with { Anonymous = true });
         await Vote(gathering, "m-1", 2);
-        await gathering.Pass(RoomLimits.Beat);
+        await gathering.Pass(RoomLimits.TickInterval);
         await Vote(gathering, "m-2", 2);
         await Vote(gathering, "m-3", 0);
         await Vote(gathering, "m-4", 0);
         await Vote(gathering, "m-5", 0);
-        await gathering.Pass(RoomLimits.Beat);
+        await gathering.Pass(RoomLimits.TickInterval);
         Assert.All(gathering.Stored.Ballots, static b => Assert.Null(b.Choices));
         Assert.All(gathering.Stored.Log.Where(static e => e.Kind == EntryKind.PollTally), static e =>
             Assert.Null(e.Tally)
@@ -322,13 +322,13 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
             await Vote(gathering, $"m-{n}", 1);
         }
 
-        await gathering.Pass(RoomLimits.Beat);
+        await gathering.Pass(RoomLimits.TickInterval);
         gathering.Stored.BallotCounts["p-1"] = new BallotCount("p-1", Counts: null);
         hub.Database.FailNext(gathering.Id, Commit.Unavailable, written: false);
         await gathering.Post("m-1", "c-crash");
         await gathering.Enter("m-4");
         Assert.Equal("poll.closed", (await Vote(gathering, "m-4", 1)).Refusal!.Rule);
-        await gathering.Pass(RoomLimits.Beat);
+        await gathering.Pass(RoomLimits.TickInterval);
 
         var closed = gathering.Stored.Log.Single(static e => e.Kind == EntryKind.PollClosed);
         Assert.Equal((3L, null), (closed.Value, closed.Tally));

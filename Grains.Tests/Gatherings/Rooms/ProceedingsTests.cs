@@ -53,7 +53,7 @@ public sealed class ProceedingsTests
         Do(new PassChair(Named, Named), new GoToItem(Named, 1));
 
         Assert.Equal("chair.only", Try(new GoToItem(Secretary, 2)));
-        Assert.Equal([NamedPerson.Of(Secretary)], _room.Proceedings.FormerChairs);
+        Assert.Equal([NamedPerson.From(Secretary)], _room.Proceedings.FormerChairs);
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class ProceedingsTests
         Open(BranchMeeting, inside: 2);
         var before = _room.Counts;
         Do(new Enter(Above, "d", watching), new Enter(Above, "e", watching));
-        Assert.Equal([NamedPerson.Of(Above)], _room.ToSnapshot().State.Proceedings.Observers);
+        Assert.Equal([NamedPerson.From(Above)], _room.ToSnapshot().State.Proceedings.Observers);
         Assert.Equal(before, _room.Counts);
     }
 
@@ -132,7 +132,7 @@ public sealed class ProceedingsTests
             new Decide(Secretary, "c", "周五交")
         );
         Assert.Equal(3, _room.Decisions[0].Value);
-        Do(new NameRecorder(Secretary, NamedPerson.Of(Member)), new Close(Secretary));
+        Do(new NameRecorder(Secretary, NamedPerson.From(Member)), new Close(Secretary));
         Assert.True(RosterScope.Records(_room.Info, _room.Proceedings, Member));
     }
 
@@ -333,7 +333,7 @@ public sealed class ProceedingsTests
     }
 
     private void Pass(double seconds) =>
-        _room.Lifecycle.Beat(_room.Begin(_now = _now.AddSeconds(seconds)), TimeSpan.Zero);
+        _room.Lifecycle.OnTick(_room.Begin(_now = _now.AddSeconds(seconds)), TimeSpan.Zero);
 
     private void Do(params RoomCommand[] commands) => Assert.All(commands, command => Assert.Null(Try(command)));
 

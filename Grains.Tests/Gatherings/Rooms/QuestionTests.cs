@@ -48,7 +48,7 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
             (await gathering.Do(new AnswerQuestion(HubFixture.Actor("m-2"), seq, ""))).Refusal!.Rule
         );
         await gathering.Do(new AnswerQuestion(HubFixture.Secretary, seq, "下周三"));
-        await gathering.Pass(RoomLimits.Beat);
+        await gathering.Pass(RoomLimits.TickInterval);
 
         var question = Assert.Single(await Questions(gathering));
         Assert.Equal((2, true, "下周三"), (question.Votes, question.Answered, question.Answer));
@@ -66,7 +66,7 @@ public sealed class QuestionTests(HubFixture hub) : IClassFixture<HubFixture>
         await Vote(gathering, "m-4", second);
 
         Assert.Null((await gathering.Do(new MergeQuestion(HubFixture.Secretary, second, first))).Refusal);
-        await gathering.Pass(RoomLimits.Beat);
+        await gathering.Pass(RoomLimits.TickInterval);
 
         var questions = await Questions(gathering);
         Assert.Equal((3, first), (questions[0].Votes, questions[1].MergedInto));

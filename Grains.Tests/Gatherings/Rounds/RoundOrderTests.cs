@@ -111,7 +111,7 @@ public sealed class RoundOrderTests
                     0
                 ),
                 OpinionResult
-                    .Of(_play.Box)
+                    .GetAll(_play.Box)
                     .Select(it => new OpinionRow(
                         it.Id,
                         _play.Box.Find(it.Id)!.Text!,

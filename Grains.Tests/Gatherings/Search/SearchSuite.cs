@@ -368,7 +368,7 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
             .Services.GetRequiredService<SearchQueries>()
             .Find(
                 actor,
-                SearchWords.Of(words)!,
+                SearchWords.From(words)!,
                 after is null ? long.MaxValue : long.Parse(after, System.Globalization.CultureInfo.InvariantCulture)
             );
     }
@@ -376,7 +376,7 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     /// <summary>As the index stands.</summary>
     private async Task<string[]> LookAsync(Actor actor, string words) =>
         [
-            .. (await hub.Services.GetRequiredService<SearchQueries>().Find(actor, SearchWords.Of(words)!)).Items.Select(
+            .. (await hub.Services.GetRequiredService<SearchQueries>().Find(actor, SearchWords.From(words)!)).Items.Select(
                 TextOf
             ),
         ];

@@ -20,7 +20,7 @@ public sealed class SearchWordsTests
     [InlineData("𠮷野", "在𠮷野家开会")]
     public void What_reads_the_same_is_found(string words, string text)
     {
-        var looked = SearchWords.Of(words)!;
+        var looked = SearchWords.From(words)!;
         Assert.True(looked.StandIn(text));
         Assert.Empty(looked.Keys.Except(SearchWords.KeysOf(Folded.Whole(text).Text)));
         Assert.Equal(text, string.Concat(looked.Show(text)));
@@ -35,7 +35,7 @@ public sealed class SearchWordsTests
     [InlineData("党%费", "党员交党费")]
     [InlineData("\"党费\"", "党费")]
     public void Each_word_stands_there_as_it_was_typed(string words, string text) =>
-        Assert.False(SearchWords.Of(words)!.StandIn(text));
+        Assert.False(SearchWords.From(words)!.StandIn(text));
 
     [Theory]
     [InlineData("")]
@@ -43,12 +43,12 @@ public sealed class SearchWordsTests
     [InlineData("党费 交")]
     [InlineData("𠮷")]
     [InlineData("\u200B\u202E党")]
-    public void A_word_of_one_Han_character_is_none(string words) => Assert.Null(SearchWords.Of(words));
+    public void A_word_of_one_Han_character_is_none(string words) => Assert.Null(SearchWords.From(words));
 
     [Fact]
     public void The_part_with_the_first_word_is_shown_and_every_second_piece_is_a_word()
     {
-        var words = SearchWords.Of("党费 时间")!;
+        var words = SearchWords.From("党费 时间")!;
         Assert.Equal(["本月", "黨費", "的缴纳", "时间", "不变"], words.Show("本月黨費的缴纳时间不变"));
         Assert.Equal(["", "党费", ""], [.. words.Show("党费"), ""]);
         var far = words.Show($"{new string('一', 500)}\n党费{string.Concat(Enumerable.Repeat("😀", 300))}");

@@ -140,7 +140,7 @@ public abstract partial class VoteSuite
         await _committee.OnPaper(ApprovalVotes.Topic, person, 3, 4);
         Assert.Equal(
             [AdmissionState.Lapsed, AdmissionState.Rejected],
-            (await Get<Admissions>().Of(person, Today)).Select(static one => one.State)
+            (await Get<Admissions>().GetAll(person, Today)).Select(static one => one.State)
         );
         Assert.Equal(DevelopmentRefusals.AdmissionDecided, await FromPaper(person, Today));
         Assert.Equal(Category.Candidate, (await FileOf(person)).Stage);

@@ -180,7 +180,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         Task<bool[]> Readable() =>
             Task.WhenAll(
-                logged.Select(async seal => await PollSeals.Of(hub.Database).Open(meeting.Id, key, seal) is not null)
+                logged.Select(async seal => await PollSeals.From(hub.Database).Open(meeting.Id, key, seal) is not null)
             );
 
         async Task<IReadOnlyList<string>> MarksAfter(TimeSpan time)
@@ -359,7 +359,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         Assert.Equal(VoteRefusals.ExclusionConsent, await meeting.Open(topic: Exclusions.Topic));
         Assert.Single(await ((IWorklistSource)exclusions).GetWorkItems(_committee.Chair, hub.Clock.GetUtcNow(), default));
-        foreach (var requested in await exclusions.Of(meeting.Node.Id))
+        foreach (var requested in await exclusions.GetAll(meeting.Node.Id))
         {
             var consent = new DecideExclusion(People.Request(), ExclusionState.Consented);
             Assert.Equal(RightRefusals.SuperiorOnly, await exclusions.Decide(meeting.Chair, requested.Id, consent));
@@ -374,7 +374,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal((45, VoteRefusals.Excluded), (seen.Counts.Base, seen.WhyNot));
         Assert.Contains(new VoteQuorum(VoteRule.Election, 36), seen.Gates);
         Assert.Equal(VoteRefusals.ExclusionFirst, await meeting.Open(topic: Exclusions.Topic));
-        Assert.All(await exclusions.Of(meeting.Node.Id), static one => Assert.Equal(ExclusionState.Voted, one.State));
+        Assert.All(await exclusions.GetAll(meeting.Node.Id), static one => Assert.Equal(ExclusionState.Voted, one.State));
     }
 
     [Fact]

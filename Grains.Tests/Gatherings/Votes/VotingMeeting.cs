@@ -128,7 +128,7 @@ internal sealed class VotingMeeting(GrainsOverStorage hub, RosterNode node, Acto
 
     public async Task<MeetingVotes> SeenBy(int voter) => (await Grain.Votes(voters[voter]))!;
 
-    public async Task<VoteRecord> Stored() => (await hub.Services.GetRequiredService<VoteQueries>().Of(Id))[^1];
+    public async Task<VoteRecord> Stored() => (await hub.Services.GetRequiredService<VoteQueries>().GetAll(Id))[^1];
 
     /// <summary>The room is loaded again from the database, after the given time.</summary>
     public async Task Restart(TimeSpan after = default)

@@ -191,7 +191,7 @@ public sealed class EscalationTests
     public void A_digest_that_was_missed_while_the_hub_was_down_rings_only_within_its_working_day()
     {
         // Queued on Thursday for Friday, by somebody who has no quiet hours.
-        var (reminder, never) = (new Unread(Urgency.Digest, At("10:00")), QuietHours.Of(0, 0));
+        var (reminder, never) = (new Unread(Urgency.Digest, At("10:00")), QuietHours.Create(0, 0));
 
         Assert.Equal(Message, Decide(reminder, At("17:59", day: 13), never));
         Assert.All([At("18:00", day: 13), At("00:00:12", day: 15), At("10:00", day: 15), At("08:29", day: 16)], now =>
@@ -202,7 +202,7 @@ public sealed class EscalationTests
     [Fact]
     public void Who_sleeps_by_day_gets_the_digest_when_their_quiet_hours_end()
     {
-        var (reminder, day) = (new Unread(Urgency.Digest, At("10:00")), QuietHours.Of(8 * 60, 19 * 60));
+        var (reminder, day) = (new Unread(Urgency.Digest, At("10:00")), QuietHours.Create(8 * 60, 19 * 60));
 
         Assert.Equal(Wait(At("19:00", day: 13)), Decide(reminder, At("08:30", day: 13), day));
         Assert.Equal(Message, Decide(reminder, At("19:00:05", day: 13), day));

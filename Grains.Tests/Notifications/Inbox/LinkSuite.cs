@@ -216,11 +216,11 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
         hub.Clock.Advance(TimeSpan.FromDays(1));
         await duty.Sweep();
 
-        Assert.InRange((await factors.Of(people[0].Id)).DueAt!.Value, before.AddDays(14), after.AddDays(14));
-        Assert.Null((await factors.Of(people[1].Id)).DueAt);
+        Assert.InRange((await factors.Get(people[0].Id)).DueAt!.Value, before.AddDays(14), after.AddDays(14));
+        Assert.Null((await factors.Get(people[1].Id)).DueAt);
         await hub.Database.Execute($"update office set ended_at = {after} where member = {people[0].Id}");
         await duty.Sweep();
-        Assert.Null((await factors.Of(people[0].Id)).DueAt);
+        Assert.Null((await factors.Get(people[0].Id)).DueAt);
     }
 
     private async Task<string> MemberAsync(string? staffNumber = null, string? phone = null)

@@ -146,10 +146,10 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
     }
 
     private Task<FigureParts> AttendanceAsync() =>
-        _it.Get<Catalogue>().Parts(DutyQueries.Attendance, Root, Period.Of(Cycle.Quarter, _it.Today), 0);
+        _it.Get<Catalogue>().Parts(DutyQueries.Attendance, Root, Period.From(Cycle.Quarter, _it.Today), 0);
 
     private async Task<DateTimeOffset> OldestAsOfAsync() =>
-        (await _it.Get<Catalogue>().Figures(Root, Period.Of(Cycle.Month, _it.Today).AndBefore().ElementAt(12))).AsOf;
+        (await _it.Get<Catalogue>().Figures(Root, Period.From(Cycle.Month, _it.Today).AndBefore().ElementAt(12))).AsOf;
 
     private async Task<int> WorkedAsync() =>
         (await _it.Get<GapLists>().Counts(_it.Root.Path)).Counts.Sum(static it =>
@@ -159,7 +159,7 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
     /// <summary>What the pages of the root show, without their times.</summary>
     private async Task<string[]> PagesAsync()
     {
-        var (path, now, quarter) = (_it.Root.Path, hub.Clock.GetUtcNow(), Period.Of(Cycle.Quarter, _it.Today));
+        var (path, now, quarter) = (_it.Root.Path, hub.Clock.GetUtcNow(), Period.From(Cycle.Quarter, _it.Today));
         var (root, catalogue, gaps, ties) = (Root, _it.Get<Catalogue>(), _it.Get<GapLists>(), _it.Get<TieQueries>());
         var first = await gaps.Units(path, UnitList.A, null, false, ListMark.Start);
         var counts = (await gaps.Counts(path)).Counts.ToList();
@@ -173,7 +173,7 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
             await catalogue.Figures(root, quarter.Previous),
             await catalogue.Figures(root, quarter.Previous.Previous.Previous),
             await catalogue.Parts(DutyQueries.Attendance, root, quarter.Previous, 0),
-            await _it.Get<AssessmentQueries>().Read(_it.Secretary, root.Id, Period.Of(Cycle.HalfYear, _it.Today), 0),
+            await _it.Get<AssessmentQueries>().Read(_it.Secretary, root.Id, Period.From(Cycle.HalfYear, _it.Today), 0),
             counts.Sum(static it => it.Branches),
             counts.Sum(static it => it.Members),
             first,

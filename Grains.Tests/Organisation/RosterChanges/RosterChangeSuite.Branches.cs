@@ -37,7 +37,7 @@ public abstract partial class RosterChangeSuite
         Assert.Equal(group, (await Dues.ActorAsync(member.Member)).Node);
         Assert.Equal([_room.Branch.Id], await CreditorsAsync(member));
         Assert.Equal(before, await _room.TurnoutAsync(meeting));
-        var history = await Dues.Get<Amendments>().Of(change.Id);
+        var history = await Dues.Get<Amendments>().GetAll(change.Id);
         Assert.Equal(Above.Name, history[0].ConfirmedByName);
         Assert.Equal(history[1].At, history[0].TakenBackAt);
     }

@@ -171,7 +171,7 @@ public abstract partial class RosterChangeSuite
         Assert.Equal(DutyState.Done, await OfJune());
 
         async Task<DutyState> OfJune() =>
-            (await Dues.Get<DutyList>().Of([_room.Branch.Id], Period.Of(Cycle.Year, June)))
+            (await Dues.Get<DutyList>().GetAll([_room.Branch.Id], Period.From(Cycle.Year, June)))
                 .Single(static it => it is { Duty: DutyIds.Dues, Period: "2026-06" })
                 .State;
     }

@@ -115,7 +115,7 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
     }
 
     public async Task<(int Expected, int Present)> TurnoutAsync(GatheringInfo meeting) =>
-        await Dues.Get<FigureQueries>().Of(meeting.Id) is { } it ? (it.Expected, it.Present) : default;
+        await Dues.Get<FigureQueries>().Get(meeting.Id) is { } it ? (it.Expected, it.Present) : default;
 
     /// <summary>Of a 党员大会 that would open now.</summary>
     public async Task<MeetingPreview> PreviewAsync() =>

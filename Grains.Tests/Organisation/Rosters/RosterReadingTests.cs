@@ -30,7 +30,7 @@ public class RosterReadingTests
     [Fact]
     public void Every_category_is_read_back_as_it_is_written() =>
         Assert.All(Enum.GetValues<Category>(), static category =>
-            Assert.Equal(category, RosterWords.ToCategory(RosterWords.Of(category)))
+            Assert.Equal(category, RosterWords.ToCategory(RosterWords.Get(category)))
         );
 
     [Fact]

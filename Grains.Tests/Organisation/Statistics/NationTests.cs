@@ -64,13 +64,13 @@ public sealed class NationTests
 
         Composition Root()
         {
-            var counts = CountsReading.Of(
+            var counts = CountsReading.Get(
                 tree,
                 tree.Find("b-root")!,
                 Line.Territorial,
                 new CountsPosition(0, Scene.Noon, 0, 0)
             );
-            return Composition.Of(counts.Cells, counts.Kinds);
+            return Composition.From(counts.Cells, counts.Kinds);
         }
     }
 

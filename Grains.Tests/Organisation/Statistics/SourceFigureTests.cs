@@ -134,13 +134,13 @@ public sealed class SourceFigureTests
         var tree = new CountsTree(
             new CountsBasis(0, nodes, [.. people.Select(p => new CountedPeople(home, p.Category, p.Relation, p.Count))])
         );
-        var counts = CountsReading.Of(
+        var counts = CountsReading.Get(
             tree,
             tree.Find("b-root")!,
             Line.Territorial,
             new CountsPosition(0, DateTimeOffset.UnixEpoch, 0, 0)
         );
-        return Composition.Of(counts.Cells, counts.Kinds);
+        return Composition.From(counts.Cells, counts.Kinds);
     }
 
     private static (long, long, int) Figures(IReadOnlyList<Ratio> ratios, Definition definition)

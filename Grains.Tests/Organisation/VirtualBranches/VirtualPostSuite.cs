@@ -132,7 +132,7 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
             kept.Add((await TallyAsync(id))!);
         }
 
-        var seals = PollSeals.Of(hub.Database);
+        var seals = PollSeals.From(hub.Database);
         Assert.Equal([null, 2], (await Opened()).Select(static plain => PollSeals.Numbers(plain)?[0]));
         Assert.Equal(
             (true, false),

@@ -160,7 +160,7 @@ public abstract class TransferClockSuite(GrainsOverStorage hub)
         var received = hub.Services.GetRequiredService<ReceivedQueries>();
         foreach (var (node, come, left) in new[] { (town.East.Id, 0L, 1L), (town.West.Id, 1L, 0L) })
         {
-            var page = await received.Of([node], hub.Clock.Now());
+            var page = await received.Get([node], hub.Clock.Now());
             Assert.Equal(
                 (town.From.Name, town.To.Name, Category.Full),
                 Assert.Single(page.Transfers) is var one ? (one.From, one.To, one.Category!.Value) : default
@@ -184,7 +184,7 @@ public abstract class TransferClockSuite(GrainsOverStorage hub)
         );
         Assert.Equal(
             [null, Category.Full],
-            (await received.Of([town.East.Id], hub.Clock.Now())).Transfers.Select(static it => it.Category)
+            (await received.Get([town.East.Id], hub.Clock.Now())).Transfers.Select(static it => it.Category)
         );
     }
 

@@ -184,7 +184,7 @@ public abstract partial class ActivitySuite
     private Task<Refusal?> QuotaAsync(Actor of, long version, int year, int stints) =>
         Get<Quotas>().Set(_organiser, new SetQuota(NewId, of.Node, version, year, stints, "机关党建要点"));
 
-    private async Task<VolunteerYear> YearAsync(Actor of) => (await Get<StintQueries>().Of(of))!;
+    private async Task<VolunteerYear> YearAsync(Actor of) => (await Get<StintQueries>().Find(of))!;
 
     private async Task MoveAsync(Actor member, Actor to) =>
         Assert.Null(

@@ -129,7 +129,7 @@ public abstract partial class ActivitySuite(GrainsOverStorage hub) : IAsyncLifet
         Get<HostSearch>().Accept(actor, id, new UnitRequest(NewId, actor.Node));
 
     private Task<IReadOnlyList<ActivityNotice>> NoticesAsync(Actor of) =>
-        Get<ActivityNotices>().Of(of.Member, DateTimeOffset.UnixEpoch);
+        Get<ActivityNotices>().GetAll(of.Member, DateTimeOffset.UnixEpoch);
 
     private async Task<string[]> WaitingAsync<T>(Actor officer)
         where T : IWorklistSource => [.. (await Get<T>().GetWorkItems(officer, Now, default)).Select(static it => it.Variant ?? "")];

@@ -177,12 +177,12 @@ public abstract partial class BookingSuite
             var officer in new[] { (await Get<IOrganisationStore>().Actor(_secretary.Member, default))!, colleague }
         )
         {
-            Assert.True(await Get<NoShows>().Visitors(DutyCaller.Of(officer), day) is { Visitors: [], Withheld: 1 });
+            Assert.True(await Get<NoShows>().Visitors(DutyCaller.From(officer), day) is { Visitors: [], Withheld: 1 });
             Assert.Equal(
                 CommonRefusals.NotFound,
-                await Get<NoShows>().Enter(DutyCaller.Of(officer), id, new EnterNoShow(NewId, true))
+                await Get<NoShows>().Enter(DutyCaller.From(officer), id, new EnterNoShow(NewId, true))
             );
-            Assert.Null(await Get<CaseService>().Open(CaseCaller.Of(officer), dispute));
+            Assert.Null(await Get<CaseService>().Open(CaseCaller.From(officer), dispute));
             Assert.All(
                 await Get<AuditQueries>()
                     .OfSubtreeAsync(officer, _committee.Path, "", Now.AddDays(-1).Ms(), null, null, default),
@@ -191,18 +191,18 @@ public abstract partial class BookingSuite
         }
 
         Assert.True(
-            await Get<NoShows>().Visitors(DutyCaller.Of(_keeper), day)
+            await Get<NoShows>().Visitors(DutyCaller.From(_keeper), day)
                 is { Visitors: [{ State: AppointmentState.NoShow, IsDisputed: true }] }
         );
-        Assert.Equal(At(8, 0), (await Get<CaseService>().Open(CaseCaller.Of(_keeper), dispute))!.Deadline);
+        Assert.Equal(At(8, 0), (await Get<CaseService>().Open(CaseCaller.From(_keeper), dispute))!.Deadline);
         Assert.Null(
             await Get<CaseService>()
-                .Take(CaseCaller.Of(_keeper), dispute, new TakeCaseStep(NewId, CaseStep.Accept, null, null, null, null))
+                .Take(CaseCaller.From(_keeper), dispute, new TakeCaseStep(NewId, CaseStep.Accept, null, null, null, null))
         );
         Assert.Null(
             await Get<CaseService>()
                 .Take(
-                    CaseCaller.Of(_keeper),
+                    CaseCaller.From(_keeper),
                     dispute,
                     new TakeCaseStep(
                         NewId,
@@ -222,7 +222,7 @@ public abstract partial class BookingSuite
     {
         await AgenciesAsync(1);
         var (link, noShows) = (
-            DutyCaller.Of(Contact(0).Contact! with { LinkedBy = _secretary.Member }),
+            DutyCaller.From(Contact(0).Contact! with { LinkedBy = _secretary.Member }),
             Get<NoShows>()
         );
         Assert.Null(await Get<DutyDays>().Add(link, new AddDutyDay(NewId, _agencies[0], _monday, Afternoon)));
@@ -258,7 +258,7 @@ public abstract partial class BookingSuite
     public async Task Whoever_entered_a_no_show_does_not_decide_about_it_and_without_anybody_else_it_is_lifted()
     {
         await AgenciesAsync(1);
-        var (_, id) = await MissAsync(_member, 0, DutyCaller.Of(_keeper));
+        var (_, id) = await MissAsync(_member, 0, DutyCaller.From(_keeper));
         Assert.Null(await Get<NoShows>().Dispute(_member, id, new DisputeNoShow(NewId, null)));
         Assert.True((await OwnAsync(_member)).Own is [{ State: AppointmentState.Lifted, Dispute: null }]);
     }

@@ -54,7 +54,7 @@ public abstract partial class BookingSuite
         );
         Assert.Equal(
             RotaRefusals.Who,
-            await duty.Swap(DutyCaller.Of(_keeper), days[1].Id, new SwapDuty(NewId, days[0].Id, true, null))
+            await duty.Swap(DutyCaller.From(_keeper), days[1].Id, new SwapDuty(NewId, days[0].Id, true, null))
         );
 
         // A consent that was declined is gone, so the other's later yes is only half of it.
@@ -64,7 +64,7 @@ public abstract partial class BookingSuite
         Assert.Empty(await NewsAsync(_member));
 
         Assert.Null(
-            await duty.Swap(DutyCaller.Of(_keeper), days[0].Id, new SwapDuty(NewId, days[1].Id, true, "王科长"))
+            await duty.Swap(DutyCaller.From(_keeper), days[0].Id, new SwapDuty(NewId, days[1].Id, true, "王科长"))
         );
         Assert.Equal(
             [(_agencies[1], 0), (_agencies[0], 0)],
@@ -132,7 +132,7 @@ public abstract partial class BookingSuite
     }
 
     private DutyCaller Contact(int nth) =>
-        DutyCaller.Of(new LinkedContact($"contact-{_agencies[nth]}", "联络员", _agencies[nth], "", _committee.Id));
+        DutyCaller.From(new LinkedContact($"contact-{_agencies[nth]}", "联络员", _agencies[nth], "", _committee.Id));
 
     /// <summary>Each has one service, of its own id.</summary>
     private async Task AgenciesAsync(int count)

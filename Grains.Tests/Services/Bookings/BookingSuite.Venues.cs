@@ -237,7 +237,7 @@ public abstract partial class BookingSuite
                     NewId,
                     _committee.Id,
                     CoordinateSystem.Gcj02,
-                    TableFile.Of($"名称,地址,经度,纬度,类型\n{string.Join('\n', rows)}")
+                    TableFile.From($"名称,地址,经度,纬度,类型\n{string.Join('\n', rows)}")
                 );
     }
 
@@ -250,7 +250,7 @@ public abstract partial class BookingSuite
             async text =>
             {
                 var (_, read) = await Get<VenueSheet>()
-                    .Import(_keeper, null, _committee.Id, CoordinateSystem.Wgs84, TableFile.Of(text), write: false);
+                    .Import(_keeper, null, _committee.Id, CoordinateSystem.Wgs84, TableFile.From(text), write: false);
                 return ($"{read!.Added}", read.Preview);
             }
         );
@@ -276,7 +276,7 @@ public abstract partial class BookingSuite
         );
         Assert.Empty(await queries.Read($"v.node = {_committee.Id}"));
 
-        var other = TableFile.Of(
+        var other = TableFile.From(
             "党建阵地一览表\n序号,场地名称,详细地址,东经,北纬,可容纳人数,联系方式,面积\n1,河畔驿站,示例路 2 号（东门）,116.31,39.98,30人,无,80\n合计,1个"
         );
         Assert.Null(
@@ -304,7 +304,7 @@ public abstract partial class BookingSuite
         string hours
     )
     {
-        var file = TableFile.Of($"名称,地址,{headings},开放时间\n河畔驿站,示例路,{position},{hours}");
+        var file = TableFile.From($"名称,地址,{headings},开放时间\n河畔驿站,示例路,{position},{hours}");
         Assert.Null(
             (await Get<VenueSheet>().Import(_keeper, NewId, _committee.Id, CoordinateSystem.Wgs84, file)).Refusal
         );

@@ -94,7 +94,7 @@ public abstract partial class BookingSuite(GrainsOverStorage hub) : IAsyncLifeti
     }
 
     private async Task<ActivityNews[]> NewsAsync(Actor of) =>
-        [.. (await Get<ActivityNotices>().Of(of.Member, DateTimeOffset.UnixEpoch)).Select(static it => it.News)];
+        [.. (await Get<ActivityNotices>().GetAll(of.Member, DateTimeOffset.UnixEpoch)).Select(static it => it.News)];
 
     private async Task<bool> RingsAtOnceAsync(Actor of) =>
         await hub.Database.First<string>($"select event from inbox where member = {of.Member} and urgency = 'Alarm'")

@@ -13,15 +13,15 @@ public sealed class PositionTests
         Assert.Equal(
             0,
             real.MetresTo(
-                Position.Of(new Coordinates(CoordinateSystem.Gcj02, onTheMap.Latitude, onTheMap.Longitude))!.Value
+                Position.From(new Coordinates(CoordinateSystem.Gcj02, onTheMap.Latitude, onTheMap.Longitude))!.Value
             )
         );
         Assert.Equal(
             0,
             Position
-                .Of(new Coordinates(CoordinateSystem.Gcj02, 39.915, 116.404))!
+                .From(new Coordinates(CoordinateSystem.Gcj02, 39.915, 116.404))!
                 .Value.MetresTo(
-                    Position.Of(new Coordinates(CoordinateSystem.Bd09, 39.92133699351022, 116.41036949371029))!.Value
+                    Position.From(new Coordinates(CoordinateSystem.Bd09, 39.92133699351022, 116.41036949371029))!.Value
                 )
         );
     }
@@ -30,5 +30,5 @@ public sealed class PositionTests
     [InlineData(116.4, 39.9)]
     [InlineData(double.NaN, 116.4)]
     public void What_is_not_on_Earth_is_no_position(double latitude, double longitude) =>
-        Assert.Null(Position.Of(new Coordinates(CoordinateSystem.Wgs84, latitude, longitude)));
+        Assert.Null(Position.From(new Coordinates(CoordinateSystem.Wgs84, latitude, longitude)));
 }

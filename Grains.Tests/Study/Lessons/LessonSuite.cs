@@ -190,7 +190,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         await ShareAsync(member, id);
         Assert.Equal([1, -1, 1], await PointsAsync(_speaker, PointRules.LessonShared));
         Assert.Empty(await PointsAsync(member, PointRules.LessonShared));
-        Assert.False(await Get<LessonPlayback>().Beat(await _scene.MemberAsync(_scene.Village), id, heard: true));
+        Assert.False(await Get<LessonPlayback>().RecordHeartbeat(await _scene.MemberAsync(_scene.Village), id, heard: true));
     }
 
     [Fact]
@@ -235,7 +235,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         await Get<BestLessons>().Run(hub.Grains, hub.Clock.Now(), default);
         await SharersAsync(await RecordAsync(), 3);
-        GoTo(Month.Of(Today).Add(1).First);
+        GoTo(Month.From(Today).Add(1).First);
         await using (await UnwritableRows.InAsync(hub.Database, "lesson_best", "node", _scene.Beijing.Id))
         {
             Assert.Equal(JobState.Failing, await hub.TurnAsync(Get<BestLessons>()));
@@ -343,7 +343,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Empty(await EndMonthAsync());
 
         async Task<long?> CountedAsync() =>
-            (await Get<MonthLines>().Of(_speaker.Member, Month.Of(Today))).Figures[(int)MonthFigure.Lessons].Count;
+            (await Get<MonthLines>().Get(_speaker.Member, Month.From(Today))).Figures[(int)MonthFigure.Lessons].Count;
     }
 
     [Fact]
@@ -403,11 +403,11 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private async Task PlayAsync(Actor member, string id, params int[] secondsBetweenBeats)
     {
-        Assert.True(await Get<LessonPlayback>().Beat(member, id, heard: false));
+        Assert.True(await Get<LessonPlayback>().RecordHeartbeat(member, id, heard: false));
         foreach (var seconds in secondsBetweenBeats)
         {
             hub.Clock.Advance(TimeSpan.FromSeconds(seconds));
-            await Get<LessonPlayback>().Beat(member, id, heard: true);
+            await Get<LessonPlayback>().RecordHeartbeat(member, id, heard: true);
         }
     }
 
@@ -431,7 +431,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private async Task<IReadOnlyList<BestLesson>> EndMonthAsync()
     {
-        GoTo(Month.Of(Today).Add(1).First);
+        GoTo(Month.From(Today).Add(1).First);
         await Get<BestLessons>().Run(hub.Grains, hub.Clock.Now(), default);
         return await Lessons.WonBy(_speaker.Member, DateTimeOffset.UnixEpoch);
     }

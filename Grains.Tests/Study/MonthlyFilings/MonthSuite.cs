@@ -33,7 +33,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task InitializeAsync()
     {
         var (running, closed) = (
-            Month.Of(_calendar.DateOf(hub.Clock.GetUtcNow())),
+            Month.From(_calendar.DateOf(hub.Clock.GetUtcNow())),
             Month.Parse(await hub.Database.First<string>($"select max(month) from month_close"))
         );
         _month = (closed is { } last && last.First > running.First ? last : running).Add(1);
@@ -48,7 +48,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         await CloseAsync();
         Assert.True(
-            await Lines.Of(_scene.Editor(_scene.Branch).Member, Month.Of(new DateOnly(2020, 1, 1)))
+            await Lines.Get(_scene.Editor(_scene.Branch).Member, Month.From(new DateOnly(2020, 1, 1)))
                 is { Filed: true, Figures: [] }
         );
     }
@@ -121,7 +121,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         await SessionAsync(member, came: true);
         await SessionAsync(member, came: false);
 
-        var line = (await Lines.Of(member.Member, _month))!;
+        var line = (await Lines.Get(member.Member, _month))!;
         Assert.Equal([2, 4, 2, 1, 1, 0, 0, 1, 3, 2], line.Figures.Select(static it => it.Count));
         Assert.False(line.Filed);
         foreach (var (figure, count) in line.Figures.Select(static it => (it.Figure, it.Count)))
@@ -136,7 +136,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await hub.Grains.GetGrain<IReadingGrain>(member.Member).Clear());
         Assert.Equal(
             [2L, 4L, 2L],
-            (await Lines.Of(member.Member, _month)).Figures.Take(3).Select(static it => it.Count!.Value)
+            (await Lines.Get(member.Member, _month)).Figures.Take(3).Select(static it => it.Count!.Value)
         );
         await CloseAsync();
         Assert.Equal((2, 4, 2, 1, 1, 1, 3, 2), await FiledAsync(member));
@@ -162,7 +162,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
                     $"select count(*) from month_line where member = {person.Member} and month = {_month.Text}"
                 )
             );
-            Assert.Equal(isFiled, (await Lines.Of(person.Member, _month)).Figures.Length > 0);
+            Assert.Equal(isFiled, (await Lines.Get(person.Member, _month)).Figures.Length > 0);
         }
     }
 
@@ -175,7 +175,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(_month, Lines.Shown(null));
         await SessionAsync(member, came: true, at: _calendar.At(_month.Last, new TimeOnly(20, 0)));
         await Closing.Turn(hub.Clock.Now());
-        var line = await Lines.Of(member.Member, _month);
+        var line = await Lines.Get(member.Member, _month);
         Assert.Equal(
             (false, 1, _calendar.At(_month.Last.AddDays(2), TimeOnly.MinValue)),
             (line.Filed, line.Figures[^1].Count, line.FreezesAt)
@@ -185,7 +185,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(_month.Add(1), Lines.Shown(null));
         await Closing.Turn(hub.Clock.Now());
         await SessionAsync(member, came: true, at: _calendar.At(_month.Last, new TimeOnly(21, 0)));
-        line = await Lines.Of(member.Member, _month);
+        line = await Lines.Get(member.Member, _month);
         Assert.Equal((true, 1L), (line.Filed, line.Figures[^1].Count));
     }
 
@@ -238,7 +238,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
                 )
             )
         );
-        Assert.Equal(2, (await Lines.Of(courier.Member, _month)).Periods.Length);
+        Assert.Equal(2, (await Lines.Get(courier.Member, _month)).Periods.Length);
         // The centre's own officers take part there: one body, one filing.
         Assert.Equal(
             1,
@@ -280,7 +280,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         var received = await hub
             .Services.GetRequiredService<ReceivedQueries>()
-            .Of([_scene.Beijing.Id], hub.Clock.Now());
+            .Get([_scene.Beijing.Id], hub.Clock.Now());
         var month = Assert.Single(received.Months);
         Assert.Equal(($"{_month}", "北京", 5L), (month.Month, month.Addressee, month.Sums[0].Members));
     }
@@ -305,7 +305,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
                 )
             )
         );
-        var line = await Lines.Of(member.Member, closed);
+        var line = await Lines.Get(member.Member, closed);
         Assert.Equal(2, line.Figures[^1].Count);
         Assert.Equal($"{_month}", Assert.Single(line.Later).Month);
 
@@ -337,7 +337,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
             await CloseAsync();
         }
 
-        var adjustment = Assert.Single((await Lines.Of(member.Member, first)).Later);
+        var adjustment = Assert.Single((await Lines.Get(member.Member, first)).Later);
         Assert.Equal(first.Add(3).Text, adjustment.Month);
         Assert.Equal(
             [new MonthCount(MonthFigure.Expected, 1), new MonthCount(MonthFigure.Attended, 1)],
@@ -363,7 +363,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
             await CloseAsync();
         }
 
-        var adjustment = Assert.Single((await Lines.Of(member.Member, first)).Later);
+        var adjustment = Assert.Single((await Lines.Get(member.Member, first)).Later);
         Assert.Equal(first.Add(14).Text, adjustment.Month);
         Assert.Equal(
             [new MonthCount(MonthFigure.Expected, 1), new MonthCount(MonthFigure.Attended, 1)],
@@ -381,7 +381,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
             Assert.Null(await hub.Grains.GetGrain<IReadingGrain>(member.Member).Clear());
         }
 
-        Assert.Equal(1, (await Lines.Of(member.Member, _month)).Figures[(int)MonthFigure.Items].Count);
+        Assert.Equal(1, (await Lines.Get(member.Member, _month)).Figures[(int)MonthFigure.Items].Count);
         Assert.Equal(
             1,
             await CountAsync($"select count(*) from ledger where member = {member.Member} and rule = 'read'")
@@ -461,7 +461,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
                 )
             ).Refusal
         );
-        Assert.Equal(1, (await Lines.Of(member.Member, _month)).Figures[^1].Count);
+        Assert.Equal(1, (await Lines.Get(member.Member, _month)).Figures[^1].Count);
         Assert.Equal(
             CorrectionRefusals.Final,
             (
@@ -494,7 +494,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
             ).Refusal
         );
         await SessionAsync(member, came: true, at: held);
-        Assert.Equal(1, (await Lines.Of(member.Member, _month)).Figures[^1].Count);
+        Assert.Equal(1, (await Lines.Get(member.Member, _month)).Figures[^1].Count);
     }
 
     [Fact]
@@ -519,7 +519,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
             (await Corrections.Decide(officer, id, new DecideCorrection(Request(), true, "每天都来", days))).Refusal
         );
         await hub.Grains.GetGrain<IMemberGrain>(member.Member).Visit();
-        Assert.Equal(days, (await Lines.Of(member.Member, _month)).Figures[0].Count);
+        Assert.Equal(days, (await Lines.Get(member.Member, _month)).Figures[0].Count);
     }
 
     [Fact]
@@ -568,7 +568,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         ).Result;
         await CloseAsync();
         Assert.Null((await FiledAsync(member)).Days);
-        Assert.Null((await Lines.Of(member.Member, _month)).Figures[0].Count);
+        Assert.Null((await Lines.Get(member.Member, _month)).Figures[0].Count);
         Assert.Null(
             (
                 await Corrections.Decide(
@@ -578,7 +578,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
                 )
             ).Refusal
         );
-        Assert.Equal(1, (await Lines.Of(member.Member, _month)).Figures[0].Count);
+        Assert.Equal(1, (await Lines.Get(member.Member, _month)).Figures[0].Count);
         id = (
             await Corrections.File(
                 member.Member,
@@ -603,7 +603,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
                 $"select days from month_line where month = {_month.Text} and about = {disputed.Text} and member = {member.Member}"
             )
         );
-        Assert.Equal(2, (await Lines.Of(member.Member, disputed)).Figures[0].Count);
+        Assert.Equal(2, (await Lines.Get(member.Member, disputed)).Figures[0].Count);
     }
 
     private string[] Addressees => [_scene.Centre.Id, _scene.Beijing.Id, _scene.Henan.Id];

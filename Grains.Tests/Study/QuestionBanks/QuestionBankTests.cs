@@ -15,7 +15,7 @@ public sealed class QuestionBankTests
     [Fact]
     public void A_bank_gives_questions_that_can_be_asked_and_names_the_line_of_a_kind_that_the_hub_lacks()
     {
-        var bank = QuestionBank.Read(TableFile.Of(Bank));
+        var bank = QuestionBank.Read(TableFile.From(Bank));
 
         Assert.Equal(
             [("先做什么？", "切断电源", "带电时不能用水。"), ("可以在楼道里充电。", "错误", "正确答案：错误")],
@@ -23,7 +23,7 @@ public sealed class QuestionBankTests
         );
         Assert.Null(QuizRules.ValidateReady(QuizRules.Clean([.. bank.Questions])!));
         Assert.Equal([(3, "no-options")], bank.Problems.Select(static it => (it.Line, it.Kind)));
-        Assert.Empty(QuestionBank.Read(TableFile.Of(Bank), new TableChoices { Lines = [new("", 3)] }).Problems);
+        Assert.Empty(QuestionBank.Read(TableFile.From(Bank), new TableChoices { Lines = [new("", 3)] }).Problems);
     }
 
     [Theory]
@@ -38,7 +38,7 @@ public sealed class QuestionBankTests
     [InlineData("安全题库\n题干,选项,,答案\n,A,B,\n必填,必填,必填,填写字母\n问,甲,乙,Ｂ")]
     public void Options_and_answers_are_read_as_banks_write_them(string text)
     {
-        var bank = QuestionBank.Read(TableFile.Of(text));
+        var bank = QuestionBank.Read(TableFile.From(text));
 
         Assert.Empty(bank.Problems);
         var question = Assert.Single(bank.Questions);
@@ -55,7 +55,7 @@ public sealed class QuestionBankTests
     [InlineData("问,甲,乙,,", "blank")]
     public void No_answer_is_guessed(string line, string problem)
     {
-        var bank = QuestionBank.Read(TableFile.Of($"题干,A,B,C,答案\n{line}"));
+        var bank = QuestionBank.Read(TableFile.From($"题干,A,B,C,答案\n{line}"));
 
         Assert.Empty(bank.Questions);
         Assert.Equal([(2, problem)], bank.Problems.Select(static it => (it.Line, it.Kind)));

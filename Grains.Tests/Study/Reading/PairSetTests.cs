@@ -21,17 +21,17 @@ public sealed class PairSetTests
     [InlineData(Empty, 15, 0.06)]
     public void What_is_copied_from_the_article_and_what_says_little_shows(string text, int letters, double copied)
     {
-        var pairs = PairSet.Of(text);
+        var pairs = PairSet.Create(text);
         Assert.Equal(letters, pairs.Letters);
-        Assert.Equal(copied, pairs.From(PairSet.Of(Article)), 0.005);
+        Assert.Equal(copied, pairs.From(PairSet.Create(Article)), 0.005);
     }
 
     [Fact]
     public void Somebody_elses_text_with_other_digits_and_punctuation_is_083_alike()
     {
-        Assert.Equal(0.83, PairSet.Of(Borrowed).Like(PairSet.Of(Own)), 0.005);
-        Assert.Equal(1, PairSet.Of(Own).Like(PairSet.Of(Own)));
-        Assert.Equal(0, PairSet.Of(Own).Like(PairSet.Of("。")));
+        Assert.Equal(0.83, PairSet.Create(Borrowed).Like(PairSet.Create(Own)), 0.005);
+        Assert.Equal(1, PairSet.Create(Own).Like(PairSet.Create(Own)));
+        Assert.Equal(0, PairSet.Create(Own).Like(PairSet.Create("。")));
     }
 
     [Theory]
@@ -40,5 +40,5 @@ public sealed class PairSetTests
     [InlineData("①㈠ ﬁ", "1一fi")]
     [InlineData("100 %_*\"", "100")]
     public void What_reads_the_same_is_folded_to_the_same(string written, string folded) =>
-        Assert.Equal(folded, Folded.Of(written));
+        Assert.Equal(folded, Folded.Get(written));
 }

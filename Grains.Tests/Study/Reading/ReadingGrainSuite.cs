@@ -47,7 +47,7 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
             [PointRules.Read, PointRules.Read, PointRules.Reading, PointRules.Reading],
             await RulesAsync(member)
         );
-        var view = await Own.Of(member);
+        var view = await Own.Get(member);
         Assert.Equal(599, view.Week);
         Assert.Equal(["s-three", "s-two", "s-one"], view.Lines.Select(static line => line.Item));
     }
@@ -65,7 +65,7 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
         ]);
 
         Assert.Equal([PointRules.Listening, PointRules.Listening], await RulesAsync(member));
-        var view = await Own.Of(member);
+        var view = await Own.Get(member);
         Assert.Equal([("s-one", 600L)], view.Lines.Select(static line => (line.Item, line.Heard)));
         Assert.Equal(600, Assert.Single(view.Days).Heard);
     }
@@ -84,7 +84,7 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
 
         Assert.Equal(
             [("s-two", 60L), ("s-one", 60L)],
-            (await Own.Of(member)).Lines.Select(static line => (line.Item!, line.Read))
+            (await Own.Get(member)).Lines.Select(static line => (line.Item!, line.Read))
         );
     }
 
@@ -107,7 +107,7 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
 
         Assert.Equal(
             [("s-desk", 40L), ("s-phone", 20L)],
-            (await Own.Of(member)).Lines.Select(static line => (line.Item!, line.Read))
+            (await Own.Get(member)).Lines.Select(static line => (line.Item!, line.Read))
         );
     }
 
@@ -143,11 +143,11 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
     public async Task A_goal_is_the_readers_own_and_off_until_one_is_set()
     {
         var member = $"m-{Guid.NewGuid():N}";
-        Assert.Equal(0, (await Own.Of(member)).Goal);
+        Assert.Equal(0, (await Own.Get(member)).Goal);
         Assert.Null(await Own.Aim(member, new SetGoal(30)));
-        Assert.Equal(30, (await Own.Of(member)).Goal);
+        Assert.Equal(30, (await Own.Get(member)).Goal);
         Assert.Null(await Own.Aim(member, new SetGoal(0)));
-        Assert.Equal(0, (await Own.Of(member)).Goal);
+        Assert.Equal(0, (await Own.Get(member)).Goal);
         Assert.NotNull(await Own.Aim(member, new SetGoal(-1)));
     }
 

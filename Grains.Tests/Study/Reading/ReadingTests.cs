@@ -17,7 +17,7 @@ public sealed class ReadingTests
     public void Two_items_on_two_devices_share_the_hour_and_the_one_opened_last_has_the_time_of_both(int late)
     {
         var state = new ReadingState(Calendar);
-        var (phone, desk) = (new ReadingBeats(), new ReadingBeats());
+        var (phone, desk) = (new ReadingHeartbeats(), new ReadingHeartbeats());
         for (var second = 0; second <= 60 * 60; second += 15)
         {
             var now = At(12, 0, second);
@@ -45,7 +45,7 @@ public sealed class ReadingTests
     [Fact]
     public void An_item_that_lies_open_untouched_for_an_hour_counts_the_90_seconds_in_which_its_page_beats()
     {
-        var beats = new ReadingBeats();
+        var beats = new ReadingHeartbeats();
         for (var second = 0; second <= 90; second += 15)
         {
             Beat(beats, "phone", "a", At(12, 0, second));
@@ -73,7 +73,7 @@ public sealed class ReadingTests
     [Fact]
     public void A_flood_of_beats_adds_nothing_and_a_pause_of_a_minute_does_not_count()
     {
-        var beats = new ReadingBeats();
+        var beats = new ReadingHeartbeats();
         for (var beat = 0; beat < 10_000; beat++)
         {
             Beat(beats, "phone", "a", At(12, 0).AddMilliseconds(beat));
@@ -150,15 +150,15 @@ public sealed class ReadingTests
         }
     }
 
-    private static void Beat(ReadingBeats node, string device, string item, DateTimeOffset now)
+    private static void Beat(ReadingHeartbeats node, string device, string item, DateTimeOffset now)
     {
-        if (!node.Beat("m", device, item, isHeard: false, now))
+        if (!node.RecordHeartbeat("m", device, item, isHeard: false, now))
         {
             node.Open("m", device, item, now);
         }
     }
 
-    private static void Report(ReadingState state, ReadingBeats node, bool due, DateTimeOffset now)
+    private static void Report(ReadingState state, ReadingHeartbeats node, bool due, DateTimeOffset now)
     {
         foreach (var stretch in due ? node.Take(now, all: true).SelectMany(static it => it.Stretches) : [])
         {

@@ -15,7 +15,7 @@ public abstract partial class TrainingSuite
 
         Assert.Equal((1.5, 0), ((await HoursAsync()).Hours, (await HoursAsync(late)).Hours));
         Assert.Equal(HourLimit.Attendance, Assert.Single((await HoursAsync(late)).Figures[0].Events).Limit);
-        Assert.Equal(0, (await Get<Hours>().Of(_member.Member, Year - 1)).Hours);
+        Assert.Equal(0, (await Get<Hours>().Get(_member.Member, Year - 1)).Hours);
     }
 
     [Fact]
@@ -114,14 +114,14 @@ public abstract partial class TrainingSuite
             _member.Name,
             Assert
                 .Single(
-                    (await Get<BranchHours>().Of(Secretary, _scene.Branch.Id, Month.Of(Calendar.DateOf(Now))))!.Exempt
+                    (await Get<BranchHours>().Find(Secretary, _scene.Branch.Id, Month.From(Calendar.DateOf(Now))))!.Exempt
                 )
                 .Name
         );
         Assert.Null(await Exempt(_member, null));
         Assert.Equal(
             (32, null),
-            ((await HoursAsync()).Target, (await Get<Hours>().Of(_member.Member, Year - 1)).Target)
+            ((await HoursAsync()).Target, (await Get<Hours>().Get(_member.Member, Year - 1)).Target)
         );
 
         Task<Refusal?> Exempt(Actor person, ExemptionGround? ground) =>
@@ -131,7 +131,7 @@ public abstract partial class TrainingSuite
     [Fact]
     public async Task The_secretary_sees_who_is_short_by_name_and_offers_them_a_class_once()
     {
-        var (branch, node, month) = (Get<BranchHours>(), _scene.Branch.Id, Month.Of(Calendar.DateOf(Now)));
+        var (branch, node, month) = (Get<BranchHours>(), _scene.Branch.Id, Month.From(Calendar.DateOf(Now)));
         var (done, publicity) = (await _scene.MemberAsync(_scene.Branch), _scene.Writer(_scene.Branch));
         await SitAsync(await OpenAsync(Plan() with { Online = true, Hours = 32 }), done, 5);
         await GatherAsync(GatheringType.Flash, 30);
@@ -146,7 +146,7 @@ public abstract partial class TrainingSuite
         Advance(TimeSpan.FromMinutes(1));
         Assert.Null(await branch.Offer(Secretary, node, new OfferClass(NewId, id, [_member.Member])));
 
-        var view = (await branch.Of(Secretary, node, month))!;
+        var view = (await branch.Find(Secretary, node, month))!;
         Assert.Equal(
             [(_member.Name, 0d, 1), (publicity.Name, 1d, 0), (Secretary.Name, 0d, 0)],
             view.BelowTarget.Select(static it => (it.Name, it.Hours, it.Offered.Length))
@@ -160,7 +160,7 @@ public abstract partial class TrainingSuite
             [ClassStanding.None, ClassStanding.Passed],
             (await Get<ClassQueries>().Catalogue(done)).Select(static it => it.Standing)
         );
-        Assert.Null(await branch.Of(Organiser, node, month));
+        Assert.Null(await branch.Find(Organiser, node, month));
     }
 
     [Fact]
@@ -198,7 +198,7 @@ public abstract partial class TrainingSuite
         var first = (await Dispute()).Result;
         Assert.Equal(CorrectionRefusals.Running, (await Dispute()).Refusal);
         Assert.DoesNotContain(
-            (await Get<MonthLines>().Of(_member.Member, Month.Of(Calendar.DateOf(Now)))).Figures,
+            (await Get<MonthLines>().Get(_member.Member, Month.From(Calendar.DateOf(Now)))).Figures,
             static it => it.Count is null
         );
         Assert.Equal(CorrectionRefusals.Entered, await Decide(Organiser, first, 3.5));

@@ -95,10 +95,10 @@ public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifet
     private async Task<ClassView> ViewAsync(string id, Actor? person = null) =>
         (await Get<ClassQueries>().View(person ?? _member, id))!;
 
-    private Task<YearHours> HoursAsync(Actor? person = null) => Get<Hours>().Of((person ?? _member).Member, Year);
+    private Task<YearHours> HoursAsync(Actor? person = null) => Get<Hours>().Get((person ?? _member).Member, Year);
 
     private async Task<TrainingNoticeKind[]> NoticesAsync(Actor person) =>
-        [.. (await Get<TrainingNotices>().Of(person.Member, DateTimeOffset.UnixEpoch)).Select(static it => it.Kind)];
+        [.. (await Get<TrainingNotices>().GetAll(person.Member, DateTimeOffset.UnixEpoch)).Select(static it => it.Kind)];
 
     private Task<long> InboxAsync(Actor person) =>
         Get<HubDatabase>()

@@ -25,7 +25,7 @@ public abstract partial class AssessmentSuite
         Reach(Today.AddDays(1));
         var own = (await ScoresAsync(_branch, _secretary)).Own!;
         Assert.Equal((710, 5, 3, true), (own.Score.Tenths, own.Stars, own.Earned, own.ProposesAudit));
-        Assert.Equal((5, 5), (await StarsAsync(), await Get<StarQueries>().Of(_beside.Id)));
+        Assert.Equal((5, 5), (await StarsAsync(), await Get<StarQueries>().Get(_beside.Id)));
         Assert.Empty(await DeskAsync(_above, WorkItemKind.Assessment));
         Assert.Equal(_branch.Id, Assert.Single(await DeskAsync(_above, WorkItemKind.AuditProposal)).Id);
 
@@ -98,8 +98,8 @@ public abstract partial class AssessmentSuite
         Assert.Equal(
             (6, 1),
             (
-                (await schemes.Of(Schemes.Territorial, running))!.Criteria.Length,
-                (await schemes.Of(Schemes.Territorial, running.Next))!.Criteria.Length
+                (await schemes.Find(Schemes.Territorial, running))!.Criteria.Length,
+                (await schemes.Find(Schemes.Territorial, running.Next))!.Criteria.Length
             )
         );
 

@@ -74,7 +74,7 @@ public abstract partial class AssessmentSuite
             await Get<TaskReminders>().SendDue(Now);
             var told = await Task.WhenAll(
                 new[] { _secretary, _above, _top }.Select(it =>
-                    Get<TaskReminders>().Of(it.Member, DateTimeOffset.UnixEpoch)
+                    Get<TaskReminders>().GetAll(it.Member, DateTimeOffset.UnixEpoch)
                 )
             );
             return string.Join('|', told.Select(static all => string.Join(' ', all.Select(static it => it.Kind))));
@@ -176,7 +176,7 @@ public abstract partial class AssessmentSuite
                         _above,
                         book,
                         NewId,
-                        TableFile.Of(string.Join('\n', rows.Select(static it => string.Join(',', it))))
+                        TableFile.From(string.Join('\n', rows.Select(static it => string.Join(',', it))))
                     )
             ).Result!;
     }
@@ -193,7 +193,7 @@ public abstract partial class AssessmentSuite
             ["已取消", "已完成"],
             async text =>
             {
-                var preview = (await Get<TaskSheet>().Import(_above, book, null, TableFile.Of(text), write: false))
+                var preview = (await Get<TaskSheet>().Import(_above, book, null, TableFile.From(text), write: false))
                     .Result!
                     .Preview;
                 return (string.Concat(preview.Sheets[0].Columns.Select(static it => it.Field)), preview);
@@ -202,7 +202,7 @@ public abstract partial class AssessmentSuite
 
         // The line below a doubtful one still continues its area and task.
         await Get<TaskSheet>()
-            .Import(_above, book, NewId, TableFile.Of($"{head},状态\n组织,生活,讲党课,{rest},已取消\n,,谈心,{rest},"));
+            .Import(_above, book, NewId, TableFile.From($"{head},状态\n组织,生活,讲党课,{rest},已取消\n,,谈心,{rest},"));
         Assert.Equal("谈心", Assert.Single(await MeasuresAsync(book.Id, _above)).Title);
     }
 
@@ -231,7 +231,7 @@ public abstract partial class AssessmentSuite
             (measure.Title, measure.Lead.Node, measure.Deadline)
         );
 
-        var other = TableFile.Of(
+        var other = TableFile.From(
             "工作领域,重点任务,具体措施,承办支部,责任人,完成时限\n组织,生活,讲党课,乙党支部,王芳,2027年底\n"
         );
         Assert.Equal("post", Assert.Single((await sheet.Import(_above, book, NewId, other)).Result!.Problems).Field);

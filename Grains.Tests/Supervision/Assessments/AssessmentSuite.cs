@@ -30,7 +30,7 @@ public abstract partial class AssessmentSuite(GrainsOverStorage hub) : IAsyncLif
     private static string NewId => People.Request();
     private DateTimeOffset Now => hub.Clock.Now();
     private DateOnly Today => Calendar.DateOf(Now);
-    private Period Last => Period.Of(Cycle.HalfYear, Today).Previous;
+    private Period Last => Period.From(Cycle.HalfYear, Today).Previous;
 
     public async Task InitializeAsync()
     {
@@ -133,5 +133,5 @@ public abstract partial class AssessmentSuite(GrainsOverStorage hub) : IAsyncLif
             AssessmentService.Starred(_branch.Id, 1, stars, Last.Previous, null, _above.Member, Now.AddYears(-1))
         );
 
-    private Task<int> StarsAsync() => Get<StarQueries>().Of(_branch.Id);
+    private Task<int> StarsAsync() => Get<StarQueries>().Get(_branch.Id);
 }

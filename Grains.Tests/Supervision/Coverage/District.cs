@@ -91,7 +91,7 @@ internal sealed class District(GrainsOverStorage hub)
         var shares = await hub
             .Services.GetServices<IFigures>()
             .Single(it => it.Defines.Any(defined => defined.Id == figure.Id))
-            .Shares(figure, (node ?? Root).Path, period ?? Period.Of(Cycle.Quarter, Today), default);
+            .Shares(figure, (node ?? Root).Path, period ?? Period.From(Cycle.Quarter, Today), default);
         return NodeShare.Sum(shares);
     }
 
@@ -100,6 +100,6 @@ internal sealed class District(GrainsOverStorage hub)
     /// </summary>
     public void Begin(Cycle cycle) =>
         hub.Clock.Advance(
-            Get<HubCalendar>().At(Period.Of(cycle, Today).Next.First, new TimeOnly(12, 0)) - hub.Clock.GetUtcNow()
+            Get<HubCalendar>().At(Period.From(cycle, Today).Next.First, new TimeOnly(12, 0)) - hub.Clock.GetUtcNow()
         );
 }

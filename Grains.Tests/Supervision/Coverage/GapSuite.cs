@@ -30,7 +30,7 @@ public abstract class GapSuite(GrainsOverStorage hub)
         await it.EnterprisesAsync(it.Root, 2_794 - 124);
         var shop = (await it.EnterprisesAsync(living, 1, UnitCover.Joint, UnitKind.Individual))[0];
         it.Begin(Cycle.Quarter);
-        var quarter = Period.Of(Cycle.Quarter, it.Today);
+        var quarter = Period.From(Cycle.Quarter, it.Today);
         await GatherAsync(it, living);
         await GatherAsync(it, owing);
         await GatherAsync(it, idle, valid: false);

@@ -135,7 +135,7 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         it.Begin(Cycle.Quarter);
         Assert.Equal(InstructorRefusals.VisitOver, await it.VisitAsync(all[1], instructor, withdraw: first));
         Assert.Equal((0, 3), await it.FigureAsync(CoverageFigures.Visited));
-        Assert.Equal((1, 3), await it.FigureAsync(CoverageFigures.Visited, Period.Of(Cycle.Quarter, first)));
+        Assert.Equal((1, 3), await it.FigureAsync(CoverageFigures.Visited, Period.From(Cycle.Quarter, first)));
     }
 
     [Fact]

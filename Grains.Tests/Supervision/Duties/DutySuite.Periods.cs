@@ -32,7 +32,7 @@ public abstract partial class DutySuite
                     new ReviewActivist(People.Request(), activist.Id, "学习认真")
                 )
         );
-        var day = (await duties.Of(branch, DutyIds.Talks, year.Secretary.Member))
+        var day = (await duties.GetAll(branch, DutyIds.Talks, year.Secretary.Member))
             .Single(it => it.Member == member)
             .OwnTalk;
         var talk = new WithdrawTalk(People.Request(), member, day, "点错了人");
@@ -107,7 +107,7 @@ public abstract partial class DutySuite
             (Open, DutyRefusals.TalkDenied),
             (await year.State(DutyIds.Talks, "2026"), await Talk(year.Members[1].Member))
         );
-        Assert.Equal(year.Members[1].Member, (await duties.Of(branch, DutyIds.Talks))[0].Member);
+        Assert.Equal(year.Members[1].Member, (await duties.GetAll(branch, DutyIds.Talks))[0].Member);
 
         Task<Refusal?> Talk(string member) =>
             duties.Talk(year.Secretary, branch, new RecordTalk(People.Request(), member));
@@ -332,7 +332,7 @@ public abstract partial class DutySuite
         Assert.All(lines, line =>
             Assert.Equal(
                 new Move(Step.Wait, YearFixture.Moment("2027-01-04 08:30")),
-                Escalation.Decide(new Unread(line.Urgency, line.At), QuietHours.Of(0, 0), days, hub.Clock.Now())
+                Escalation.Decide(new Unread(line.Urgency, line.At), QuietHours.Create(0, 0), days, hub.Clock.Now())
             )
         );
 

@@ -139,7 +139,7 @@ public abstract partial class DutySuite
                 it.Kind == BranchCommittee && it.OpensAt.AddMinutes(it.Minutes) == members.OpensAt
             )
         );
-        var plan = await year.Get<YearPlanQueries>().Of(YearFixture.Row(year.Branch), 2027);
+        var plan = await year.Get<YearPlanQueries>().Get(YearFixture.Row(year.Branch), 2027);
         Assert.Equal((own.Length, 0), (plan.Meetings.Length, plan.Unplanned));
 
         async Task<ProposedMeeting[]> AcceptAsync(Actor actor, RosterNode branch)

@@ -128,7 +128,7 @@ public abstract partial class DutySuite
         Assert.Equal(DutyRefusals.TalkPerson, await Talk(year.Above, new(2026, 6, 1)));
         Assert.Null(await Talk(year.Members[1], new(2026, 6, 1), "家里有困难"));
         Assert.Equal(DutyRefusals.TalkTwice, await Talk(year.Members[1], new(2026, 6, 1), "别的"));
-        var found = await year.Get<YearTalks>().Of(branch, 2026);
+        var found = await year.Get<YearTalks>().Get(branch, 2026);
         Assert.Equal(year.Members[2].Member, Assert.Single(found.Lacking).Member);
 
         Assert.Null(await Talk(year.Members[2], new(2027, 1, 10)));
@@ -152,7 +152,7 @@ public abstract partial class DutySuite
             year.Get<PersonalDuties>()
                 .Talk(year.Secretary, branch, new RecordTalk(People.Request(), other.Member, day, note, 2026));
 
-        async Task<string> NoteFor(Actor reader) => (await notes.Of(reader, [id])).GetValueOrDefault(id).Note ?? "";
+        async Task<string> NoteFor(Actor reader) => (await notes.Get(reader, [id])).GetValueOrDefault(id).Note ?? "";
     }
 
     [Fact]
@@ -171,7 +171,7 @@ public abstract partial class DutySuite
 
         Assert.Equal((null, DutyRefusals.TalkPerson), (await TalkOn(20), await TalkOn(21)));
         Assert.True(
-            await year.Get<YearTalks>().Of(branch, 2026) is { Talks.Length: 1, People.Length: 3, Lacking.Length: 2 }
+            await year.Get<YearTalks>().Get(branch, 2026) is { Talks.Length: 1, People.Length: 3, Lacking.Length: 2 }
         );
         Assert.Contains(await year.Get<YearTalks>().MembersDuring(branch, Of("2026")), it => it.Member == leaver);
 

@@ -90,7 +90,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             agenda: ["书记讲党课", "书记述职", "党员大会事项"]
         );
         var proof = await year.Get<DutyProofs>()
-            .Of(year.Secretary, (await year.Get<GatheringQueries>().One(id))!.Info);
+            .Get(year.Secretary, (await year.Get<GatheringQueries>().One(id))!.Info);
         Assert.Equal((4, 3), (proof.Duties.Count(static it => it.Proves), proof.Duties.Count(static it => it.Chosen)));
 
         Assert.Equal(DutyRefusals.MaxDuties, await year.Sign(id, [.. proof.Duties.Select(static it => it.Id)]));

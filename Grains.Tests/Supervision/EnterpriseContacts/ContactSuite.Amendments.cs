@@ -10,13 +10,13 @@ public abstract partial class ContactSuite
     public async Task An_answer_that_is_taken_back_holds_the_post_again_unless_that_has_ended()
     {
         Assert.Null(await FileAsync());
-        var id = Assert.Single(await Filings.Of(_secretary, 0)).Filing.Id;
+        var id = Assert.Single(await Filings.GetAll(_secretary, 0)).Filing.Id;
         Assert.Null(await Filings.Answer(Committee, id, new AnswerContract(Request, false, "知道了")));
         Assert.Equal(ContractRefusals.Own, await ReopenAsync(_secretary));
 
         Assert.Null(await ReopenAsync(Committee));
         Assert.True(
-            await Filings.Of(_secretary, 0)
+            await Filings.GetAll(_secretary, 0)
                 is [
                     {
                         Filing: { State: ContractState.Open, Answer: "", AnsweredAt: null },

@@ -43,7 +43,7 @@ public abstract partial class ContactSuite
 
         var link = new ByLink((await AttestationAsync()).Link);
         Assert.Equal(128, System.Buffers.Text.Base64Url.DecodeFromChars(link.Link).Length * 8);
-        Assert.Null(Assert.Single(await Attested.Of(Committee, null, 0)).Link);
+        Assert.Null(Assert.Single(await Attested.GetAll(Committee, null, 0)).Link);
         var check = await Attested.Check(link);
         Assert.Equal(
             ("杭州银行", "青桐党支部", "青桐数据", false, null),
@@ -72,7 +72,7 @@ public abstract partial class ContactSuite
     public async Task An_attestation_states_last_quarters_coverage_and_the_stars_as_they_were_when_it_was_issued()
     {
         // Away from the end of a quarter, whenever this runs.
-        var quarter = Period.Of(Cycle.Quarter, Today);
+        var quarter = Period.From(Cycle.Quarter, Today);
         hub.Clock.Advance(quarter.Ends(Get<HubCalendar>()).AddDays(1) - hub.Clock.GetUtcNow());
         var opened = quarter.Begins(Get<HubCalendar>()).AddDays(5);
         Task Stars(int version, int stars) =>
@@ -158,7 +158,7 @@ public abstract partial class ContactSuite
         Assert.Equal(AttestationState.Valid, (await AttestationAsync()).State);
     }
 
-    private async Task<AttestationLine> AttestationAsync() => (await Attested.Of(await ContactAsync()))[0];
+    private async Task<AttestationLine> AttestationAsync() => (await Attested.GetAll(await ContactAsync()))[0];
 
     private async Task<AttestationLine> IssueAsync()
     {

@@ -31,7 +31,7 @@ public abstract partial class ContactSuite
 
         Assert.Null(await FileAsync());
         Assert.Equal([ContactNews.ContractFiled], await NewsAsync(_secretary));
-        var filing = Assert.Single(await Filings.Of(_secretary, 0)).Filing;
+        var filing = Assert.Single(await Filings.GetAll(_secretary, 0)).Filing;
         Assert.Equal((false, Get<WorkingDays>().EndOf(filing.At, 10)), (filing.Late, filing.DueAt));
         Assert.Equal(filing.DueAt, Assert.Single(await DeskAsync<ContractService>(Committee)).Due);
         Assert.Empty(await DeskAsync<ContractService>(_secretary));
@@ -58,7 +58,7 @@ public abstract partial class ContactSuite
             ContractRefusals.Answered,
             await Filings.Answer(_head, filing.Id, new AnswerContract(Request, true, "不同意"))
         );
-        Assert.Equal(Committee.Name, Assert.Single(await Filings.Of(_head, 0)).AnsweredBy);
+        Assert.Equal(Committee.Name, Assert.Single(await Filings.GetAll(_head, 0)).AnsweredBy);
         Assert.Empty(await DeskAsync<ContractService>(Committee));
         Assert.Equal((null, null), (await Dismiss(Committee), await Withdraw()));
     }
@@ -109,23 +109,23 @@ public abstract partial class ContactSuite
             Filings.File(_secretary, own with { RequestId = Request })
         );
         Assert.Equal([ContractRefusals.Filed], twice.OfType<Refusal>());
-        var filing = Assert.Single(await Filings.Of(Committee, 0)).Filing;
+        var filing = Assert.Single(await Filings.GetAll(Committee, 0)).Filing;
         Assert.Equal((true, Get<WorkingDays>().EndOf(filing.At, 10)), (filing.Late, filing.DueAt));
 
-        Assert.Empty(await Filings.Of(await ContactAsync()));
-        Assert.Empty(await Filings.Of(_stranger, 0));
-        Assert.Empty(await Filings.Of(await PersonAsync(_branch, "副书记", Role.Deputy), 0));
+        Assert.Empty(await Filings.GetAll(await ContactAsync()));
+        Assert.Empty(await Filings.GetAll(_stranger, 0));
+        Assert.Empty(await Filings.GetAll(await PersonAsync(_branch, "副书记", Role.Deputy), 0));
     }
 
     [Fact]
     public async Task An_employer_cannot_find_out_who_is_secretary_or_hold_the_post_of_anothers_employee()
     {
         Assert.Equal((null, null), (await FileAsync("林书记"), await FileAsync("别处书记")));
-        var seen = await Filings.Of(await ContactAsync());
+        var seen = await Filings.GetAll(await ContactAsync());
         Assert.Single(
             seen.Select(static it => it with { Id = "", Named = "", At = default, DueAt = default }).Distinct()
         );
-        Assert.Equal([null, "林书记"], (await Filings.Of(Committee, 0)).Select(static it => it.Secretary).Order());
+        Assert.Equal([null, "林书记"], (await Filings.GetAll(Committee, 0)).Select(static it => it.Secretary).Order());
         Assert.Empty(await NewsAsync(_stranger));
 
         var joint = await _tree.Scene.NodeAsync(_tree.Root, "联合党支部", NodeKind.JointBranch);
@@ -145,9 +145,9 @@ public abstract partial class ContactSuite
         // The same person keeps their filings with a new link; a successor starts without them.
         await RevokeLinkAsync();
         _link = await LinkAsync(_enterprise);
-        Assert.Equal(2, (await Filings.Of(await ContactAsync())).Length);
+        Assert.Equal(2, (await Filings.GetAll(await ContactAsync())).Length);
         await RevokeLinkAsync();
-        Assert.Empty(await Filings.Of(await ContactAsync(await LinkAsync(_enterprise, "新来的"))));
+        Assert.Empty(await Filings.GetAll(await ContactAsync(await LinkAsync(_enterprise, "新来的"))));
     }
 
     [Fact]
@@ -157,10 +157,10 @@ public abstract partial class ContactSuite
         await PersonAsync(_branch, "王伟");
         Assert.Equal((null, null), (await FileAsync("周敏"), await FileAsync("王伟")));
 
-        var line = Assert.Single(await Filings.Of(deputy, 0));
+        var line = Assert.Single(await Filings.GetAll(deputy, 0));
         Assert.Equal(("周敏", null, true, false), (line.Filing.Named, line.Secretary, line.IsOwn, line.MayAnswer));
         Assert.Equal([ContactNews.ContractFiled], await NewsAsync(deputy));
-        Assert.Empty(await Filings.Of(namesake, 0));
+        Assert.Empty(await Filings.GetAll(namesake, 0));
         Assert.Null(
             await Get<OfficeService>()
                 .End(Committee, _branch.Id, new EndOffice(Request, deputy.Member, Role.Deputy, "合同解除"))
@@ -204,7 +204,7 @@ public abstract partial class ContactSuite
         Assert.Null(await FileAsync());
         hub.Clock.Advance(TimeSpan.FromDays(2));
         Assert.Null(await FileAsync());
-        var filings = await Filings.Of(await ContactAsync());
+        var filings = await Filings.GetAll(await ContactAsync());
         Assert.Null(await Set(_head, 10, Today));
         Assert.Equal(
             [Get<WorkingDays>().EndOf(filings[0].At, 5), Get<WorkingDays>().EndOf(filings[1].At, 10)],

@@ -89,7 +89,7 @@ public abstract partial class ContactSuite
 
         Assert.All(await Task.WhenAll(ExamineAsync(_first, far, 70), ExamineAsync(_second, far, 91)), Assert.Null);
         Assert.Equal((CandidateStage.ThirdExaminer, "75 70 91"), await StandsAsync(far));
-        Assert.Equal(["甲"], (await Seen.Of(await ContactAsync())).Select(static it => it.Name));
+        Assert.Equal(["甲"], (await Seen.GetAll(await ContactAsync())).Select(static it => it.Name));
         var third = await ExaminerAsync(ScorePart.Third);
         Assert.Equal("乙", Assert.Single((await Seen.Desk(third, _selection))!.Candidates).Name);
         Assert.Equal("75", await SeenBy(third, "乙"));
@@ -122,7 +122,7 @@ public abstract partial class ContactSuite
             (CandidateStage.NotChosen, "感谢参加"),
             ((await Seen.Own(other))!.Stage, (await Seen.Own(other))!.Answer)
         );
-        Assert.Empty(await Seen.Of(await ContactAsync()));
+        Assert.Empty(await Seen.GetAll(await ContactAsync()));
 
         // The post's own rules hold: the person is on the roster, and the post is free.
         var member = await PersonAsync(_branch, "甲");

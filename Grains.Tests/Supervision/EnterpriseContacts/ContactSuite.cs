@@ -83,7 +83,7 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
             ContactRefusals.There,
             await Contacts.Give(Committee, other, give with { RequestId = Request, Link = Ids.New("") })
         );
-        Assert.Equal("林书记", Assert.Single((await Contacts.Of(Committee, other))!).GivenBy);
+        Assert.Equal("林书记", Assert.Single((await Contacts.GetAll(Committee, other))!).GivenBy);
 
         hub.Clock.Advance(TimeSpan.FromDays(363));
         Assert.Equal("周经理", (await Contacts.Holder(give.Link))!.Name);
@@ -114,7 +114,7 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
 
     private async Task<ContactNews[]> NewsAsync(Actor member) =>
         [
-            .. (await Get<ContactNotices>().Of(member.Member, DateTimeOffset.UnixEpoch, default)).Select(static it =>
+            .. (await Get<ContactNotices>().GetAll(member.Member, DateTimeOffset.UnixEpoch, default)).Select(static it =>
                 it.News
             ),
         ];

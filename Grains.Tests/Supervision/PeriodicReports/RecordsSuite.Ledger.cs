@@ -98,11 +98,11 @@ public abstract partial class RecordsSuite
     [Fact]
     public async Task A_bulletin_is_drafted_from_facts_names_people_only_with_their_consent_and_does_the_duty()
     {
-        GoTo(Period.Of(Cycle.Quarter, Today).Next.First.AddDays(9));
+        GoTo(Period.From(Cycle.Quarter, Today).Next.First.AddDays(9));
         var (bulletins, reading, quarter) = (
             Get<BulletinService>(),
             Get<BulletinQueries>(),
-            Period.Of(Cycle.Quarter, Today)
+            Period.From(Cycle.Quarter, Today)
         );
         var named = await _people.ActorAsync((await _people.Scene.MemberAsync(_people.Branch, "赵海峰")).Id);
         await HoldAsync(GatheringType.ThemeDay, Today.AddDays(-1));

@@ -24,9 +24,9 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
 
     private DateOnly Today => Calendar.DateOf(Now);
 
-    private Period Month => Period.Of(Cycle.Month, Today);
+    private Period Month => Period.From(Cycle.Month, Today);
 
-    private Period Year => Period.Of(Cycle.Year, Today);
+    private Period Year => Period.From(Cycle.Year, Today);
 
     /// <summary>Each test begins at noon on the 10th of a coming month, and its branch owes that whole month.</summary>
     public async Task InitializeAsync()

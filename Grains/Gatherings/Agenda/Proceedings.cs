@@ -131,5 +131,5 @@ public sealed record AgendaItem(
 [GenerateSerializer, Immutable, Alias("named-person")]
 public sealed record NamedPerson([property: Id(0)] string Member, [property: Id(1), NameOf("Member")] string Name)
 {
-    public static NamedPerson Of(Actor actor) => new(actor.Member, actor.Name);
+    public static NamedPerson From(Actor actor) => new(actor.Member, actor.Name);
 }

@@ -105,7 +105,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
             [
                 .. lines.Select(line =>
                 {
-                    var stay = Stay.Of(marks[line.Member], opened, ended);
+                    var stay = Stay.From(marks[line.Member], opened, ended);
                     MeetingMark? was = corrected.TryGetValue(line.Member, out var first) ? first : null;
                     // A correction counts somebody in from the opening, and does not say when they came.
                     var isTimed =
@@ -185,7 +185,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
             .. gatherings.Select(row =>
             {
                 var (stay, length) = (
-                    Stay.Of(marks[row.Id], row.Opened, row.Ended),
+                    Stay.From(marks[row.Id], row.Opened, row.Ended),
                     (int)(row.Ended - row.Opened).TotalSeconds
                 );
                 var share = length <= 0 ? 0 : Math.Round(Math.Clamp((double)stay.Seconds / length, 0, 1), 3);
@@ -328,7 +328,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
 /// <param name="Seconds">Whole seconds inside.</param>
 public readonly record struct Stay(DateTimeOffset? FirstIn, bool Inside, int Seconds)
 {
-    public static Stay Of(IEnumerable<AttendanceMark> marks, DateTimeOffset opened, DateTimeOffset ended)
+    public static Stay From(IEnumerable<AttendanceMark> marks, DateTimeOffset opened, DateTimeOffset ended)
     {
         DateTimeOffset? first = null;
         DateTimeOffset? since = null;

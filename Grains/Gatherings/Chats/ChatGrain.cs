@@ -41,7 +41,7 @@ internal sealed class ChatGrain(
     private string Id => this.GetPrimaryKeyString();
     private RoomTurn<ChatRoom, Draft> Turn => field ??= new(this, journal, log);
     private ChatReader Reader => field ??= new(chats, messages);
-    private RoomBeat Beats => field ??= new(this, Beat);
+    private RoomTimer Beats => field ??= new(this, OnTick);
 
     // Never back: when somebody came is found in the log by time.
     private DateTimeOffset Now => _last = clock.Now() is var now && now > _last ? now : _last;
@@ -126,13 +126,13 @@ internal sealed class ChatGrain(
 
     public ValueTask Publish(ChatRoom state, Draft draft)
     {
-        if (draft.IsBeat || !draft.IsEmpty)
+        if (draft.IsTick || !draft.IsEmpty)
         {
             _relays.Publish(state.Log.ToFrame(draft) with { Gone = [.. _gone.Keys] });
             draft.NotifyMembers(GrainFactory);
         }
 
-        if (ChatNews.Of(state.Info.Node, draft.Entries) is { } news)
+        if (ChatNews.From(state.Info.Node, draft.Entries) is { } news)
         {
             GrainFactory.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).Announce(news).Ignore();
         }
@@ -167,7 +167,7 @@ internal sealed class ChatGrain(
         }
     }
 
-    private async Task Beat()
+    private async Task OnTick()
     {
         var now = Now;
         foreach (var node in _relays.Expire(now))
@@ -183,7 +183,7 @@ internal sealed class ChatGrain(
         await Turn.Change(
             static (room, draft) =>
             {
-                draft.IsBeat = true;
+                draft.IsTick = true;
                 room.Conversation.PublishReactions(draft);
             }
         );

@@ -10,7 +10,7 @@ public sealed record ChatNews(
 ) : INews
 {
     /// <summary>Null where the entries change nobody's count.</summary>
-    internal static ChatNews? Of(string node, IReadOnlyList<Entry> entries)
+    internal static ChatNews? From(string node, IReadOnlyList<Entry> entries)
     {
         ChatPost[] posts =
         [

@@ -483,7 +483,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             null
         ));
 
-    async Task<IEnumerable<BotChat>> IMemberChats.Of(string member, CancellationToken cancellation) =>
+    async Task<IEnumerable<BotChat>> IMemberChats.GetAll(string member, CancellationToken cancellation) =>
         (await OfMember(member, cancellation)).Select(static chat => new BotChat(chat.Node, chat.Name));
 
     /// <summary>The post <c>o</c> did not end before the message <c>m</c>, so a handover does not take a report from the level above.</summary>

@@ -40,7 +40,7 @@ public sealed class Conversation : ITalk
         return new EntranceView(_host.IsOfficer(actor), muted is null && _host.IsInside(member), Expected: false, since)
         {
             Reacted = Reactions.By(member),
-            Called = _calls.Of(member),
+            Called = _calls.GetAll(member),
             Appealed = Moderation.Flags.AppealedBy(member),
             Denied = Moderation.Flags.DeniedTo(member),
             Accepted = Rules.HasAccepted(member),
@@ -56,7 +56,7 @@ public sealed class Conversation : ITalk
         }
 
         var text = PlainText.Clean(post.Text, lines: true);
-        var said = Utterance.Of(post, text);
+        var said = Utterance.From(post, text);
         if (Posting.Taken.Answer(post.Actor, post.ClientId, said, draft) is { } repeated)
         {
             return repeated;

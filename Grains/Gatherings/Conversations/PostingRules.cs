@@ -13,7 +13,7 @@ public sealed record PostingRules(
     [property: Id(2)] string Text
 )
 {
-    public static PostingRules Of(Entry entry) => new(entry.Subject ?? "", (int)(entry.Value ?? 0), entry.Text ?? "");
+    public static PostingRules From(Entry entry) => new(entry.Subject ?? "", (int)(entry.Value ?? 0), entry.Text ?? "");
 }
 
 /// <summary>A new version was published.</summary>

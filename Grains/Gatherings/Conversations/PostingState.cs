@@ -34,7 +34,7 @@ public sealed class PostingState(RoomOptions options)
     {
         if (entry is { Author: { } author, ClientId: { } clientId })
         {
-            Taken.Add(author, clientId, entry.Seq, Utterance.Of(entry));
+            Taken.Add(author, clientId, entry.Seq, Utterance.From(entry));
         }
 
         if (entry.Kind == EntryKind.Question)

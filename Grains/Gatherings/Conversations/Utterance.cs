@@ -16,7 +16,7 @@ public readonly record struct Utterance(
     string? Meant = null
 )
 {
-    public static Utterance Of(Post post, string text) =>
+    public static Utterance From(Post post, string text) =>
         new(
             EntryKind.Message,
             text,
@@ -30,7 +30,7 @@ public readonly record struct Utterance(
         );
 
     /// <summary>Null where the first words are gone.</summary>
-    public static Utterance? Of(Entry entry) =>
+    public static Utterance? From(Entry entry) =>
         entry is { Text: { } text, EditedAt: null }
             ? new Utterance(
                 entry.Kind,

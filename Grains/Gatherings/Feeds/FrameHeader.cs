@@ -21,7 +21,7 @@ public readonly record struct FrameHeader(
     public bool IsKey => Traits.HasFlag(FrameTraits.Key);
 
     /// <summary>The header of a frame that is known to be whole.</summary>
-    public static FrameHeader Of(ReadOnlySpan<byte> frame) =>
+    public static FrameHeader From(ReadOnlySpan<byte> frame) =>
         new(
             (FrameTraits)frame[0],
             BinaryPrimitives.ReadUInt16BigEndian(frame[1..]),
@@ -35,7 +35,7 @@ public readonly record struct FrameHeader(
     /// <summary>Null unless the bytes are exactly one picture of a size that every viewer can decode.</summary>
     public static FrameHeader? Check(ReadOnlySpan<byte> frame) =>
         frame.Length > Bytes
-        && Of(frame) is { Width: > 0, Height: > 0 } header
+        && From(frame) is { Width: > 0, Height: > 0 } header
         && header.Length == frame.Length - Bytes
         && (header.Traits & ~(FrameTraits.Key | FrameTraits.FullRange | FrameTraits.Bt601 | FrameTraits.Unchanged)) == 0
         && (long)header.Width * header.Height <= FeedLimits.MaxPixels

@@ -65,7 +65,7 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
     private static Sql Select =>
         $"select id, gathering, owner, name, media, sound, small, video, length, progress, played, fault, at from film";
 
-    public Task<IReadOnlyList<Film>> Of(string gathering) =>
+    public Task<IReadOnlyList<Film>> GetAll(string gathering) =>
         database.Query<Film>($"{Select} where gathering = {gathering} order by at desc, id");
 
     public Task<Film?> Find(string gathering, string id) =>

@@ -49,7 +49,7 @@ public sealed class Chairing(Room room)
             draft,
             room.Proceedings with
             {
-                Chair = NamedPerson.Of(pass.To),
+                Chair = NamedPerson.From(pass.To),
                 FormerChairs = [.. former.Where(it => it.Member != pass.To.Member)],
             }
         );
@@ -112,12 +112,12 @@ public sealed class Chairing(Room room)
     {
         if (!room.Proceedings.Observers.Any(it => it.Member == observer.Member))
         {
-            room.Attendance.SitIn(NamedPerson.Of(observer));
+            room.Attendance.SitIn(NamedPerson.From(observer));
             room.Proceed(
                 draft,
                 room.Proceedings with
                 {
-                    Observers = [.. room.Proceedings.Observers, NamedPerson.Of(observer)],
+                    Observers = [.. room.Proceedings.Observers, NamedPerson.From(observer)],
                 }
             );
         }

@@ -93,7 +93,7 @@ public sealed record FloorState(
         {
             EntryKind.HandRaised or EntryKind.OrderRaised => Raise(entry),
             EntryKind.HandLowered => Without(entry.Subject),
-            EntryKind.FloorGiven => Without(entry.Subject) with { Speaker = Speaker.Of(entry) },
+            EntryKind.FloorGiven => Without(entry.Subject) with { Speaker = Speaker.From(entry) },
             EntryKind.FloorEnded or EntryKind.Closed => this with { Speaker = null },
             EntryKind.FloorPaused => this with
             {
@@ -157,7 +157,7 @@ public sealed record Speaker(
     [property: Id(5)] bool Paused = false
 )
 {
-    internal static Speaker Of(Entry entry) => new(entry.Subject ?? "", entry.Text ?? "", entry.At, entry.Value);
+    internal static Speaker From(Entry entry) => new(entry.Subject ?? "", entry.Text ?? "", entry.At, entry.Value);
 }
 
 /// <summary>How long each member has had the floor, pauses left out. Rebuilt from the log.</summary>

@@ -46,7 +46,7 @@ internal sealed class BreakoutGrain(
 
     private string Id => this.GetPrimaryKeyString();
     private RoomTurn<GroupRoom, Draft> Turn => field ??= new(this, journal, log);
-    private RoomBeat Beats => field ??= new(this, Beat);
+    private RoomTimer Beats => field ??= new(this, OnTick);
     private GroupRoom? OpenRoom => Turn.State is { IsOpen: true } room ? room : null;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken) => Find(cancellationToken);
@@ -145,7 +145,7 @@ internal sealed class BreakoutGrain(
 
     public ValueTask Publish(GroupRoom state, Draft draft)
     {
-        if (draft.IsBeat || draft.Entries.Count > 0 || state.Microphones.Book.State != _toldMicrophones)
+        if (draft.IsTick || draft.Entries.Count > 0 || state.Microphones.Book.State != _toldMicrophones)
         {
             _toldMicrophones = state.Microphones.Book.State;
             _relays.Publish(state.Log.ToFrame(draft) with { Microphones = _toldMicrophones, Gone = state.MovedOut });
@@ -191,7 +191,7 @@ internal sealed class BreakoutGrain(
         }
     }
 
-    private async Task Beat()
+    private async Task OnTick()
     {
         if (journal.IsUp && (clock.Now() - _refreshedAt).Duration() >= RefreshEvery)
         {
@@ -219,7 +219,7 @@ internal sealed class BreakoutGrain(
         await Turn.Change(
             static (room, draft) =>
             {
-                draft.IsBeat = true;
+                draft.IsTick = true;
                 room.Conversation.PublishReactions(draft);
                 room.Summary.ReleaseIdleWriter(draft);
             }

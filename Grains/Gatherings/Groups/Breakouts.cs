@@ -101,7 +101,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
     internal Task<BreakoutRow?> Running(string id) =>
         database.First<BreakoutRow>($"select {Columns} from breakout where id = {id} and ended = 0");
 
-    internal Task<IReadOnlyList<BreakoutRow>> Of(string gathering, long round) =>
+    internal Task<IReadOnlyList<BreakoutRow>> GetAll(string gathering, long round) =>
         database.Query<BreakoutRow>(
             $"select {Columns} from breakout where gathering = {gathering} and round = {round} order by number"
         );

@@ -231,7 +231,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 
         if (!IsAnnounced(visitor.Member))
         {
-            Proceed(draft, Proceedings with { Observers = [.. Proceedings.Observers, NamedPerson.Of(visitor)] });
+            Proceed(draft, Proceedings with { Observers = [.. Proceedings.Observers, NamedPerson.From(visitor)] });
         }
     }
 

@@ -27,7 +27,7 @@ internal sealed class GroupSummary(GroupRoom room)
         var next = group with
         {
             Summary = text,
-            Writer = NamedPerson.Of(write.Actor),
+            Writer = NamedPerson.From(write.Actor),
             IsWriting = write.Step == SummaryStep.Write,
             HandedIn = write.Step == SummaryStep.HandIn || (group.HandedIn && text == group.Summary),
         };

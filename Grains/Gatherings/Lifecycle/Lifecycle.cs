@@ -53,7 +53,7 @@ public sealed class Lifecycle(Room room)
 
     /// <summary>What time alone brings: the end of lingering intervals, counters, the warning, the close.</summary>
     /// <param name="clockSet">By how much the clock on the wall is ahead of the room's own time now.</param>
-    public void Beat(Draft draft, TimeSpan clockSet)
+    public void OnTick(Draft draft, TimeSpan clockSet)
     {
         if ((clockSet - room.Terms.ClockSet).Duration() >= RoomLimits.ClockSlack)
         {
@@ -74,9 +74,9 @@ public sealed class Lifecycle(Room room)
 
         room.Conversation.PublishReactions(draft);
         room.Polling.PublishPolls(draft);
-        room.Rounds.Beat(draft);
+        room.Rounds.OnTick(draft);
         room.Splitting.EndGroupsInTime(draft);
-        new Voting(room, draft).Beat(room.Overtime.OvertimeBegins);
+        new Voting(room, draft).OnTick(room.Overtime.OvertimeBegins);
         var ended = room.Outage.TakeEndInOutage();
         if (room.Outage.LostTheMeeting || room.Planning.LacksChair(draft.At))
         {

@@ -96,7 +96,7 @@ public sealed class RoomFold
 
                 break;
             case EntryKind.PostingRules:
-                Rules = PostingRules.Of(entry);
+                Rules = PostingRules.From(entry);
                 break;
             case EntryKind.Restored:
                 Change(entry.Target, static m => m with { Hidden = false, Why = null });

@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// <summary>Which duties of organisational life a meeting serves.</summary>
 public interface IMeetingDuties
 {
-    Task<DutyProof> Of(Actor actor, GatheringInfo info);
+    Task<DutyProof> Get(Actor actor, GatheringInfo info);
 
     /// <summary>What an open meeting would lack if it ended now; null if nothing.</summary>
     Task<DutyShortfall?> IfEnded(string gathering, DateTimeOffset now);

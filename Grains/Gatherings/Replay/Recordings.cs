@@ -42,7 +42,7 @@ public sealed class Recordings(HubDatabase database, MediaStore media, CommandRu
             $"select distinct gathering from media where gathering in {gatherings} and purpose = {MediaPurpose.Sound}"
         );
 
-    public async Task<StoredTake[]> Of(string gathering) =>
+    public async Task<StoredTake[]> GetAll(string gathering) =>
         [
             .. (
                 await database.Query<(string Id, string Owner, string Name)>(

@@ -36,7 +36,7 @@ public sealed class ScreenRecordings(HubDatabase database, MediaStore media) : I
         var (bytes, frames) = (all.ToArray(), new List<byte[]>());
         for (var at = 0; at < bytes.Length; at += frames[^1].Length)
         {
-            frames.Add(bytes[at..(at + FrameHeader.Bytes + FrameHeader.Of(bytes.AsSpan(at)).Length)]);
+            frames.Add(bytes[at..(at + FrameHeader.Bytes + FrameHeader.From(bytes.AsSpan(at)).Length)]);
         }
 
         return [.. frames];
@@ -53,13 +53,13 @@ public sealed class ScreenRecordings(HubDatabase database, MediaStore media) : I
         CancellationToken cancellation
     )
     {
-        var takes = await Of(gathering);
+        var takes = await GetAll(gathering);
         var key = Math.Max(0, Array.FindLastIndex(takes, it => it.HasKey && it.From <= from));
         await Copy(takes.Skip(key).Where(it => it.To > after && it.From <= until), to, cancellation);
     }
 
     /// <summary>In order of time.</summary>
-    public async Task<StoredScreenTake[]> Of(string gathering) =>
+    public async Task<StoredScreenTake[]> GetAll(string gathering) =>
         [
             .. (
                 await database.Query<(string Id, string Owner, string Name)>(

@@ -15,7 +15,7 @@ internal sealed class ScreenTape
     /// <summary>False if the frame cannot be decoded from what has been kept.</summary>
     public bool TryAdd(string member, byte[] frame)
     {
-        var header = FrameHeader.Of(frame);
+        var header = FrameHeader.From(frame);
         if (!header.IsKey && (header.Feed, header.Number - 1) != (_last?.Feed, _last?.Number))
         {
             return false;

@@ -36,7 +36,7 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
         }
     }
 
-    public async Task Beat(Room room, DateTimeOffset now)
+    public async Task OnTick(Room room, DateTimeOffset now)
     {
         var isOn = room.Proceedings.Recording == RecordingState.On;
         if ((!isOn && _tape is null && _screen is null) || now - _savedAt < SaveEvery)

@@ -67,7 +67,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
     public Task<IReadOnlyList<ReplyRow>> OpenPromises(string gathering) =>
         Read($"r.gathering = {gathering} and {IsOpenPromise}");
 
-    public async Task<ReplyRow?> Of(string gathering, string opinion) =>
+    public async Task<ReplyRow?> Find(string gathering, string opinion) =>
         (await Read($"r.gathering = {gathering} and r.opinion = {opinion}")).SingleOrDefault();
 
     /// <param name="isOver">The meeting has ended, so its people no longer see the reply arrive.</param>

@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 public sealed record OpinionResult(string Id, int Joined, int Seen, int Standing, int? Judged, int? Agreed)
 {
     /// <summary>The order is decided here, because counts that are too small to be stored still belong in it.</summary>
-    public static IEnumerable<OpinionResult> Of(RoundBox box)
+    public static IEnumerable<OpinionResult> GetAll(RoundBox box)
     {
         var isOrdered = box.Players.Count(static it => it.HasJoined || !it.Seen.IsEmpty) >= RoundLimits.Crowd;
         var ranks = box

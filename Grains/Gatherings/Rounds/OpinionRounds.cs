@@ -191,7 +191,7 @@ public sealed class OpinionRounds(Room room)
     }
 
     /// <summary>What time brings. A round whose seal was lost ends, so that it can be held again.</summary>
-    public void Beat(Draft draft)
+    public void OnTick(Draft draft)
     {
         DropUnanswered(draft);
         if (Running is { } round && (_play is null || draft.At >= round.EndsAt))
@@ -262,7 +262,7 @@ public sealed class OpinionRounds(Room room)
         else
         {
             _play.ReleaseAll(draft);
-            foreach (var result in OpinionResult.Of(_play.Box))
+            foreach (var result in OpinionResult.GetAll(_play.Box))
             {
                 draft.Add(rows.Store(result));
             }

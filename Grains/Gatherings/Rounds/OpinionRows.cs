@@ -22,7 +22,7 @@ public sealed record RoundRow(
 {
     public bool IsRunning => Stage is RoundStage.Writing or RoundStage.Judging;
 
-    public static Sql Of(string gathering) =>
+    public static Sql Get(string gathering) =>
         $"""
             select number, request, seq, question, minutes, asked_by, opened_at, writing_ends_at, ends_at, stage,
                 people, version

@@ -34,7 +34,7 @@ public sealed class OpinionCard(long key, int place)
 
     /// <summary>Only if it is signed.</summary>
     public string? Author { get; set; }
-    public PairSet Pairs => field ??= PairSet.Of(Text!);
+    public PairSet Pairs => field ??= PairSet.Create(Text!);
     public string Wording => field ??= Folded.Wording(Text!);
     public bool IsReleased { get; set; }
     public bool IsWaiting => !IsReleased && Text is not null;

@@ -251,7 +251,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
 
     private OpinionText[] Alike(string typed)
     {
-        var pairs = PairSet.Of(typed);
+        var pairs = PairSet.Create(typed);
         return
         [
             .. box

@@ -89,14 +89,14 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
             : null;
 
     internal async Task<RoundSheet?> Sheet(string gathering, int round) =>
-        (await database.Query<RoundRow>(RoundRow.Of(gathering))).FirstOrDefault(it => it.Number == round) is { } row
+        (await database.Query<RoundRow>(RoundRow.Get(gathering))).FirstOrDefault(it => it.Number == round) is { } row
             ? await Sheet(gathering, row)
             : null;
 
     private async Task<RoundSheet[]> Sheets(string gathering)
     {
         var sheets = new List<RoundSheet>();
-        foreach (var round in await database.Query<RoundRow>(RoundRow.Of(gathering)))
+        foreach (var round in await database.Query<RoundRow>(RoundRow.Get(gathering)))
         {
             if (round.Stage != RoundStage.Empty)
             {

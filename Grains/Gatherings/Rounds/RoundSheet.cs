@@ -88,7 +88,7 @@ public sealed class RoundSheet
                 .OrderByDescending(static it => Wilson.Lower(it.Minority, it.Judged!.Value)),
         ];
         _leastSeen = _ordered.Where(static it => !it.IsHidden).Min(static it => (int?)it.Seen);
-        _pairs = new Lazy<PairSet[]>(() => Array.ConvertAll(_standing, static it => PairSet.Of(it.Text)));
+        _pairs = new Lazy<PairSet[]>(() => Array.ConvertAll(_standing, static it => PairSet.Create(it.Text)));
     }
 
     public RoundRow Round { get; }

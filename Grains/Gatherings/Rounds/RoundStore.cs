@@ -15,13 +15,13 @@ internal sealed class RoundStore(HubDatabase database)
 {
     public async Task<StoredRounds> Load(string gathering, CancellationToken cancellation)
     {
-        var rounds = await database.Query<RoundRow>(RoundRow.Of(gathering), cancellation);
+        var rounds = await database.Query<RoundRow>(RoundRow.Get(gathering), cancellation);
         if (rounds is not [.., { IsRunning: true } running])
         {
             return new StoredRounds(rounds, null, []);
         }
 
-        var seals = await PollSeals.Of(database).Read(gathering, cancellation);
+        var seals = await PollSeals.From(database).Read(gathering, cancellation);
         var seal = seals.GetValueOrDefault(new OpinionRows(gathering, running.Number).SealName);
         if (seal is null || RoundBox.Open(seal) is not { } box)
         {

@@ -53,7 +53,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
     private static Sql Select =>
         $"select id, gathering, owner, name, pages, drawn, shown, fault, at, left_on from deck";
 
-    public Task<IReadOnlyList<Deck>> Of(string gathering) =>
+    public Task<IReadOnlyList<Deck>> GetAll(string gathering) =>
         database.Query<Deck>($"{Select} where gathering = {gathering} order by at desc, id");
 
     public Task<Deck?> Find(string gathering, string id) =>

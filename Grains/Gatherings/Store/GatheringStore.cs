@@ -189,7 +189,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             $"select poll, member, id, choices from ballot where gathering = {gathering} order by poll, member",
             cancellation
         );
-        var counts = await PollSeals.Of(database).Read(gathering, cancellation);
+        var counts = await PollSeals.From(database).Read(gathering, cancellation);
         return new PollRows(
             [.. prepared.Select(PollJson.Form)],
             [

@@ -157,7 +157,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
             messages
                 .Bind(Gathering)
                 .Bind(entry.Seq)
-                .Bind(Names.Of(entry.Kind))
+                .Bind(Names.Get(entry.Kind))
                 .Bind(entry.At)
                 .Bind(entry.Author)
                 .Bind(entry.ClientId)
@@ -188,7 +188,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
 
         foreach (var count in BallotCounts)
         {
-            PollSeals.Of(writer.Database).Write(writer, Gathering, count);
+            PollSeals.From(writer.Database).Write(writer, Gathering, count);
         }
 
         foreach (var write in Facts)
@@ -226,7 +226,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
 
         foreach (var count in BallotCounts)
         {
-            PollSeals.Of(database).Committed(Gathering, count.Poll, ended: count.Counts is null);
+            PollSeals.From(database).Committed(Gathering, count.Poll, ended: count.Counts is null);
         }
     }
 

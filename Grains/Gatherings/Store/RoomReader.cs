@@ -168,7 +168,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         if (room.Proceedings.Split is { } split)
         {
             var groups = room.Splitting.Groups = new GroupsState();
-            foreach (var row in await Breakouts.Of(room.Id, split.Round))
+            foreach (var row in await Breakouts.GetAll(room.Id, split.Round))
             {
                 groups.Add(row.Id, new PlannedGroup(row.Name, row.Unit, GroupSeat.Read(row.Seats)));
             }

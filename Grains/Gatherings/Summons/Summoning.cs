@@ -197,7 +197,7 @@ public sealed class Summoning(
         // A 记录人 reads all that a committee says, so only its chair names one.
         return info.Type.IsCommittee()
             ? (plan.Recorder is null ? null : AgendaRefusals.ChairOnly, plan with { Chair = chair })
-            : (null, plan with { Chair = chair, Recorder = plan.Recorder ?? NamedPerson.Of(actor) });
+            : (null, plan with { Chair = chair, Recorder = plan.Recorder ?? NamedPerson.From(actor) });
     }
 
     /// <summary>Who chairs a meeting that the 党务干事 sets up: the secretary, or who stands in. Null if there is nobody.</summary>
@@ -205,7 +205,7 @@ public sealed class Summoning(
         (await Committee(info.Node))
             .Where(it => Rights.Chairs(it, info.NodePath))
             .OrderByDescending(it => Rights.IsSecretary(it, info.Node))
-            .Select(NamedPerson.Of)
+            .Select(NamedPerson.From)
             .FirstOrDefault();
 
     /// <summary>The people who hold the node's committee posts, each once.</summary>

@@ -35,7 +35,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
     public bool IsTrial { get; init; }
 
     /// <summary>Relays are told of a beat even if it changes nothing.</summary>
-    public bool IsBeat { get; set; }
+    public bool IsTick { get; set; }
     public IReadOnlyList<Entry> Entries => _entries;
 
     /// <summary>The changed row (state, closing time, slow mode).</summary>

@@ -196,7 +196,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
             Drop();
         }
 
-        return outcome == Commit.Done ? null : CommonRefusals.Of(outcome) with { FaultId = writes.FaultId };
+        return outcome == Commit.Done ? null : CommonRefusals.Get(outcome) with { FaultId = writes.FaultId };
     }
 
     private async ValueTask<Commit> Append(WriteBatch writes)

@@ -23,7 +23,7 @@ public sealed record Byline(
         (meeting.Subtree || meeting.Type.SpansUnits()) && !OutsideTree.IsOutside(meeting.NodePath);
 
     /// <summary>Null if there is nothing to say.</summary>
-    internal static Byline? Of(GatheringInfo meeting, Actor author, bool leads)
+    internal static Byline? From(GatheringInfo meeting, Actor author, bool leads)
     {
         var (post, branch) = (PostOf(meeting, author), BranchOf(meeting, author));
         return post is null && branch is null && !leads ? null : new Byline(post, leads ? true : null, branch);

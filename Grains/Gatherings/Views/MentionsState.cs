@@ -22,7 +22,7 @@ internal sealed class MentionsState(PostingState posting)
     }
 
     /// <summary>The latest that are not hidden, oldest first.</summary>
-    public long[] Of(string member) =>
+    public long[] GetAll(string member) =>
         _calls.TryGetValue(member, out var calls)
             ? [.. calls.Where(seq => !posting.IsHidden(seq)).TakeLast(MaxTold)]
             : [];

@@ -70,7 +70,7 @@ public sealed class Exclusions(
             from exclusion e join member m on m.id = e.member join node n on n.id = m.node
             """;
 
-    public Task<IReadOnlyList<Exclusion>> Of(string node) =>
+    public Task<IReadOnlyList<Exclusion>> GetAll(string node) =>
         database.Query<Exclusion>($"{Select} where e.node = {node} order by e.asked_at desc, e.id limit {MaxListed}");
 
     public Task<Refusal?> Request(Actor actor, string node, RequestExclusion request) =>

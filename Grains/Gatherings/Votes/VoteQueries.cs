@@ -19,7 +19,7 @@ public sealed class VoteQueries(HubDatabase database) : IFeature
             """;
 
     /// <summary>The votes of a meeting, oldest first, including void ones and the open one.</summary>
-    public Task<VoteRecord[]> Of(string gathering, CancellationToken cancellation = default) =>
+    public Task<VoteRecord[]> GetAll(string gathering, CancellationToken cancellation = default) =>
         Parse(
             database.Query<string>($"select body from vote where gathering = {gathering} order by seq", cancellation)
         );

@@ -130,9 +130,9 @@ internal sealed class VoteStore(
         public override IEnumerable<RowWrite> Rows() => [];
 
         public override void Write(RowWriter writer) =>
-            PollSeals.Of(writer.Database).Write(writer, Gathering, new BallotCount(Key, Counts: null));
+            PollSeals.From(writer.Database).Write(writer, Gathering, new BallotCount(Key, Counts: null));
 
         public override void Committed(HubDatabase database) =>
-            PollSeals.Of(database).Committed(Gathering, Key, ended: true);
+            PollSeals.From(database).Committed(Gathering, Key, ended: true);
     }
 }

@@ -150,7 +150,7 @@ public sealed class Voting(Room room, Draft draft)
         End(box, box.Vote with { State = VoteState.Void, VoidReason = reason }, actorId, VoteActions.Void);
 
     /// <summary>Time never closes a vote. It only voids one that was abandoned or can no longer be counted.</summary>
-    public void Beat(DateTimeOffset overtimeBegins)
+    public void OnTick(DateTimeOffset overtimeBegins)
     {
         if (Book.Open is not { } box)
         {

@@ -38,7 +38,7 @@ public sealed record BackupPlan(DailyState State, string Folder)
             database is not null
             && await database.HasTableAsync("daily_backup", cancellation)
             && await new RestoreHold(database).IsOn();
-        return Of(options, storage.Data, new(isDemo, hasOffsite), isHeld);
+        return From(options, storage.Data, new(isDemo, hasOffsite), isHeld);
     }
 
     /// <param name="database">Of any schema; null where there is none yet.</param>
@@ -80,7 +80,7 @@ public sealed record BackupPlan(DailyState State, string Folder)
             await Backup.MaxBytesAsync(database, cancellation)
             - await PooledBytesAsync(options, database, cancellation);
         var needed = (Math.Max(0, bytes) / Megabyte) + 1;
-        var free = DiskSpace.Of(there)?.Free / Megabyte;
+        var free = DiskSpace.From(there)?.Free / Megabyte;
         return free < needed + options.FreeMegabytes
             ? BackupCause.NoRoom(Folder, needed, free.Value, options.FreeMegabytes)
             : null;
@@ -91,7 +91,7 @@ public sealed record BackupPlan(DailyState State, string Folder)
             Path.GetFullPath(options.Folder.Length > 0 ? options.Folder : Path.Combine(data, UsualFolder))
         );
 
-    internal static BackupPlan Of(BackupOptions options, string data, Defaults defaults, bool isHeld)
+    internal static BackupPlan From(BackupOptions options, string data, Defaults defaults, bool isHeld)
     {
         var state =
             !(options.Daily ?? (!defaults.IsDemo || options.Folder.Length > 0 || defaults.HasOffsite)) ? DailyState.Off

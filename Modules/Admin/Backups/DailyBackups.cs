@@ -200,7 +200,7 @@ public sealed partial class DailyBackups(
         )!;
 
     private async Task<BackupPlan> Plan() =>
-        BackupPlan.Of(Options, database.Folder, new(IsDemo, offsite.Value.IsOn), await hold.IsOn());
+        BackupPlan.From(Options, database.Folder, new(IsDemo, offsite.Value.IsOn), await hold.IsOn());
 
     /// <summary>The first set time after the last backup, so a day that was missed is due at once. So is one after a backup dated ahead.</summary>
     private DateTimeOffset NextNight(DailyRow row, DateTimeOffset now)

@@ -19,7 +19,7 @@ public sealed class OwnBackups(HubDatabase database, IOptions<BackupOptions> set
     /// <summary>The hub's random id, which a restore keeps. The first call also notes where the database lies.</summary>
     public async Task<string> HubId(CancellationToken cancellation)
     {
-        var (id, home) = (RandomNumberGenerator.GetHexString(8, lowercase: true), await DatabaseHome.Of(database));
+        var (id, home) = (RandomNumberGenerator.GetHexString(8, lowercase: true), await DatabaseHome.From(database));
         await database.Execute(
             $"update daily_backup set hub = coalesce(hub, {id}), home = coalesce(home, {home.Text}) where hub is null or home is null",
             cancellation
@@ -59,7 +59,7 @@ public sealed class OwnBackups(HubDatabase database, IOptions<BackupOptions> set
     /// <summary>The operator says that this is the real hub. Its next backup adopts and rotates whatever the places hold.</summary>
     public async Task TakeOver(DateTimeOffset now, CancellationToken cancellation)
     {
-        Sql settle = $"update daily_backup set home = {(await DatabaseHome.Of(database)).Text}, adopts = 1";
+        Sql settle = $"update daily_backup set home = {(await DatabaseHome.From(database)).Text}, adopts = 1";
         Sql forget = $"delete from backup_place";
         await database.WriteAudited(
             new AuditWrite(now, "hub", BackupActions.TakeOver, "backup", ""),
@@ -145,7 +145,7 @@ public sealed class OwnBackups(HubDatabase database, IOptions<BackupOptions> set
 
     private async Task<bool> HasMoved(CancellationToken cancellation) =>
         await database.First<string>($"select home from daily_backup", cancellation) is { } home
-        && !(await DatabaseHome.Of(database)).Is(home);
+        && !(await DatabaseHome.From(database)).Is(home);
 }
 
 /// <summary>A backup that lies in a place under this name.</summary>

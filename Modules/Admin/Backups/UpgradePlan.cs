@@ -88,7 +88,7 @@ public sealed record UpgradePlan(
             steps.Count == 0 ? 0 : 1 + (touched / RowsASecond),
             bytes,
             steps.Count == 0 ? 0 : MinBytes + Math.Min(2 * bytes, touched * RowBytes),
-            isSqlite ? DiskSpace.Of(database.Folder)?.Free : null,
+            isSqlite ? DiskSpace.From(database.Folder)?.Free : null,
             backups.Count > 0 ? backups[0] : null
         )
         {

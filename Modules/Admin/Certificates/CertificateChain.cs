@@ -15,7 +15,7 @@ internal sealed record CertificateChain(X509Certificate2[] Links, X509ChainStatu
     public bool IsBroken => (Faults & ~(UnknownAuthority | X509ChainStatusFlags.NotTimeValid)) != 0;
 
     /// <summary>Nothing is fetched: phones do not fetch a missing link either.</summary>
-    public static CertificateChain Of(X509Certificate2 own, IEnumerable<X509Certificate2> others, DateTimeOffset at)
+    public static CertificateChain From(X509Certificate2 own, IEnumerable<X509Certificate2> others, DateTimeOffset at)
     {
         using var chain = new X509Chain
         {

@@ -18,11 +18,11 @@ public sealed record CertificateInfo(
     CertificateWarning[] Warnings
 )
 {
-    public static CertificateInfo Of(SslStreamCertificateContext served)
+    public static CertificateInfo From(SslStreamCertificateContext served)
     {
         var own = served.TargetCertificate;
         var (from, until) = (own.NotBefore.ToUniversalTime(), own.NotAfter.ToUniversalTime());
-        var chain = CertificateChain.Of(own, served.IntermediateCertificates, from);
+        var chain = CertificateChain.From(own, served.IntermediateCertificates, from);
         return new CertificateInfo(
             NamesOf(own),
             own.GetNameInfo(X509NameType.SimpleName, forIssuer: true),

@@ -61,7 +61,7 @@ public sealed class CertificateRules(HubCalendar calendar, TimeProvider clock) :
 
     private (CertificatePair? Pair, Refusal? Refusal) Judge(X509Certificate2 own, CertificateFiles files, string host)
     {
-        var chain = CertificateChain.Of(own, files.Certificates, clock.Now());
+        var chain = CertificateChain.From(own, files.Certificates, clock.Now());
         if ((CheckKind(own) ?? CheckDates(own) ?? CheckChain(own, chain) ?? CheckName(own, host)) is { } refusal)
         {
             return (null, refusal);

@@ -27,16 +27,16 @@ public sealed class CertificateService(
 {
     public HttpsState State(HttpRequest request)
     {
-        var view = HttpsView.Of(request, https, address, clock);
+        var view = HttpsView.From(request, https, address, clock);
         return https.ServedTo(request) is { } served
-            ? new HttpsState(served.Source, CertificateInfo.Of(served.Context.Value), view)
+            ? new HttpsState(served.Source, CertificateInfo.From(served.Context.Value), view)
             : new HttpsState(CertificateSource.Proxy, null, view);
     }
 
     public Answer<CertificateInfo> Check(HttpRequest request, CertificateUpload upload)
     {
         var (pair, refusal) = Read(request, upload);
-        return pair is null ? refusal! : CertificateInfo.Of(pair.Open());
+        return pair is null ? refusal! : CertificateInfo.From(pair.Open());
     }
 
     public async Task<Answer<HttpsState>> Install(HttpRequest request, CertificateUpload upload, string actorId)

@@ -45,7 +45,7 @@ public sealed class StoredCertificates(
     /// <param name="host">Null: the certificate's first name.</param>
     public static ServedCertificate Serve(CertificateSource source, SslStreamCertificateContext context, string? host)
     {
-        var facts = CertificateInfo.Of(context);
+        var facts = CertificateInfo.From(context);
         host ??= facts.Names.FirstOrDefault(static name => !name.StartsWith('*') && name != "localhost");
         return new ServedCertificate(source, context.TargetCertificate, new(context), facts.IsTrusted, host)
         {

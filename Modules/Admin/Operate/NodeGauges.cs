@@ -81,7 +81,7 @@ public sealed class NodeGauges(
     {
         try
         {
-            return DiskSpace.Of(database.Folder) is { } disk
+            return DiskSpace.From(database.Folder) is { } disk
                 ? Math.Ceiling(100.0 * disk.Used / (disk.Used + disk.Free))
                 : double.NaN;
         }

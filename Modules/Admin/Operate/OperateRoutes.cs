@@ -73,15 +73,15 @@ public sealed class OperateRoutes : IRoutes
             count: Paging.Max,
             cancellation: cancellation
         );
-        var heads = await figures.Of([.. live.Select(static it => it.Info.Id)], cancellation);
+        var heads = await figures.Get([.. live.Select(static it => it.Info.Id)], cancellation);
         var carried = told.Rooms.ToLookup(static room => room.Gathering, StringComparer.Ordinal);
         return Answers.Ok(
             new OperateView(
                 now.ToUnixTimeMilliseconds(),
-                [.. told.Samples.Select(NodeSampleView.Of)],
+                [.. told.Samples.Select(NodeSampleView.From)],
                 [
                     .. live.Select(summary =>
-                            LiveRoomView.Of(summary, heads[summary.Info.Id], [.. carried[summary.Info.Id]])
+                            LiveRoomView.From(summary, heads[summary.Info.Id], [.. carried[summary.Info.Id]])
                         )
                         .OrderByDescending(static room => room.Connections),
                 ]

@@ -38,7 +38,7 @@ public sealed record NodeSampleView(
     int Polling
 )
 {
-    public static NodeSampleView Of(NodeSample s) =>
+    public static NodeSampleView From(NodeSample s) =>
         new(
             s.Node,
             s.At.ToUnixTimeMilliseconds(),
@@ -80,7 +80,7 @@ public sealed record LiveRoomView(
     double Rate
 )
 {
-    public static LiveRoomView Of(GatheringSummary summary, GatheringFigures figures, RoomFigures[] carried) =>
+    public static LiveRoomView From(GatheringSummary summary, GatheringFigures figures, RoomFigures[] carried) =>
         new(
             summary.Info.Id,
             summary.Info.Topic,

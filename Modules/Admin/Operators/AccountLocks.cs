@@ -49,7 +49,7 @@ public sealed class AccountLocks(HubDatabase database, TimeProvider clock) : IFe
                     database,
                     connection,
                     transaction,
-                    [new AuditWrite(now, caller.Id, LockActions.Of(step), member, "")],
+                    [new AuditWrite(now, caller.Id, LockActions.Get(step), member, "")],
                     CancellationToken.None
                 );
                 return (state[0], ended);
@@ -66,7 +66,7 @@ public static class LockActions
     public const string Lock = "account.lock";
     public const string Unlock = "account.unlock";
 
-    internal static string Of(AccountStep step) =>
+    internal static string Get(AccountStep step) =>
         step switch
         {
             AccountStep.EndSessions => EndSessions,

@@ -211,6 +211,6 @@ public sealed class Alarms(
             [to.Address],
             new MessageCard($"{text} · {time}", Page, now + Lapses) { ForOperator = true }
         );
-        return new TestMessageResult(delivery.Of(to.Address), delivery.Why, delivery.Error);
+        return new TestMessageResult(delivery.Find(to.Address), delivery.Why, delivery.Error);
     }
 }

@@ -9,12 +9,12 @@ public sealed class DiskWatch(HubDatabase database) : IFeature, IWatch
 
     public Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation)
     {
-        var disk = DiskSpace.Of(PrivateFiles.Create(database.Folder));
-        return Task.FromResult(disk is null ? [] : Of(disk.Used, disk.Free));
+        var disk = DiskSpace.From(PrivateFiles.Create(database.Folder));
+        return Task.FromResult(disk is null ? [] : GetAll(disk.Used, disk.Free));
     }
 
     /// <summary>Counted as <c>df</c> counts: what the system keeps for itself is neither used nor free.</summary>
-    internal static IEnumerable<Trouble> Of(long used, long free)
+    internal static IEnumerable<Trouble> GetAll(long used, long free)
     {
         if (used * 100 <= (used + free) * FullPercent)
         {

@@ -61,7 +61,7 @@ internal static class LdapStaff
 
                 foreach (SearchResultEntry entry in page.Entries)
                 {
-                    take(Of(entry, settings, now));
+                    take(Get(entry, settings, now));
                 }
 
                 paging.Cookie = page.Controls.OfType<PageResultResponseControl>().FirstOrDefault()?.Cookie ?? [];
@@ -165,7 +165,7 @@ internal static class LdapStaff
         server.SessionOptions.StartTransportLayerSecurity(null);
     }
 
-    private static Employee Of(SearchResultEntry entry, DirectoryOptions settings, DateTimeOffset now)
+    private static Employee Get(SearchResultEntry entry, DirectoryOptions settings, DateTimeOffset now)
     {
         // Each kind of server has its own word for it. A lock after wrong passwords is none of these.
         var isDisabled =

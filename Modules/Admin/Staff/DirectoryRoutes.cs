@@ -89,7 +89,7 @@ public sealed class DirectoryRoutes : IRoutes
 
     private static async Task<Answer<DepartedOfficer[]>> Officers(Acting acting, PausedOfficers officers, Showing showing)
     {
-        var found = await officers.Of(acting);
+        var found = await officers.GetAll(acting);
         showing.LogAccessTo(found.Select(static it => it.Member).Except([acting.Actor.Member]));
 
         return found;
@@ -103,7 +103,7 @@ public sealed class DirectoryRoutes : IRoutes
         bool kept = false
     )
     {
-        var found = await leavers.Of(acting, kept, cancellation);
+        var found = await leavers.GetAll(acting, kept, cancellation);
         showing.LogAccessTo(found.Select(static it => it.Node));
 
         return Answers.Ok(found);

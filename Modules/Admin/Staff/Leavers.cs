@@ -32,7 +32,7 @@ public sealed class Leavers(
 {
     /// <summary>Those for whom no transfer is under way, the longest gone first.</summary>
     /// <param name="kept">Those whose relation is to stay, instead of those who wait for a decision.</param>
-    public Task<IReadOnlyList<Leaver>> Of(Actor officer, bool kept, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<Leaver>> GetAll(Actor officer, bool kept, CancellationToken cancellation) =>
         database.Query<Leaver>(
             $"""
             select m.id as member, m.name, m.node,
@@ -49,7 +49,7 @@ public sealed class Leavers(
         );
 
     async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await Of(officer, kept: false, cancellation)).Select(static it => new WorkItem(
+        (await GetAll(officer, kept: false, cancellation)).Select(static it => new WorkItem(
             WorkItemKind.Leaver,
             it.Member,
             null,

@@ -35,7 +35,7 @@ public sealed class PausedOfficers(
 ) : IFeature, IWorklistSource, IWatch
 {
     /// <summary>The reader's own pause, those on their committees, and those that they decide.</summary>
-    public async Task<DepartedOfficer[]> Of(Actor reader) =>
+    public async Task<DepartedOfficer[]> GetAll(Actor reader) =>
         [.. (await Near(reader)).Where(it => it.Concerns(reader)).Select(it => it.View(it.IsDecidedBy(reader)))];
 
     /// <summary>Those with nobody above them.</summary>

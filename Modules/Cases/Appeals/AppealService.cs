@@ -128,7 +128,7 @@ public sealed class AppealService(
             var plan = await Plan(actor, it, request, now);
             return request.Decision is null && Texts.Required(() => request.Text) is null
                 ? CaseRefusals.Text
-                : await cases.File(CaseCaller.Of(actor), plan.Case, now, file => new Changes().Must(
+                : await cases.File(CaseCaller.From(actor), plan.Case, now, file => new Changes().Must(
                         $"""
                         insert into case_appeal (file, member, decision_key, kind, decision_id, node, at, what, reason,
                             decider, body_name, explainer, state)
@@ -140,7 +140,7 @@ public sealed class AppealService(
         });
 
     public async Task<AppealView?> Read(Actor actor, string id, CancellationToken cancellation = default) =>
-        (await cases.Open(CaseCaller.Of(actor), id, cancellation), await appeals.Find(id, cancellation))
+        (await cases.Open(CaseCaller.From(actor), id, cancellation), await appeals.Find(id, cancellation))
             is ({ } file, { } appeal)
             ? new AppealView(
                 appeal.Decision,
@@ -177,7 +177,7 @@ public sealed class AppealService(
         string what,
         Func<CaseFile, AppealRow, Refusal?> ask,
         Func<CaseFile, string, Task<Changes>> take
-    ) => cases.Act(CaseCaller.Of(actor), id, request.RequestId, what, async file => await appeals.Find(id) is not { } appeal
+    ) => cases.Act(CaseCaller.From(actor), id, request.RequestId, what, async file => await appeals.Find(id) is not { } appeal
                 ? CommonRefusals.NotFound
             : (ask(file, appeal) ?? file.Handle()) is { } refusal ? refusal
             : Texts.Required(() => request.Reason) is { } reason ? await take(file, reason)
@@ -258,7 +258,7 @@ public sealed class AppealService(
             .OfType<string>()
             .Union(decision.TookPart.Intersect(posts.Select(static it => it.Member)))
             .Where(it => it != actor.Member);
-        var limit = decision.Kind == DecisionKind.Sanction ? ForSanctions : await limits.Of(CaseLimit.Appeal, now);
+        var limit = decision.Kind == DecisionKind.Sanction ? ForSanctions : await limits.Get(CaseLimit.Appeal, now);
         var subject = request.Subject ?? (decision.Id.Length > 0 ? $"对{body.Name}的决定不服" : "");
         return (
             body,
@@ -269,7 +269,7 @@ public sealed class AppealService(
                 limit,
                 subject,
                 request.Text ?? "",
-                [CaseParty.Of(actor), .. barred.Select(CaseParty.Barred)]
+                [CaseParty.From(actor), .. barred.Select(CaseParty.Barred)]
             )
             {
                 Names = request.Typed?.Names ?? "",

@@ -15,7 +15,7 @@ public sealed record Accord(int Version, string Text, string[] AcceptedBy)
     /// It follows from the thread, so a new version leaves no acceptance of an earlier one behind. Null: nothing is
     /// proposed.
     /// </summary>
-    public static Accord? Of(CaseFile file) =>
+    public static Accord? From(CaseFile file) =>
         file.Noted(Proposed) is [.., var last] all
             ? new Accord(
                 all.Length,
@@ -38,7 +38,7 @@ public sealed record Accord(int Version, string Text, string[] AcceptedBy)
             return CaseRefusals.Text;
         }
 
-        if (Of(file)?.Version >= MaxVersions)
+        if (From(file)?.Version >= MaxVersions)
         {
             return CaseRefusals.AccordFull;
         }
@@ -52,7 +52,7 @@ public sealed record Accord(int Version, string Text, string[] AcceptedBy)
     /// </summary>
     public static Refusal? Accept(CaseFile file, int? version)
     {
-        if (Of(file) is not { } accord || accord.Version != version || accord.AcceptedBy.Contains(file.Me!.Side))
+        if (From(file) is not { } accord || accord.Version != version || accord.AcceptedBy.Contains(file.Me!.Side))
         {
             return CaseRefusals.AccordChanged;
         }

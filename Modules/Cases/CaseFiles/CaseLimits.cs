@@ -40,7 +40,7 @@ public sealed class CaseLimits(CommandRunner commands, HubDatabase database, Hub
     private const int MaxDays = 365;
 
     /// <summary>What holds for a case that is filed now.</summary>
-    public async Task<Limit> Of(CaseLimit name, DateTimeOffset now, CancellationToken cancellation = default) =>
+    public async Task<Limit> Get(CaseLimit name, DateTimeOffset now, CancellationToken cancellation = default) =>
         (await All(now, cancellation)).Single(it => it.Name == name).Today;
 
     public async Task<CaseLimitView[]> All(DateTimeOffset now, CancellationToken cancellation = default)

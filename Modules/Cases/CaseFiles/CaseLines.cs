@@ -90,7 +90,7 @@ internal sealed class CaseLines(
                     .Apart(typed)
                     .Any(part => Appellation.IsPost(part, it.Role, NameOf(it.Node), it.Node == node))
             )
-            .Select(static it => Folded.Of(it.Name));
+            .Select(static it => Folded.Get(it.Name));
 
     /// <summary>The node and those above it, up to the root.</summary>
     public string[] From(string node) => nodes.TryGetValue(node, out var found) ? NodePaths.Upwards(found.Path) : [];

@@ -19,7 +19,7 @@ public sealed class CaseLists(HubDatabase database, CaseStore store, WorkingDays
     public static Sql Involves(Actor actor)
     {
         Sql involved = $"c.id in (select p.file from case_party p where p.member = {actor.Member})";
-        foreach (var it in Appellation.Of(actor.Name))
+        foreach (var it in Appellation.GetAll(actor.Name))
         {
             Sql fits =
                 $"and exists (select 1 from office held where held.member = {actor.Member} and held.role in {Array.ConvertAll(it.Posts, static post => $"{post}")})";
@@ -31,9 +31,9 @@ public sealed class CaseLists(HubDatabase database, CaseStore store, WorkingDays
     }
 
     /// <summary>The cases that the member takes part in: open ones first, then the newest.</summary>
-    public async Task<CaseFile[]> Of(Actor member, bool threads, CancellationToken cancellation = default) =>
+    public async Task<CaseFile[]> GetAll(Actor member, bool threads, CancellationToken cancellation = default) =>
         await store.Read(
-            CaseCaller.Of(member),
+            CaseCaller.From(member),
             [
                 .. await database.Query<string>(
                     $"""
@@ -68,7 +68,7 @@ public sealed class CaseLists(HubDatabase database, CaseStore store, WorkingDays
                 """,
                 cancellation
             ));
-        return new CaseDeskView([.. files.Select(CaseSummary.Of)], next, late.Sum());
+        return new CaseDeskView([.. files.Select(CaseSummary.From)], next, late.Sum());
 
         Sql LateBelow(string path) =>
             $"n.path > {path} and n.path < {Paths.End(path)} and c.node = n.id and c.deadline <= {now} and c.late_at is not null";
@@ -89,7 +89,7 @@ public sealed class CaseLists(HubDatabase database, CaseStore store, WorkingDays
             parts.Count == 0
                 ? []
                 : await store.Read(
-                    CaseCaller.Of(officer),
+                    CaseCaller.From(officer),
                     [.. parts.Select(static it => it.Id)],
                     now,
                     threads: false,
@@ -173,7 +173,7 @@ public sealed class CaseLists(HubDatabase database, CaseStore store, WorkingDays
             ? ([], null)
             : (
                 await store.Read(
-                    CaseCaller.Of(officer),
+                    CaseCaller.From(officer),
                     [.. page.Take(count).Select(static it => it.Id)],
                     now,
                     threads: false,
@@ -204,7 +204,7 @@ public sealed class CaseLists(HubDatabase database, CaseStore store, WorkingDays
             ? new WorkItemName(
                 owner.Name,
                 file.Parties.First(party => party.Side == owner.Side && party.Role == owner.Role).Member,
-                CaseSummary.Of(file).Subject
+                CaseSummary.From(file).Subject
             )
-            : new WorkItemName("", null, CaseSummary.Of(file).Subject);
+            : new WorkItemName("", null, CaseSummary.From(file).Subject);
 }

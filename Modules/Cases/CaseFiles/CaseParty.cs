@@ -52,7 +52,7 @@ public sealed record CaseParty(string Side, PartyRole Role, string Name)
 
     public bool IsAwaited => DueAt is not null && SettledAt is null;
 
-    public static CaseParty Of(Actor filer) => new(Filer, PartyRole.Owner, filer.Name) { Member = filer.Member };
+    public static CaseParty From(Actor filer) => new(Filer, PartyRole.Owner, filer.Name) { Member = filer.Member };
 
     public static CaseParty Barred(string member) => new(member, PartyRole.Barred, "") { Member = member };
 }
@@ -98,7 +98,7 @@ public sealed class CaseCaller
 
     internal string? Name { get; private init; }
 
-    public static CaseCaller Of(Actor actor) => new() { Actor = actor };
+    public static CaseCaller From(Actor actor) => new() { Actor = actor };
 
     /// <summary>
     /// Somebody without an account, whose code or personal link has shown that they speak for this side.

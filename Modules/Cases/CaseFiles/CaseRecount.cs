@@ -54,6 +54,6 @@ public sealed class CaseRecount(
             CaseKind.Appeal => AppealKind.FirstSteps,
             CaseKind.Mediation => MediationService.ToJoin,
             CaseKind.Joint => JointCases.ToAnswer,
-            _ => await limits.Of(CaseLimit.ServicePart, row.FiledAt),
+            _ => await limits.Get(CaseLimit.ServicePart, row.FiledAt),
         };
 }

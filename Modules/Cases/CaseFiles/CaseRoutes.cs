@@ -15,7 +15,7 @@ public sealed class CaseRoutes : IRoutes
     {
         api.MapLazyGet("/me/cases", async (Acting acting, CaseLists desk, CancellationToken cancellation) =>
                 Answers.Ok(
-                    new OwnCasesView([.. (await desk.Of(acting, threads: false, cancellation)).Select(CaseSummary.Of)])
+                    new OwnCasesView([.. (await desk.GetAll(acting, threads: false, cancellation)).Select(CaseSummary.From)])
                 )
             )
             .Shows(Shown.Request);
@@ -27,12 +27,12 @@ public sealed class CaseRoutes : IRoutes
             .Shows(Shown.Request);
         api.MapLazyGet("/cases/{id}", Read).Shows(Shown.Request | Shown.Office, CaseActions.Look);
         api.MapLazyPost("/cases/{id}/steps", async (string id, TakeCaseStep request, Acting acting, CaseService cases) =>
-            Answers.Done(await cases.Take(CaseCaller.Of(acting), id, request))
+            Answers.Done(await cases.Take(CaseCaller.From(acting), id, request))
         );
 
         api.MapLazyPost("/case-code", (CaseCode request, HttpContext context, CaseCodes codes, CaseService cases) =>
                 codes.Read(context, request.Code, async (id, by) =>
-                    await cases.Open(by, id, context.RequestAborted) is { } file ? CaseView.Of(file) : null
+                    await cases.Open(by, id, context.RequestAborted) is { } file ? CaseView.From(file) : null
                 )
             )
             .Shows(Shown.Request)
@@ -83,9 +83,9 @@ public sealed class CaseRoutes : IRoutes
         Showing showing,
         CancellationToken cancellation
     ) =>
-        await cases.Open(CaseCaller.Of(acting), id, cancellation) is not { } file
+        await cases.Open(CaseCaller.From(acting), id, cancellation) is not { } file
             ? CommonRefusals.NotFound
-            : showing.WithAccessLog(CaseView.Of(file), file.AtDesk ? file.Row.Node : null, id);
+            : showing.WithAccessLog(CaseView.From(file), file.AtDesk ? file.Row.Node : null, id);
 }
 
 public sealed record OwnCasesView(CaseSummary[] Items);

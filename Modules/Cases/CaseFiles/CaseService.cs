@@ -87,7 +87,7 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
 
     /// <summary>Null: nobody could handle it.</summary>
     public async Task<CaseReadership?> Preview(Actor actor, NewCase filing, CancellationToken cancellation = default) =>
-        await store.Draft(CaseCaller.Of(actor), Cleaned(filing), clock.Now(), cancellation) is { } file
+        await store.Draft(CaseCaller.From(actor), Cleaned(filing), clock.Now(), cancellation) is { } file
             ? new CaseReadership(file.NameOf(file.Row.Node), CaseView.ReadersOf(file), file.Row.DueAt)
             : null;
 

@@ -125,9 +125,9 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
         var naming = string.Join(
             ' ',
             [
-                Folded.Of(filing.Subject),
+                Folded.Get(filing.Subject),
                 Appellation.Naming(filing.Text),
-                Folded.Of(filing.Names),
+                Folded.Get(filing.Names),
                 .. lines.NamedByPost(filing.Names, filing.Node),
             ]
         );

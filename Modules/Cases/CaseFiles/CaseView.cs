@@ -38,7 +38,7 @@ public sealed record CaseSummary(
     /// <summary>The holidays of that year are not entered yet, so the next date may move to a later day.</summary>
     public bool? IsProvisional { get; init; }
 
-    public static CaseSummary Of(CaseFile file)
+    public static CaseSummary From(CaseFile file)
     {
         var (row, me) = (file.Row, file.Me);
         var isMine = me is null
@@ -103,9 +103,9 @@ public sealed record CaseView(
     CaseEntryView[] Entries
 )
 {
-    public static CaseView Of(CaseFile file) =>
+    public static CaseView From(CaseFile file) =>
         new(
-            CaseSummary.Of(file),
+            CaseSummary.From(file),
             file.Me?.Side,
             file.Row.DueAt,
             file.RaiseBy,

@@ -14,7 +14,7 @@ internal sealed partial class BarredPart(Accused accused)
             .Names.SelectMany(Appellation.Apart)
             .SelectMany(static it => new[] { it, Department().Replace(it, "") }),
     ];
-    private readonly string _said = Folded.Of(accused.Said);
+    private readonly string _said = Folded.Get(accused.Said);
     private readonly HashSet<string> _tops = [];
 
     public bool IsUnitKnown => accused.Unit is not null;
@@ -34,11 +34,11 @@ internal sealed partial class BarredPart(Accused accused)
     /// </summary>
     public bool Names(string person, IEnumerable<Role> posts) =>
         (
-            Folded.Of(person) is { Length: > 0 } name
+            Folded.Get(person) is { Length: > 0 } name
             && _typed.Any(it => it.Contains(name, StringComparison.Ordinal) && !IsLongerName(it, name))
         )
         || Appellation
-            .Of(person)
+            .GetAll(person)
             .Any(it =>
                 it.Posts.Intersect(posts).Any()
                 && _typed.Any(typed => typed.Contains(it.Text, StringComparison.Ordinal))

@@ -75,7 +75,7 @@ public sealed class DisclosureHandling(
             custody.Note(it, DeskAct.Open, by.Actor.Name);
             it.Unread = false;
             it.Due = it.File.State == DisclosureState.Filed ? it.File.DecideBy : it.Due;
-            return Task.FromResult<(Refusal?, DisclosureView?)>((null, DisclosureView.Of(it)));
+            return Task.FromResult<(Refusal?, DisclosureView?)>((null, DisclosureView.From(it)));
         });
 
     public Task<(Refusal?, byte[]?)> Picture(OpenReaderKey by, string id, string? picture) =>
@@ -340,7 +340,7 @@ public sealed class DisclosureHandling(
 
         var refusal =
             PlainText.CodePoints(body) is 0 or > DisclosureRules.MaxLine ? CommonRefusals.Invalid
-            : Folded.Of(body) == Folded.Of(it.File.Accused.UnitName) ? DisclosureRefusals.Barred
+            : Folded.Get(body) == Folded.Get(it.File.Accused.UnitName) ? DisclosureRefusals.Barred
             : it.File.Sheet.Length == 0 ? DisclosureRefusals.Sheet
             : null;
         await (refusal is null ? Close(it, DisclosureState.PassedOn) : Task.CompletedTask);

@@ -41,7 +41,7 @@ public sealed class DisclosureRounds(
     /// <summary>The only statistic there is.</summary>
     public async Task<QuarterCount[]> Quarters()
     {
-        var quarter = Period.Of(Cycle.Quarter, calendar.DateOf(clock.Now()));
+        var quarter = Period.From(Cycle.Quarter, calendar.DateOf(clock.Now()));
         var counts = new QuarterCount[QuartersShown];
         for (var i = 0; i < counts.Length; i++)
         {

@@ -39,10 +39,10 @@ public static class DisclosureRules
     /// <summary>Whether a fact sheet would give the reporter away, by their name or by their own words.</summary>
     internal static bool GivesAway(string sheet, Dossier file)
     {
-        var text = Folded.Of(sheet);
+        var text = Folded.Get(sheet);
         if (
             new[] { file.Reporter, file.Contact }
-                .Select(Folded.Of)
+                .Select(Folded.Get)
                 .Any(it => it.Length > 1 && text.Contains(it, StringComparison.Ordinal))
         )
         {
@@ -50,13 +50,13 @@ public static class DisclosureRules
         }
 
         // The name of a unit can be as long as a sentence.
-        var rest = Folded.Of(file.Accused.UnitName) is { Length: > 0 } unit
+        var rest = Folded.Get(file.Accused.UnitName) is { Length: > 0 } unit
             ? text.Replace(unit, "|", StringComparison.Ordinal)
             : text;
         var own = Runs(rest).ToHashSet();
         return file
             .Texts.Where(static it => it is { Act: null, Waiting: false })
-            .SelectMany(static it => Runs(Folded.Of(it.Text)))
+            .SelectMany(static it => Runs(Folded.Get(it.Text)))
             .Any(own.Contains);
     }
 

@@ -90,7 +90,7 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
         await transaction.Execute(
             $"""
             insert into disclosure (id, desk, quarter, arrived, waiting, unread, due, destroy_on, receipt_seal, file)
-            values ({it.Id}, {it.Desk}, {Period.Of(Cycle.Quarter, it.Day).Id}, {it.Arrived}, {it.Waiting},
+            values ({it.Id}, {it.Desk}, {Period.From(Cycle.Quarter, it.Day).Id}, {it.Arrived}, {it.Waiting},
                 {it.Unread}, {it.Due}, {it.DestroyOn}, {it.ReceiptSeal}, {file})
             """
         );

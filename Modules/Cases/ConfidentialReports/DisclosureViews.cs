@@ -45,7 +45,7 @@ public sealed record DisclosureView(
     RegisterLine[] Register
 )
 {
-    internal static DisclosureView Of(Disclosure it) =>
+    internal static DisclosureView From(Disclosure it) =>
         new(
             it.Id,
             it.Label,

@@ -167,7 +167,7 @@ public sealed class ReaderKeys(
         );
 
     private static byte[]? ByRecovery(KeyRow row, string typed) =>
-        Folded.Of(typed).ToUpperInvariant() is { Length: CodeLength } code
+        Folded.Get(typed).ToUpperInvariant() is { Length: CodeLength } code
             ? Seals.Open(Seals.Derive(code, "recovery"), row.RecoverySeal, row.Member)
             : null;
 

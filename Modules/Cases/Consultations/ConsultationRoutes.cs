@@ -148,7 +148,7 @@ public sealed class ConsultationRoutes : IRoutes
             it,
             Limit(options),
             [.. officers],
-            ConsultationEntryView.Of(entries),
+            ConsultationEntryView.GetAll(entries),
             await own.View(above, it.Member, cancellation),
             it.As == ConsultationSide.Member ? parties.Newcomers : null
         )
@@ -178,7 +178,7 @@ public sealed class ConsultationRoutes : IRoutes
 
         var entries = await consultations.Entries(id, after, count, cancellation);
         return new ConsultationLogView(
-            ConsultationEntryView.Of(entries),
+            ConsultationEntryView.GetAll(entries),
             Math.Max(it.Head, entries.Length > 0 ? entries[^1].Seq : 0)
         );
     }
@@ -339,7 +339,7 @@ public sealed record ConsultationEntryView(
     FileRef? File
 )
 {
-    public static ConsultationEntryView[] Of(ConsultationEntry[] entries) =>
+    public static ConsultationEntryView[] GetAll(ConsultationEntry[] entries) =>
         Array.ConvertAll(entries, static entry => new ConsultationEntryView(
             entry.Seq,
             entry.Kind,
@@ -350,7 +350,7 @@ public sealed record ConsultationEntryView(
             entry.Subject,
             entry.SubjectName,
             entry.Text,
-            PictureView.Of(entry.Picture),
+            PictureView.From(entry.Picture),
             entry.Value,
             entry.File
         ));

@@ -29,7 +29,7 @@ public sealed class MediationQueries(
     public async Task<MediationChoices> Choices(Actor actor, CancellationToken cancellation = default)
     {
         var (limit, bodies) = (
-            await limits.Of(CaseLimit.Mediation, clock.Now(), cancellation),
+            await limits.Get(CaseLimit.Mediation, clock.Now(), cancellation),
             new List<MediatingBody>()
         );
         foreach (var node in Bodies(actor))
@@ -60,7 +60,7 @@ public sealed class MediationQueries(
             return new MediationView([], [], null, [], null);
         }
 
-        var agreement = Accord.Of(file);
+        var agreement = Accord.From(file);
         var labour = await database.First<string>(
             $"select arose_on from mediation_labour where file = {id}",
             cancellation
@@ -96,7 +96,7 @@ public sealed class MediationQueries(
         string? side,
         CancellationToken cancellation = default
     ) =>
-        await cases.Open(CaseCaller.Of(actor), id, cancellation) is { Row.Kind: CaseKind.Mediation } file
+        await cases.Open(CaseCaller.From(actor), id, cancellation) is { Row.Kind: CaseKind.Mediation } file
         && MediationService.Validate(file, MediationStep.Invite) is null
         && MediationKind.Sides.Contains(side)
             ? (file.Row.Node, await Namesakes(file, side!))

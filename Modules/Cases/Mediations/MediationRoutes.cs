@@ -25,13 +25,13 @@ public sealed class MediationRoutes : IRoutes
         api.MapLazyGet(
             "/mediations/{id}",
             async (string id, Acting acting, MediationQueries mediations, CancellationToken cancellation) =>
-                Answers.Found(await mediations.Open(CaseCaller.Of(acting), id, cancellation))
+                Answers.Found(await mediations.Open(CaseCaller.From(acting), id, cancellation))
         );
         api.MapLazyGet("/mediations/{id}/namesakes", Namesakes).Shows(Shown.Request, CaseActions.Look);
         api.MapLazyPost(
             "/mediations/{id}/steps",
             async (string id, TakeMediationStep request, Acting acting, MediationService mediations) =>
-                Answers.Done(await mediations.Take(CaseCaller.Of(acting), id, request, CaseCodes.SecretOf(request.Code)))
+                Answers.Done(await mediations.Take(CaseCaller.From(acting), id, request, CaseCodes.SecretOf(request.Code)))
         );
 
         api.MapLazyPost(

@@ -49,7 +49,7 @@ public sealed class MediationService(
             var filing = new NewCase(
                 CaseKind.Mediation,
                 request.Node!,
-                await limits.Of(CaseLimit.Mediation, now),
+                await limits.Get(CaseLimit.Mediation, now),
                 request.Subject ?? "",
                 request.Text ?? "",
                 Side(MediationKind.First, first) with
@@ -65,7 +65,7 @@ public sealed class MediationService(
             };
             return Texts.Required(() => request.Text) is null ? CaseRefusals.Text
                 : isUnnamed && Folded.Names(request.Subject ?? "", first) ? MediationRefusals.Names
-                : await cases.File(CaseCaller.Of(actor), filing, now, file =>
+                : await cases.File(CaseCaller.From(actor), filing, now, file =>
                 {
                     if (file.Me is null && !file.AtDesk)
                     {
@@ -80,7 +80,7 @@ public sealed class MediationService(
                 });
 
             CaseParty Side(string side, string name) =>
-                side == request.Own ? CaseParty.Of(actor) with { Side = side } : new CaseParty(side, PartyRole.Party, name);
+                side == request.Own ? CaseParty.From(actor) with { Side = side } : new CaseParty(side, PartyRole.Party, name);
         });
 
     /// <param name="secret">What is stored of <see cref="TakeMediationStep.Code"/>.</param>
@@ -132,7 +132,7 @@ public sealed class MediationService(
                     MediationStep.Join => me!.IsAwaited,
                     MediationStep.Name => me!.IsUnnamed,
                     MediationStep.Extend => !WantsMoreTime(file, me!.Side),
-                    MediationStep.Accept => Accord.Of(file)?.AcceptedBy.Contains(me!.Side) == false,
+                    MediationStep.Accept => Accord.From(file)?.AcceptedBy.Contains(me!.Side) == false,
                     _ => Enum.IsDefined(step),
                 }
                     ? null
@@ -228,7 +228,7 @@ public sealed class MediationService(
         foreach (var (nth, (day, what)) in dates.Index().Where(_ => changes.Refusal is null))
         {
             changes.Must(
-                $"insert into mediation_date (file, version, nth, day, what) values ({file.Id}, {Accord.Of(file)!.Version}, {nth}, {day}, {what})"
+                $"insert into mediation_date (file, version, nth, day, what) values ({file.Id}, {Accord.From(file)!.Version}, {nth}, {day}, {what})"
             );
         }
 

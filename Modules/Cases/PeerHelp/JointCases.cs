@@ -43,14 +43,14 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
             : await cards.NameOf(actor.Member) is null ? PeerRefusals.CardFirst
             : request.Member == actor.Member || await cards.NameOf(request.Member) is not { } name ? CommonRefusals.NotFound
             : await cases.File(
-                CaseCaller.Of(actor),
+                CaseCaller.From(actor),
                 new NewCase(
                     CaseKind.Joint,
                     post.Node,
                     ToAnswer,
                     request.Subject ?? "",
                     request.Text ?? "",
-                    CaseParty.Of(actor)
+                    CaseParty.From(actor)
                 ),
                 now,
                 file =>
@@ -61,12 +61,12 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
             ));
 
     public async Task<JointView?> Open(Actor actor, string id, CancellationToken cancellation = default) =>
-        await cases.Open(CaseCaller.Of(actor), id, cancellation) is { Row.Kind: CaseKind.Joint } file
-            ? new JointView([.. Enum.GetValues<JointStep>().Where(step => May(file, step))], Accord.Of(file))
+        await cases.Open(CaseCaller.From(actor), id, cancellation) is { Row.Kind: CaseKind.Joint } file
+            ? new JointView([.. Enum.GetValues<JointStep>().Where(step => May(file, step))], Accord.From(file))
             : null;
 
     public Task<Refusal?> Take(Actor actor, string id, TakeJointStep request) =>
-        cases.Act(CaseCaller.Of(actor), id, request.RequestId, $"joint {request.Step}", file => Task.FromResult(
+        cases.Act(CaseCaller.From(actor), id, request.RequestId, $"joint {request.Step}", file => Task.FromResult(
                 file.Row.Kind != CaseKind.Joint ? CommonRefusals.NotFound
                 : !May(file, request.Step) ? CaseRefusals.MovedOn
                 : Take(file, request)
@@ -102,7 +102,7 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
         {
             JointStep.Yes or JointStep.No => file.Row.IsRunning && file.Me!.IsAwaited,
             JointStep.Propose => file.Row.State == CaseState.Accepted,
-            JointStep.Accept => file.Row.IsRunning && Accord.Of(file)?.AcceptedBy.Contains(file.Me!.Side) == false,
+            JointStep.Accept => file.Row.IsRunning && Accord.From(file)?.AcceptedBy.Contains(file.Me!.Side) == false,
             JointStep.Helpful => file.Row.Ending == CaseEnding.Agreed
                 && file.Noted(Helpful).All(it => it.Side != file.Me!.Side),
             _ => false,

@@ -60,7 +60,7 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
         var own = rows.FirstOrDefault(it => it.Member == actor.Member);
         var peers = own is null
             ? []
-            : await Sorted(own, rows.Where(it => it != own && it.Has(Folded.Of(word ?? ""))), cancellation);
+            : await Sorted(own, rows.Where(it => it != own && it.Has(Folded.Get(word ?? ""))), cancellation);
         var (joint, helpful) = await database.First<(long, long)>(
             $"select count(*), cast(coalesce(sum(helpful), 0) as bigint) from peer_outcome",
             cancellation
@@ -107,8 +107,8 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
                 cancellation
             )
         ).ToHashSet();
-        string[] offers = [.. own.Card.Offers.Select(Folded.Of)],
-            needs = [.. own.Card.Needs.Select(Folded.Of)];
+        string[] offers = [.. own.Card.Offers.Select(Folded.Get)],
+            needs = [.. own.Card.Needs.Select(Folded.Get)];
         return
         [
             .. others
@@ -131,7 +131,7 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
     /// <summary>People word things differently, so 物流 meets 冷链物流. A single character is too little for that.</summary>
     private static IEnumerable<string> Matching(string[] theirs, string[] own) =>
         theirs.Where(it =>
-            Folded.Of(it) is { Length: > 0 } thing
+            Folded.Get(it) is { Length: > 0 } thing
             && own.Any(other =>
                 thing == other
                 || (
@@ -180,6 +180,6 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
 
         public bool Has(string word) =>
             word is ""
-            || Folded.Of($"{Name} {NodeName} {Industry} {Offers} {Needs}").Contains(word, StringComparison.Ordinal);
+            || Folded.Get($"{Name} {NodeName} {Industry} {Offers} {Needs}").Contains(word, StringComparison.Ordinal);
     }
 }

@@ -91,7 +91,7 @@ public sealed class PromiseService(
         commands.Run(actor.Member, request.RequestId, $"settle {gathering} {id}", async now =>
         {
             if (
-                await replies.Of(gathering, id) is not { } promise
+                await replies.Find(gathering, id) is not { } promise
                 || await gatherings.One(gathering) is not { Info: var info }
                 || ((promise.Owner != actor.Member || promise.HasOwnerLeft) && !RosterScope.IsOfficer(info, actor))
             )
@@ -218,7 +218,7 @@ public sealed class PromiseService(
             (earlier?.Version ?? 0) + 1,
             request.Kind ?? ReplyKind.Withdrawn,
             PlainText.Clean(request.Text, lines: true),
-            NamedPerson.Of(actor),
+            NamedPerson.From(actor),
             now,
             Owner: null,
             Due: null,

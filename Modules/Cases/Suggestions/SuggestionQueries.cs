@@ -71,7 +71,7 @@ public sealed class SuggestionQueries(
     public async Task<SuggestionView?> Open(Actor actor, string id, CancellationToken cancellation = default)
     {
         if (
-            await cases.Open(CaseCaller.Of(actor), id, cancellation) is not { } file
+            await cases.Open(CaseCaller.From(actor), id, cancellation) is not { } file
             || await Read($"s.file = {id}", cancellation) is not [var own]
         )
         {
@@ -90,7 +90,7 @@ public sealed class SuggestionQueries(
             };
         }
 
-        var pairs = PairSet.Of(own.Text);
+        var pairs = PairSet.Create(own.Text);
         var earlier =
             !file.Row.IsRunning || file.AuthorizeHandle() is not null
                 ? []
@@ -103,7 +103,7 @@ public sealed class SuggestionQueries(
             own.MergedInto,
             [
                 .. earlier
-                    .OrderByDescending(it => PairSet.Of(it.Text).Like(pairs))
+                    .OrderByDescending(it => PairSet.Create(it.Text).Like(pairs))
                     .Take(MaxMergers)
                     .Select(static it => it.Brief),
             ]
@@ -114,7 +114,7 @@ public sealed class SuggestionQueries(
     }
 
     internal static NewCase Filing(Actor actor, string text, string owner, string node) =>
-        new(CaseKind.Suggestion, node, SuggestionKind.Within, SubjectOf(text), text, CaseParty.Of(actor))
+        new(CaseKind.Suggestion, node, SuggestionKind.Within, SubjectOf(text), text, CaseParty.From(actor))
         {
             Officer = owner,
         };
@@ -192,7 +192,7 @@ public sealed class SuggestionQueries(
         CancellationToken cancellation
     )
     {
-        var (pairs, similar) = (PairSet.Of(text), new List<SimilarSuggestion>());
+        var (pairs, similar) = (PairSet.Create(text), new List<SimilarSuggestion>());
         var others =
             pairs.Letters < 2
                 ? []
@@ -202,7 +202,7 @@ public sealed class SuggestionQueries(
                 );
         foreach (
             var (row, _) in others
-                .Select(it => (Row: it, Like: PairSet.Of(it.Text).Like(pairs)))
+                .Select(it => (Row: it, Like: PairSet.Create(it.Text).Like(pairs)))
                 .Where(static it => it.Like >= Similarity)
                 .OrderByDescending(static it => it.Like)
         )

@@ -25,7 +25,7 @@ public sealed class SuggestionService(
             return await suggestions.Existing(request) is not null ? SuggestionRefusals.Exists
                 : PlainText.CodePoints(text) is 0 or > CaseFile.MaxText ? CaseRefusals.Text
                 : owner is null ? SuggestionRefusals.Owner
-                : await cases.File(CaseCaller.Of(actor), SuggestionQueries.Filing(actor, text, owner, node), now, file =>
+                : await cases.File(CaseCaller.From(actor), SuggestionQueries.Filing(actor, text, owner, node), now, file =>
                     new Changes().Must(
                         $"""
                         insert into case_suggestion (file, member, at, text, chat, seq, node)
@@ -67,19 +67,19 @@ public sealed class SuggestionService(
 
     /// <summary>Only into an earlier one, so that nobody gains time by merging.</summary>
     public Task<Refusal?> Merge(Actor actor, string id, MergeSuggestion request) =>
-        cases.Act(CaseCaller.Of(actor), id, request.RequestId, $"merge {request.Into}", async later => later.Row.Kind
+        cases.Act(CaseCaller.From(actor), id, request.RequestId, $"merge {request.Into}", async later => later.Row.Kind
             != CaseKind.Suggestion
                 ? CommonRefusals.NotFound
             : later.Handle() is { } refusal ? refusal
             : (await suggestions.Open(actor, id))?.MayMergeInto.Any(it => it.Id == request.Into) != true
                 ? SuggestionRefusals.Merge
-            : await cases.Change(CaseCaller.Of(actor), request.Into!, later.Now, earlier =>
+            : await cases.Change(CaseCaller.From(actor), request.Into!, later.Now, earlier =>
                 Task.FromResult(earlier.Row.IsRunning ? Merge(later, earlier) : SuggestionRefusals.Merge)
             ));
 
     /// <summary>The later one runs on by itself, and those who came with it leave the earlier one.</summary>
     public Task<Refusal?> Unmerge(Actor actor, string id, TakeStepBack request) =>
-        cases.Act(CaseCaller.Of(actor), id, request.RequestId, "unmerge", async later => later.Row.Kind
+        cases.Act(CaseCaller.From(actor), id, request.RequestId, "unmerge", async later => later.Row.Kind
             != CaseKind.Suggestion
                 ? CommonRefusals.NotFound
             : later.AuthorizeHandle() is { } refusal ? refusal
@@ -89,7 +89,7 @@ public sealed class SuggestionService(
             : PlainText.Clean(request.Reason, lines: true) is var reason
             && PlainText.CodePoints(reason) is 0 or > CaseFile.MaxText
                 ? CaseRefusals.Text
-            : await cases.Change(CaseCaller.Of(actor), into, later.Now, async earlier =>
+            : await cases.Change(CaseCaller.From(actor), into, later.Now, async earlier =>
                 earlier.Row.IsRunning && earlier.Answers.Count == 0
                     ? await Unmerge(later, earlier, reason)
                     : SuggestionRefusals.AnsweredSince

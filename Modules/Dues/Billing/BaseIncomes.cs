@@ -27,7 +27,7 @@ internal sealed class BaseIncomes(TableReading reading, TableDues dues)
     public static string WordFor(IncomeKind kind) => Array.Find(Kinds, it => it.Kind == kind).Words[0];
 
     /// <summary>A word that is no kind is added to the problems.</summary>
-    public IncomeKind Of(TableRecord row, BasePerson? person)
+    public IncomeKind Get(TableRecord row, BasePerson? person)
     {
         var cell = row.Plain(BaseColumn.Income);
         if (KindIn(cell) is { } stated)

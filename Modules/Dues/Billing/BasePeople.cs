@@ -28,7 +28,7 @@ internal sealed class BasePeople(IReadOnlyList<BasePerson> people, TableReading 
     private int _line;
 
     /// <summary>Null where there is a problem or a doubt, which has been added.</summary>
-    public BasePerson? Of(TableRecord row)
+    public BasePerson? Find(TableRecord row)
     {
         _line = row.Line;
         var (number, name) = (TableText.Compact(row.Plain(RosterColumn.Number)), NameKey(row.Text(RosterColumn.Name)));

@@ -6,7 +6,7 @@ internal readonly record struct BasePeriod(DateOnly First, int Months)
     /// <summary>By any title line and the sheet's name; null where they name none.</summary>
     /// <param name="isOneOfMany">Sheets are copied with their title, so then the name counts first.</param>
     /// <param name="ownYear">That of one line, which counts before the titles'.</param>
-    public static BasePeriod? Of(TableSheet sheet, bool isOneOfMany, DateOnly today, int? ownYear = null)
+    public static BasePeriod? From(TableSheet sheet, bool isOneOfMany, DateOnly today, int? ownYear = null)
     {
         var lines = Lines(sheet, isOneOfMany);
         var year = ownYear ?? YearIn(lines);
@@ -33,7 +33,7 @@ internal readonly record struct BasePeriod(DateOnly First, int Months)
         var months =
             from title in titles
             from named in NamedMonths.In(title)
-            let other = Of(named, year, today)
+            let other = From(named, year, today)
             where !named.IsEnd && (first < other.First || first >= other.First.AddMonths(other.Months))
             select named.Words;
         // 2026年党费基数（按2025年工资核定） begins in the later year.
@@ -48,10 +48,10 @@ internal readonly record struct BasePeriod(DateOnly First, int Months)
         lines.Select(NamedMonths.YearIn).FirstOrDefault(static it => it is not null);
 
     private static IEnumerable<BasePeriod> Parts(string line, int? yearElsewhere, DateOnly today) =>
-        NamedMonths.In(line).Select(it => Of(it, NamedMonths.YearIn(line) ?? yearElsewhere, today));
+        NamedMonths.In(line).Select(it => From(it, NamedMonths.YearIn(line) ?? yearElsewhere, today));
 
     // Without a year it is the latest such month, up to the next one.
-    private static BasePeriod Of(NamedMonths named, int? yearElsewhere, DateOnly today)
+    private static BasePeriod From(NamedMonths named, int? yearElsewhere, DateOnly today)
     {
         var next = today.AddMonths(1);
         var year = named.Year ?? yearElsewhere ?? (named.First <= next.Month ? next.Year : next.Year - 1);

@@ -49,7 +49,7 @@ public sealed class BaseSheet(
         reading.Problems.AddRange(starts.Values.Select(static it => it.Lack()).OfType<TableProblem>());
         foreach (var sheet in reading.Sheets)
         {
-            _unit = BaseUnit.Of(sheet.HeadingOf(Base), sheet.Titles);
+            _unit = BaseUnit.From(sheet.HeadingOf(Base), sheet.Titles);
             if (_unit.IsYearly)
             {
                 reading.Problems.Add(
@@ -102,15 +102,15 @@ public sealed class BaseSheet(
         }
 
         var before = reading.Problems.Count;
-        var person = _people.Of(row);
+        var person = _people.Find(row);
         ReadPaidUntil(row, person);
         if ((row.IsHeld && person is null) || (row.Plain(Income), row.Plain(Base)) is ("", ""))
         {
             return;
         }
 
-        var kind = incomes.Of(row, person);
-        var (fen, since) = (Amount(row, kind), start.Of(row));
+        var kind = incomes.Get(row, person);
+        var (fen, since) = (Amount(row, kind), start.Find(row));
         if (reading.Problems.Count > before || row.IsHeld)
         {
             return;

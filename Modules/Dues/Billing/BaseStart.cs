@@ -10,7 +10,7 @@ internal sealed class BaseStart(TableReading reading, TableSheet sheet, DateOnly
     private readonly (int Column, string Heading)[] _others = [.. sheet.OtherColumns()];
 
     /// <summary>That of the titles.</summary>
-    public BasePeriod? Period { get; } = BasePeriod.Of(sheet, reading.Sheets.Count > 1, today);
+    public BasePeriod? Period { get; } = BasePeriod.From(sheet, reading.Sheets.Count > 1, today);
 
     /// <summary>Null where the lines or the titles say it, and say one thing.</summary>
     public TableProblem? Lack()
@@ -31,7 +31,7 @@ internal sealed class BaseStart(TableReading reading, TableSheet sheet, DateOnly
     }
 
     /// <summary>Null where that is a problem.</summary>
-    public DateOnly? Of(TableRecord row)
+    public DateOnly? Find(TableRecord row)
     {
         var year = NamedMonths.YearIn($"{row.Plain(Year).TrimEnd('年', '度')}年");
         var first = (sheet.Has(Since) ? InCell(row, year) : ByTitles(row, year))?.FirstOfMonth();
@@ -57,7 +57,7 @@ internal sealed class BaseStart(TableReading reading, TableSheet sheet, DateOnly
 
     private DateOnly? ByTitles(TableRecord row, int? year)
     {
-        if (BasePeriod.Of(sheet, reading.Sheets.Count > 1, today, year) is not { First: var month })
+        if (BasePeriod.From(sheet, reading.Sheets.Count > 1, today, year) is not { First: var month })
         {
             reading.Problems.Add(TableProblem.Blank(row.Line, Year));
             return null;

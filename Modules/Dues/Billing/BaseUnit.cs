@@ -19,7 +19,7 @@ internal sealed record BaseUnit(int Times, string? Currency, bool IsYearly)
         ("澳门元", "MOP"),
     ];
 
-    public static BaseUnit Of(string heading, IEnumerable<string> titles)
+    public static BaseUnit From(string heading, IEnumerable<string> titles)
     {
         var said = string.Join(
             ' ',

@@ -155,7 +155,7 @@ internal sealed class DuesAccount(Payer payer, BooksMap map, HubCalendar calenda
                     .FirstOrDefault(it => map.Books(it) is not null)
             );
 
-    public DuesPrice? PriceOf(DateOnly month) => Pricing.Of(month, Bases, map.PolicyOf, map.Rates);
+    public DuesPrice? PriceOf(DateOnly month) => Pricing.Find(month, Bases, map.PolicyOf, map.Rates);
 
     /// <summary>
     /// A later stay abroad replaces an earlier one from its first month, so a member can come back early.

@@ -100,7 +100,7 @@ public sealed class DuesOverviews(
         }
 
         var first = (month ?? Today).FirstOfMonth();
-        return new DuesDeskView(first, await Worklist(rights, node), await sums.Of(rights, node, first, Today))
+        return new DuesDeskView(first, await Worklist(rights, node), await sums.GetAll(rights, node, first, Today))
         {
             Granted = await DuesGrants.At(database, rights, node.Id, Today),
         };
@@ -109,7 +109,7 @@ public sealed class DuesOverviews(
     /// <summary>The first of the sums that <see cref="Read"/> gives, for the same readers.</summary>
     public async Task<DuesSum?> Sum(Actor actor, string id, DateOnly month) =>
         await directory.RightsOf(actor) is { Map.FirstMonth: not null } rights && Opens(rights, id) is { } node
-            ? (await sums.Of(rights, node, month, Today))[0]
+            ? (await sums.GetAll(rights, node, month, Today))[0]
             : null;
 
     private static BooksNode? Opens(FundRights rights, string id) =>

@@ -47,7 +47,7 @@ public sealed class DuesSums(HubDatabase database, TimeProvider clock) : IFeatur
     /// In tree order. In books of which the reader can name a payer, each sum is made of whole batches; in all others
     /// it is live.
     /// </summary>
-    internal async Task<List<DuesSum>> Of(FundRights rights, BooksNode top, DateOnly month, DateOnly today)
+    internal async Task<List<DuesSum>> GetAll(FundRights rights, BooksNode top, DateOnly month, DateOnly today)
     {
         var map = rights.Map;
         var nodes = Below(top);

@@ -106,7 +106,7 @@ public static class Pricing
     public static bool IsCurrency(string? code) => code is { Length: 3 } && code.All(char.IsAsciiLetterUpper);
 
     /// <summary>Null without a base, or without the month's exchange rate.</summary>
-    public static DuesPrice? Of(
+    public static DuesPrice? Find(
         DateOnly month,
         IEnumerable<DuesBase> bases,
         Func<DateOnly, DuesPolicy> policyOf,

@@ -232,7 +232,7 @@ public sealed class Receipts(
         {
             var balances = await Balances.Read(database, part.Key);
             if (
-                balances.Of(part.Key, FundSource.Dues) < part.Sum(static it => it.Fen)
+                balances.Get(part.Key, FundSource.Dues) < part.Sum(static it => it.Fen)
                 || (part.Key == wrong[0].Books && forCentre > 0 && -balances.On(FundAccount.HeldForCentre) < forCentre)
             )
             {

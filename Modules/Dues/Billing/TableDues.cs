@@ -115,7 +115,7 @@ internal sealed class TableDues(TableSheet sheet, DuesPolicy policy, int months,
         && (Math.Abs(stated - monthly) < RoundingFen || Math.Abs(stated - (monthly * _months)) < RoundingFen * _months);
 
     private DuesPrice Price(long fen, IncomeKind kind) =>
-        Pricing.Of(default, [new DuesBase("", default, kind, fen, Money.Currency, "", default)], _ => policy, [])!;
+        Pricing.Find(default, [new DuesBase("", default, kind, fen, Money.Currency, "", default)], _ => policy, [])!;
 
     /// <summary>
     /// A payroll has many bases: of tax, insurances and funds. A heading is that of the dues where its other words only say

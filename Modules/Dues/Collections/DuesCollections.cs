@@ -50,7 +50,7 @@ public sealed class DuesCollections(
     public Task<Refusal?> Collect(Actor actor, string node, CollectDues request) =>
         commands.Run(actor.Member, request.RequestId, $"collect {node} {request.Way} {Digest(request.Lines)}", async now =>
         {
-            var (refusal, scope) = SheetScope.Of(await directory.RightsOf(actor), node);
+            var (refusal, scope) = SheetScope.Get(await directory.RightsOf(actor), node);
             var day = request.Day ?? calendar.DateOf(now);
             refusal ??=
                 request.Way is not (DuesPaymentMethod.Cash or DuesPaymentMethod.Transfer) ? CollectionRefusals.Way

@@ -123,7 +123,7 @@ public sealed class DuesSheets(
 
     private async Task<(Refusal?, DuesSheet?)> Read(Actor actor, string node, DateOnly? requested, string action)
     {
-        var (refusal, scope) = SheetScope.Of(await directory.RightsOf(actor), node);
+        var (refusal, scope) = SheetScope.Get(await directory.RightsOf(actor), node);
         if (scope is null)
         {
             return (refusal, null);

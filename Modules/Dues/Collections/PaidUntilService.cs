@@ -26,7 +26,7 @@ public sealed class PaidUntilService(
             $"paid-until {request.Month:O} {DuesCollections.Digest(request.Members)}",
             async now =>
             {
-                var (refusal, scope) = SheetScope.Of(await directory.RightsOf(actor), node);
+                var (refusal, scope) = SheetScope.Get(await directory.RightsOf(actor), node);
                 if (scope is null || !DuesCollections.AreDifferentPeople(request.Members))
                 {
                     return refusal ?? CollectionRefusals.People;

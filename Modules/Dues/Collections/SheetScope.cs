@@ -22,7 +22,7 @@ internal sealed class SheetScope
 
     public Actor Officer => Rights.Actor;
 
-    public static (Refusal?, SheetScope?) Of(FundRights rights, string id) =>
+    public static (Refusal?, SheetScope?) Get(FundRights rights, string id) =>
         rights.Map.Find(id) is not { DissolvedAt: null } || !rights.Serves(id) ? (rights.Denied, null)
         : rights.Map.Books(id) is not { } books ? (FundsRefusals.NoBooks, null)
         : (null, new SheetScope(rights, rights.Map.Branch(id)!, books));

@@ -25,7 +25,7 @@ public sealed class TransferImports(
 {
     /// <summary>Why this person cannot import a statement here; asked before the file is received.</summary>
     public async Task<Refusal?> Obstacle(Actor actor, string node) =>
-        SheetScope.Of(await directory.RightsOf(actor), node).Item1;
+        SheetScope.Get(await directory.RightsOf(actor), node).Item1;
 
     /// <param name="choices">Its <see cref="TableChoices.SamePeople"/> say whose a line is, and confirm its amount.</param>
     /// <param name="book">Null only checks the file.</param>
@@ -37,7 +37,7 @@ public sealed class TransferImports(
         BookTransfers? book
     )
     {
-        var (refusal, scope) = SheetScope.Of(await directory.RightsOf(actor), node);
+        var (refusal, scope) = SheetScope.Get(await directory.RightsOf(actor), node);
         if (scope is null)
         {
             return (refusal, null);

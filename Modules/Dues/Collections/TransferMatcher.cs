@@ -88,13 +88,13 @@ internal sealed class TransferMatcher(
             .. lines
                 .OrderBy(static it => it.Day)
                 .Select(it =>
-                    !_keys.Add(it.Key) || known.HolderOf(it.Key) is not null ? Of(it, MatchState.Booked)
-                    : !DuesCollections.IsRecent(it.Day, today) ? Of(it, MatchState.OutOfTime)
+                    !_keys.Add(it.Key) || known.HolderOf(it.Key) is not null ? Get(it, MatchState.Booked)
+                    : !DuesCollections.IsRecent(it.Day, today) ? Get(it, MatchState.OutOfTime)
                     : Match(it)
                 ),
         ];
 
-    private static TransferMatch Of(TransferLine it, MatchState state) =>
+    private static TransferMatch Get(TransferLine it, MatchState state) =>
         new(it.Sheet, it.Line, it.Day, it.Party, it.Remark, it.Fen, state, null, [], null);
 
     /// <summary>支付宝 and banks show 张三丰 as **丰 or 张*丰, also in brackets after a nickname.</summary>
@@ -122,7 +122,7 @@ internal sealed class TransferMatcher(
         var answered = _byId.GetValueOrDefault(_answers[(line.Sheet, line.Line)].LastOrDefault(""));
         var sure = exact is [var only] && !inRemark.Except(named).Any() ? only : null;
         var account = answered ?? sure;
-        var match = Of(line, named.Count > 1 ? MatchState.Namesakes : MatchState.Unknown) with
+        var match = Get(line, named.Count > 1 ? MatchState.Namesakes : MatchState.Unknown) with
         {
             Member = account?.Payer.Id,
             Candidates = [.. inRemark.Union(named).Union(alike).Select(static it => it.Payer.Id)],
@@ -131,7 +131,7 @@ internal sealed class TransferMatcher(
         {
             if (sure is null || holder == sure.Payer.Id)
             {
-                return Of(line, MatchState.Booked);
+                return Get(line, MatchState.Booked);
             }
 
             reading.Doubt(

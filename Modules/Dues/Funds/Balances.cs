@@ -139,10 +139,10 @@ public sealed class Balances(
     public static bool IsUse(FundAccount account) => account >= FundAccount.Training;
 
     /// <summary>What an organisation can spend from a source, now or at the end of a year.</summary>
-    public long Of(string holder, FundSource source, int year = int.MaxValue) =>
+    public long Get(string holder, FundSource source, int year = int.MaxValue) =>
         -_funds[(holder, source)].Where(it => it.Year <= year).Sum(static it => it.Fen);
 
-    /// <summary>Whether <see cref="Of"/> may differ from the ledger.</summary>
+    /// <summary>Whether <see cref="Get"/> may differ from the ledger.</summary>
     public bool IsRough(string holder, FundSource source, int year = int.MaxValue) =>
         (holder, source) == (books, FundSource.Dues) && Array.Exists(rough, it => it.Year <= year);
 
@@ -187,10 +187,10 @@ public sealed class Balances(
         FundAccount[] accounts = [.. rough.Where(it => it.Year == year).Select(static it => it.Account).Order()];
         return new SourceReport(
             source,
-            Of(holder, source, year - 1) - own[YearPhase.Opening].Sum(static it => it.Fen),
+            Get(holder, source, year - 1) - own[YearPhase.Opening].Sum(static it => it.Fen),
             sums[false].Sum(static it => it.Fen),
             sums[true].Sum(static it => it.Fen),
-            Of(holder, source, year),
+            Get(holder, source, year),
             [.. sums[false]],
             [.. sums[true]],
             IsRough(holder, source, year)

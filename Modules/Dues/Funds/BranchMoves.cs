@@ -115,7 +115,7 @@ public sealed class BranchMoves(
                 continue;
             }
 
-            var fen = books.Balances.Of(holder, source);
+            var fen = books.Balances.Get(holder, source);
             var owes = to != books.Id && map.Find(books.Id)!.DissolvedAt is null;
             changes
                 .Then(

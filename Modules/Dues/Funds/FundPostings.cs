@@ -190,7 +190,7 @@ public sealed class FundPostings(
                     ? Money.Share(Math.Max(0, balances.On(Clearing)), MaxFeePercent, 100)
                     : 0;
             var (balance, chosen) = (
-                balances.Of(it.Node, it.Source) - fees,
+                balances.Get(it.Node, it.Source) - fees,
                 earmarked.Find(one => one.Id == allocation && one.Account == use)
             );
             return fen > balance || fen > chosen?.Left ? FundsRefusals.Short

@@ -181,7 +181,7 @@ public sealed class FundQueries(
         {
             var ownBooks = it != node && it.Kind == NodeKind.Committee;
             var held = ownBooks ? await BooksState.ReadFor(database, rights, named, it.Id) : books;
-            long[] fen = [.. Enum.GetValues<FundSource>().Select(source => held?.Balances.Of(it.Id, source) ?? 0)];
+            long[] fen = [.. Enum.GetValues<FundSource>().Select(source => held?.Balances.Get(it.Id, source) ?? 0)];
             var withheld = IsGuarded(rights, held, it.Id) && await HasFewPayers(held!, Today.Year);
             var rough = !withheld && held?.Balances.IsRough(it.Id, FundSource.Dues) == true;
             lines.Add(
@@ -520,7 +520,7 @@ public sealed class FundQueries(
             )
         )
         {
-            Opening = OpeningBalances.Of(books),
+            Opening = OpeningBalances.GetAll(books),
         };
     }
 }

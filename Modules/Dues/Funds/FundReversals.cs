@@ -114,7 +114,7 @@ public sealed class FundReversals(HubDatabase database, FundQueries queries, Ord
         var allocations = await queries.Allocations($"a.target = {gained.Holder} and a.source = {gained.Source}");
         var earmarked = allocations.Where(it => it.Id != wrong.Id).Sum(static it => it.Left);
         return allocations.Any(it => it.Id == wrong.Id && it.Spent > 0) ? FundsRefusals.Spent
-            : -gained.Fen > books.Balances.Of(gained.Holder, gained.Source) - earmarked ? FundsRefusals.Short
+            : -gained.Fen > books.Balances.Get(gained.Holder, gained.Source) - earmarked ? FundsRefusals.Short
             : books.Balances.StaysCovered(gained.Holder, gained.Source);
     }
 

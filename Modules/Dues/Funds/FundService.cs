@@ -319,7 +319,7 @@ public sealed class FundService(
                     null,
                     it with
                     {
-                        Fen = Enum.GetValues<FundSource>().Sum(source => balances.Of(it.Node, source)),
+                        Fen = Enum.GetValues<FundSource>().Sum(source => balances.Get(it.Node, source)),
                         Guarded = isCommittee,
                     }
                 );

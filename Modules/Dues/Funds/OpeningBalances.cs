@@ -10,7 +10,7 @@ internal static class OpeningBalances
         (kind, account) == (FundKind.Adjust, FundAccount.Surplus);
 
     /// <summary>As they stand after all corrections.</summary>
-    public static NodeAmount[] Of(BooksState books) =>
+    public static NodeAmount[] GetAll(BooksState books) =>
         [
             .. books
                 .Balances.Totals.Where(static it => it is { Phase: YearPhase.Opening, Account: FundAccount.Surplus })
@@ -29,7 +29,7 @@ internal static class OpeningBalances
     /// <param name="right">What the opening balance should have been.</param>
     public static (Refusal?, FundEntry) Complete(BooksState books, FundEntry it, long? right)
     {
-        var booked = Array.Find(Of(books), one => (one.Node, one.Source) == (it.Node, it.Source))?.Fen ?? 0;
+        var booked = Array.Find(GetAll(books), one => (one.Node, one.Source) == (it.Node, it.Source))?.Fen ?? 0;
         return (
             right is not (>= 0 and <= Money.Max) ? DuesRefusals.Amount
             : right == booked ? FundsRefusals.SameOpening
@@ -45,7 +45,7 @@ internal static class OpeningBalances
     }
 
     public static Changes Post(BooksState books, FundEntry it) =>
-        it.Amount < 0 && books.Balances.Of(it.Node, it.Source) + it.Amount < 0
+        it.Amount < 0 && books.Balances.Get(it.Node, it.Source) + it.Amount < 0
             ? FundsRefusals.Short
             : new Voucher(it.Id, books.Id, books.OpenMonth, $"更正期初余额：{it.Memo}", YearPhase.Opening)
                 .Move(it.Amount, FundAccount.Bank, FundAccount.Surplus, holder: it.Node, source: it.Source)

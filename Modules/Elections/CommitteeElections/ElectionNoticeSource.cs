@@ -11,7 +11,7 @@ public sealed class ElectionNoticeSource(ElectionNotices elections) : IFeature, 
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
-        var news = await elections.Of(request.Member, request.Since, cancellation);
+        var news = await elections.GetAll(request.Member, request.Since, cancellation);
         return news.Select(static notice => new NoticeView(
             NoticeKind.Election,
             notice.Subject,

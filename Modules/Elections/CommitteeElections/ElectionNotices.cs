@@ -21,7 +21,7 @@ public sealed class ElectionNotices(HubDatabase database) : IFeature
     /// <summary>In a larger organisation, the others find the notice when they next connect.</summary>
     private const int MaxPushed = 2_000;
 
-    public Task<IReadOnlyList<ElectionNotice>> Of(
+    public Task<IReadOnlyList<ElectionNotice>> GetAll(
         string member,
         DateTimeOffset since,
         CancellationToken cancellation = default

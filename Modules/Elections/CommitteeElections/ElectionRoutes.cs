@@ -28,7 +28,7 @@ public sealed class ElectionRoutes : IRoutes
         api.MapLazyPost(
                 "/nodes/{id}/elections",
                 async (string id, CallElection request, Acting acting, ElectionService elections) =>
-                    StartedView.Of(await elections.Call(acting, id, request))
+                    StartedView.Get(await elections.Call(acting, id, request))
             )
             .Creates();
         api.MapLazyGet("/elections/{id}", async (string id, Acting acting, ElectionQueries queries) =>
@@ -117,6 +117,6 @@ public sealed record SortNames(string[]? Names);
 /// <summary>The id of the election or evaluation that was started.</summary>
 public sealed record StartedView(string Id)
 {
-    internal static Answer<StartedView> Of(CommandOutcome outcome) =>
+    internal static Answer<StartedView> Get(CommandOutcome outcome) =>
         outcome.Refusal ?? Answers.Created(new StartedView(outcome.Result));
 }

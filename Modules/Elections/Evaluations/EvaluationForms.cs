@@ -56,7 +56,7 @@ internal static class EvaluationForms
 
     private static string OpinionOn(GradeLine? line) =>
         line is { Grade: not null, Earlier: [.., var earlier] }
-            ? $"{line.Reason}\n（原为{EvaluationWords.Of(earlier.Grade)}，由{earlier.ReplacedBy}更正）"
+            ? $"{line.Reason}\n（原为{EvaluationWords.Get(earlier.Grade)}，由{earlier.ReplacedBy}更正）"
             : line?.Reason ?? "";
 
     private static string DisputeOf(GradeLine? line) =>

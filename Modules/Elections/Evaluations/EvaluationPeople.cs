@@ -58,7 +58,7 @@ public sealed class EvaluationPeople(HubDatabase database, HubCalendar calendar)
             : entered;
 
     /// <summary>Those who have a line, in its order, and then the probationary members.</summary>
-    internal async Task<EvaluatedPerson[]> Of(EvaluationFile file)
+    internal async Task<EvaluatedPerson[]> GetAll(EvaluationFile file)
     {
         var (branch, actor) = file.Branch;
         var at = MomentOf(file.Evaluation.HeldOn, file.Evaluation.At);

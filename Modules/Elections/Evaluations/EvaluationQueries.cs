@@ -147,7 +147,7 @@ public sealed class EvaluationQueries(
         var (evaluation, branch, lines) = file;
         var (ballot, counts) = (await boxes.Own(id, actor.Member), branch.IsOnCommittee ? box.Counts : null);
         // While forms come in, every member's page reads this again after each of them.
-        var everybody = branch.Organises || evaluation.Stage > EvaluationStage.Rating ? await people.Of(file) : [];
+        var everybody = branch.Organises || evaluation.Stage > EvaluationStage.Rating ? await people.GetAll(file) : [];
         var hidden = await constituencies.Hidden(
             branch,
             lines.Select(static it => it.Member).Union(everybody.Select(static it => it.Member))

@@ -20,7 +20,7 @@ public sealed class EvaluationRoutes : IRoutes
         api.MapLazyPost(
                 "/nodes/{id}/evaluations",
                 async (string id, StartEvaluation request, Acting acting, EvaluationService evaluations) =>
-                    StartedView.Of(await evaluations.Start(acting, id, request))
+                    StartedView.Get(await evaluations.Start(acting, id, request))
             )
             .Creates();
         api.MapLazyGet("/evaluations/{id}", Read).Shows(Shown.Evaluation, EvaluationActions.Look);

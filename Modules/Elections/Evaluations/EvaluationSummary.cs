@@ -55,7 +55,7 @@ public static class EvaluationSummary
     public static string Totals(EvaluationView view)
     {
         var graded = Grades.Select(grade =>
-            $"{EvaluationWords.Of(grade)}{view.Lines.Count(it => it.Grade == grade)}人"
+            $"{EvaluationWords.Get(grade)}{view.Lines.Count(it => it.Grade == grade)}人"
         );
         var others = view
             .Lines.Where(static it => it.Grade is null)
@@ -117,7 +117,7 @@ public static class EvaluationSummary
 
         word.OnNewPage(WordStyle.Heading2, "民主测评票数（由党支部掌握）");
         word.Table(
-            [new("姓名", 32), .. Grades.Select(static it => new WordColumn(EvaluationWords.Of(it), 17))],
+            [new("姓名", 32), .. Grades.Select(static it => new WordColumn(EvaluationWords.Get(it), 17))],
             view.Lines.Select(RowOf)
         );
         if (!view.Evaluation.OnPaper)

@@ -8,7 +8,7 @@ internal static class EvaluationWords
     public const string Exempt = "不定等次";
     public const string BlankDate = "　　年　　月　　日";
 
-    public static string Of(Grade grade) =>
+    public static string Get(Grade grade) =>
         grade switch
         {
             Grade.Excellent => "优秀",
@@ -20,7 +20,7 @@ internal static class EvaluationWords
     public static string ResultOf(EvaluationView view, GradeLine line) =>
         line switch
         {
-            { Grade: { } grade } => Of(grade),
+            { Grade: { } grade } => Get(grade),
             { Exempt: true } => Exempt,
             _ => view.Evaluation.Stage < EvaluationStage.Review ? "尚未评定" : "未定",
         };

@@ -19,7 +19,7 @@ public sealed class PostRoutes : IRoutes
         api.MapLazyPost(
                 "/nodes/{id}/post-elections",
                 async (string id, CallPostElection request, Acting acting, PostElections posts) =>
-                    StartedView.Of(await posts.Call(acting, id, request))
+                    StartedView.Get(await posts.Call(acting, id, request))
             )
             .Creates();
         api.MapLazyGet("/post-elections/{id}", async (string id, Acting acting, PostQueries queries) =>

@@ -73,8 +73,8 @@ public sealed class DiscussionReader(
         var readsUnits = UnitRoutes.Validate(entrance) is null && !entrance.Gathering.Terms.Voided;
         return new DiscussionView(
             (await access.Briefs([entrance], cancellation))[0],
-            readsUnits ? [.. await turnouts.Of(entrance.Id, cancellation)] : [],
-            await discussions.Of(info, entrance.Officer, record?.Discussion),
+            readsUnits ? [.. await turnouts.GetAll(entrance.Id, cancellation)] : [],
+            await discussions.Find(info, entrance.Officer, record?.Discussion),
             await minutes.Quotes(entrance.Id, record),
             await replies.Promises(entrance.Id, entrance.Officer),
             await discussions.IsErased(entrance.Id)

@@ -47,7 +47,7 @@ internal static class DiscussionTable
 
     private static IEnumerable<object[]> Opinion(RoundView round, OpinionView opinion) =>
         [
-            Line(round, opinion, opinion.Hidden is null ? DiscussionText.FewOf(opinion) : DiscussionText.Of(opinion)),
+            Line(round, opinion, opinion.Hidden is null ? DiscussionText.FewOf(opinion) : DiscussionText.Get(opinion)),
             .. opinion.Merged.Select(it =>
                 Line(round, it, opinion.Place is { } place ? $"已并入第{place}条" : "已并入上面的意见")
             ),
@@ -63,13 +63,13 @@ internal static class DiscussionTable
             Cell(opinion.Agreed),
             opinion.AlsoSaid,
             note,
-            DiscussionText.Of(opinion.Reply) ?? "",
+            DiscussionText.Get(opinion.Reply) ?? "",
         ];
 
     private static object[] Promise(PromisedOpinion promise) =>
         [
             promise.Text,
-            DiscussionText.Of(promise.Reply.Kind),
+            DiscussionText.Get(promise.Reply.Kind),
             promise.Reply.Text,
             promise.Reply.Owner!.Name,
             promise.Reply.Due!.Value.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
@@ -77,7 +77,7 @@ internal static class DiscussionTable
             {
                 { Lapse: PromiseLapse.MeetingVoided } => "会议已作废",
                 { Lapse: PromiseLapse.OwnerLeft } => "负责人已离开，待另定",
-                { Result: { } result } => DiscussionText.Of(result),
+                { Result: { } result } => DiscussionText.Get(result),
                 _ => "办理中",
             },
             promise.Reply.Result?.Text ?? "",

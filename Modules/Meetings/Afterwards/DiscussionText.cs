@@ -13,7 +13,7 @@ internal static class DiscussionText
         foreach (var round in discussion?.Rounds ?? [])
         {
             yield return new PrintedLine($"大家说：{round.Question}", IsHeading: true);
-            yield return new PrintedLine(Of(round));
+            yield return new PrintedLine(Get(round));
             foreach (var line in round.Opinions.SelectMany(Lines))
             {
                 yield return line;
@@ -42,7 +42,7 @@ internal static class DiscussionText
         : opinion.IsFew ? "人数还少"
         : "";
 
-    public static string Of(OpinionView opinion)
+    public static string Get(OpinionView opinion)
     {
         if (opinion.Hidden is { } hiding)
         {
@@ -60,16 +60,16 @@ internal static class DiscussionText
     }
 
     /// <summary>Null if there is none, or it was withdrawn.</summary>
-    public static string? Of(OpinionReply? reply) =>
+    public static string? Get(OpinionReply? reply) =>
         reply switch
         {
             null or { Kind: ReplyKind.Withdrawn } => null,
             { Owner: { } owner, Due: { } due } =>
-                $"{Of(reply.Kind)}。{reply.Text}（{owner.Name}负责，{WordText.Date(due)}前）",
-            _ => $"{Of(reply.Kind)}。{reply.Text}",
+                $"{Get(reply.Kind)}。{reply.Text}（{owner.Name}负责，{WordText.Date(due)}前）",
+            _ => $"{Get(reply.Kind)}。{reply.Text}",
         };
 
-    public static string Of(ReplyKind kind) =>
+    public static string Get(ReplyKind kind) =>
         kind switch
         {
             ReplyKind.Adopted => "采纳",
@@ -78,7 +78,7 @@ internal static class DiscussionText
             _ => "答复已撤回",
         };
 
-    public static string Of(PromiseResult result) =>
+    public static string Get(PromiseResult result) =>
         result.Outcome switch
         {
             PromiseOutcome.Done => "已办结",
@@ -86,7 +86,7 @@ internal static class DiscussionText
             _ => $"改到{WordText.Date(result.Due!.Value)}前",
         };
 
-    private static string Of(RoundView round)
+    private static string Get(RoundView round)
     {
         var hidden = round.Hidden > 0 ? $"，其中{round.Hidden}条被隐藏" : "";
         var isUnordered = round.Opinions.Any(static it => it is { Hidden: null, Place: null });
@@ -97,8 +97,8 @@ internal static class DiscussionText
 
     private static IEnumerable<PrintedLine> Lines(OpinionView opinion) =>
         [
-            new PrintedLine(Of(opinion), opinion.Place is { } place ? $"{place}．" : ""),
-            .. opinion.Merged.Take(RoundLimits.Leading).Select(static it => new PrintedLine(Of(it), "已并入：")),
-            .. Of(opinion.Reply) is { } reply ? [new PrintedLine(reply, "答复：")] : Array.Empty<PrintedLine>(),
+            new PrintedLine(Get(opinion), opinion.Place is { } place ? $"{place}．" : ""),
+            .. opinion.Merged.Take(RoundLimits.Leading).Select(static it => new PrintedLine(Get(it), "已并入：")),
+            .. Get(opinion.Reply) is { } reply ? [new PrintedLine(reply, "答复：")] : Array.Empty<PrintedLine>(),
         ];
 }

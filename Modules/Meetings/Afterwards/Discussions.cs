@@ -8,7 +8,7 @@ public sealed class Discussions(HubDatabase database, RoundResults rounds, LogQu
 {
     /// <summary>Null if there was none, or the meeting is a 生活会, whose talk stays in its room.</summary>
     /// <param name="signed">The last signed copy. It is all that is left once the log is erased.</param>
-    public async Task<Discussion?> Of(GatheringInfo meeting, bool isOfficer, Discussion? signed)
+    public async Task<Discussion?> Find(GatheringInfo meeting, bool isOfficer, Discussion? signed)
     {
         if (meeting.Type.IsLife())
         {

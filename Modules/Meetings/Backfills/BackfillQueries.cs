@@ -91,7 +91,7 @@ public sealed class BackfillQueries(
 ) : IFeature, IApprovals
 {
     /// <summary>The latest first; null if the reader enters no meetings there.</summary>
-    public async Task<IReadOnlyList<BackfillLine>?> Of(Actor actor, string node)
+    public async Task<IReadOnlyList<BackfillLine>?> GetAll(Actor actor, string node)
     {
         if (await entries.Find(actor, node) is not { } place || !LateEntries.Enters(actor, place))
         {
@@ -131,7 +131,7 @@ public sealed class BackfillQueries(
             doubts[draft.Info.Id] = found is [] ? null : [.. found.Select(static it => it.Kind).Distinct()];
         }
 
-        var heads = await figures.Of([.. held.Keys]);
+        var heads = await figures.Get([.. held.Keys]);
         return new BackfillBatch(
             id,
             batch.Node,
@@ -154,7 +154,7 @@ public sealed class BackfillQueries(
                 : held.Values.Any(it => VoidRules.AuthorizeVoid(actor, it, hasResult: false) is null)
         )
         {
-            Amendments = await amendments.Of(id),
+            Amendments = await amendments.GetAll(id),
         };
     }
 

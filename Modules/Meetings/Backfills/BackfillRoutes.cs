@@ -22,7 +22,7 @@ public sealed class BackfillRoutes : IRoutes
                 Answers.Either(await entries.Enter(acting, id, request))
         );
         api.MapLazyGet("/nodes/{id}/backfills", async (string id, Acting acting, BackfillQueries batches) =>
-                Answers.Found(await batches.Of(acting, id) is { } lines ? new BackfillLinesView(lines) : null)
+                Answers.Found(await batches.GetAll(acting, id) is { } lines ? new BackfillLinesView(lines) : null)
             )
             .Shows(Shown.Office);
         api.MapLazyPost("/nodes/{id}/backfills/import", Import)

@@ -24,7 +24,7 @@ public sealed record BackfillNote(string By, DateTimeOffset At)
 public sealed class Backfills(HubDatabase database) : IFeature
 {
     /// <summary>By id. Other meetings are left out.</summary>
-    public async Task<Dictionary<string, BackfillNote>> Of(string[] gatherings) =>
+    public async Task<Dictionary<string, BackfillNote>> Get(string[] gatherings) =>
         gatherings.Length == 0
             ? []
             : (
@@ -57,7 +57,7 @@ public sealed class Backfills(HubDatabase database) : IFeature
 
     /// <summary>Costs nothing unless one of them was entered later.</summary>
     public Task<Dictionary<string, BackfillNote>> Among(IEnumerable<GatheringSummary> meetings) =>
-        Of([.. meetings.Where(static it => it.IsEnteredLate).Select(static it => it.Info.Id)]);
+        Get([.. meetings.Where(static it => it.IsEnteredLate).Select(static it => it.Info.Id)]);
 
     /// <summary>A condition on a gathering's id.</summary>
     internal static Sql Has(Sql gathering) => $"exists (select 1 from backfill bf where bf.gathering = {gathering})";

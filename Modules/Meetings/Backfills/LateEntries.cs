@@ -171,7 +171,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
                 return AgendaRefusals.NoChair;
             }
 
-            roles = roles with { Chair = chair, Recorder = NamedPerson.Of(actor) };
+            roles = roles with { Chair = chair, Recorder = NamedPerson.From(actor) };
         }
 
         string[] present = [.. (request.Present ?? []).Distinct()];

@@ -18,7 +18,7 @@ internal sealed partial class MeetingAttendance
             where part.Plain(Person).Length > 0
             select (TableNames.Key(part.Text(Person)), MarkIn(part)),
         ];
-        var marked = cells.Select(it => (it.Name, it.Cell, Presence: MeetingMarks.Of(it.Cell, sheet))).ToList();
+        var marked = cells.Select(it => (it.Name, it.Cell, Presence: MeetingMarks.Find(it.Cell, sheet))).ToList();
         // Whoever was not expected may well have a cross.
         foreach (
             var alike in marked

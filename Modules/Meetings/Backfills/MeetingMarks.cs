@@ -11,7 +11,7 @@ internal static class MeetingMarks
     public static bool IsMark(string cell) => Plain(cell) is not null || (cell is [var sign] && Signs.Contains(sign));
 
     /// <summary>Null where the cell is empty or not understood.</summary>
-    public static Presence? Of(string cell, TableSheet sheet) =>
+    public static Presence? Find(string cell, TableSheet sheet) =>
         cell.Length == 0 ? null : Explained(cell, sheet) ?? Plain(cell);
 
     private static Presence? Plain(string cell) =>

@@ -31,13 +31,13 @@ internal sealed class MeetingParts
     }
 
     /// <summary>The lines of its meeting, in their order.</summary>
-    public IReadOnlyList<TableRecord> Of(TableRecord line) =>
+    public IReadOnlyList<TableRecord> GetAll(TableRecord line) =>
         _byLine.GetValueOrDefault((line.Sheet.Name, line.Line)) ?? [line];
 
     /// <summary>The first line, with what the others add to its cells. The people stay in their own lines.</summary>
     public TableRecord Whole(TableRecord first)
     {
-        if (Of(first) is not [_, _, ..] parts)
+        if (GetAll(first) is not [_, _, ..] parts)
         {
             return first;
         }

@@ -85,7 +85,7 @@ public sealed class MeetingSheet(
         var (scope, count) = (await Scope(place, reading), 0);
         foreach (var written in reading.WithDoubtful())
         {
-            var lines = parts.Of(written);
+            var lines = parts.GetAll(written);
             if (lines[0].Line is var first && first != written.Line)
             {
                 written.Becomes($"并入第 {first} 行的会议", $"Part of the meeting in line {first}");
@@ -115,7 +115,7 @@ public sealed class MeetingSheet(
                 continue;
             }
 
-            var slot = Slot.Of(meeting);
+            var slot = Slot.From(meeting);
             if (known.Any(it => it.IsSameAs(slot, calendar)))
             {
                 skipped++;
@@ -127,7 +127,7 @@ public sealed class MeetingSheet(
                     $"{calendar.DateOf(slot.OpensAt):yyyy-MM-dd} {slot.Topic}"
                 );
             }
-            else if (meetings.Exists(it => Slot.Of(it).IsSameAs(slot, calendar)))
+            else if (meetings.Exists(it => Slot.From(it).IsSameAs(slot, calendar)))
             {
                 reading.Problems.Add(
                     new TableProblem(
@@ -325,7 +325,7 @@ public sealed class MeetingSheet(
         DateTimeOffset ClosesAt
     )
     {
-        public static Slot Of(PastMeeting meeting)
+        public static Slot From(PastMeeting meeting)
         {
             var (entry, at) = (meeting.Entry, meeting.Entry.HeldAt.Moment());
             return new Slot(

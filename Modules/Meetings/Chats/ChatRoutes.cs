@@ -28,7 +28,7 @@ public sealed class ChatRoutes : IRoutes
                 "/chats/matters",
                 async Task<Answer<ChatWorkItemsView>> (Acting acting, ChatQueries chats, CancellationToken cancellation) =>
                     new ChatWorkItemsView(
-                        Array.ConvertAll(await chats.Above(acting, cancellation: cancellation), ChatWorkItemView.Of)
+                        Array.ConvertAll(await chats.Above(acting, cancellation: cancellation), ChatWorkItemView.From)
                     )
             )
             .Shows(Shown.Speech);
@@ -146,7 +146,7 @@ public sealed class OwnChats(ChatQueries chats, IGrainFactory grains) : IWebFeat
                     chat.Name,
                     chat.Kind,
                     chat.People,
-                    Array.ConvertAll(last, EntryView.Of),
+                    Array.ConvertAll(last, EntryView.From),
                     last is [.., var newest] && newest.Author != member && newest.Seq > read
                 );
             }
@@ -201,14 +201,14 @@ public sealed record ChatWorkItemView(
     /// <summary>Its author has removed it since. It is shown as it was reported.</summary>
     public bool? IsRemoved { get; init; }
 
-    public static ChatWorkItemView Of(ChatWorkItem it) =>
+    public static ChatWorkItemView From(ChatWorkItem it) =>
         new(
             it.Chat,
             it.NodeName,
             it.Seq,
             it.Name,
             it.Text,
-            PictureView.Of(it.Picture),
+            PictureView.From(it.Picture),
             it.Clip,
             it.File,
             it.Reasons,

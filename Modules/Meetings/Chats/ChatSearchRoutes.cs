@@ -68,7 +68,7 @@ public sealed class ChatSearchRoutes : IRoutes
             request.Before
         );
         var (found, next) = await search.Find(request.Chat, since, filter, cancellation);
-        return new ChatHits([.. found.Select(EntryView.Of)], next);
+        return new ChatHits([.. found.Select(EntryView.From)], next);
     }
 
     private static async Task<Answer<NamedPerson[]>> Authors(

@@ -28,11 +28,11 @@ public sealed class UnreadChats(HubDatabase database, ChatQueries chats, LogQuer
             var own = await chats.OfMember(member, cancellation);
             var marks = (await state).Read.ToDictionary(static it => it.Place, static it => it.Seq);
             return new UnreadView(
-                await Task.WhenAll(own.Select(chat => Of(chat, member, marks.GetValueOrDefault(chat.Id), cancellation)))
+                await Task.WhenAll(own.Select(chat => Get(chat, member, marks.GetValueOrDefault(chat.Id), cancellation)))
             );
         });
 
-    private async Task<UnreadChat> Of(OwnChat chat, string member, long read, CancellationToken cancellation)
+    private async Task<UnreadChat> Get(OwnChat chat, string member, long read, CancellationToken cancellation)
     {
         var unread = new UnreadChat(chat.Id, chat.Name, chat.People, read, chat.Head, 0, []);
         if (read >= chat.Head)

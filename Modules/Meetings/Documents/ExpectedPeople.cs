@@ -16,7 +16,7 @@ public sealed record ExpectedLine(
 /// <summary>Who is expected at a meeting: by its frozen roster, or before the opening as that would be frozen now.</summary>
 public sealed class ExpectedPeople(HubDatabase database) : IFeature
 {
-    public Task<IReadOnlyList<ExpectedLine>> Of(GatheringSummary meeting, int max, CancellationToken cancellation)
+    public Task<IReadOnlyList<ExpectedLine>> GetAll(GatheringSummary meeting, int max, CancellationToken cancellation)
     {
         var id = meeting.Info.Id;
         Sql frozen = $"select member, name, unit, expected from roster_line where gathering = {id}";

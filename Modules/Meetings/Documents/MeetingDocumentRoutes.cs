@@ -73,7 +73,7 @@ public sealed class MeetingDocumentRoutes : IRoutes
         }
 
         var record = new PrintedRecord(entrance.Gathering, view, calendar);
-        var drawn = await photos.Of(record.Photos, PrintedPhotos.MaxPictures, cancellation);
+        var drawn = await photos.GetAll(record.Photos, PrintedPhotos.MaxPictures, cancellation);
         var form = plain == true ? null : await FormOf(entrance, forms, media, cancellation);
         var made = await files.Make(Write, drawn.Select(static it => it.Picture), cancellation);
         return Named(made, entrance, calendar, "minutes", record.IsDraft ? "记录（草稿）" : "记录");

@@ -9,7 +9,7 @@ public static class MeetingTime
     private const string Weekdays = "日一二三四五六";
 
     /// <param name="note">Of a 补录, whose times may not be known.</param>
-    public static string Of(DateTimeOffset from, DateTimeOffset to, HubCalendar calendar, BackfillNote? note = null)
+    public static string Get(DateTimeOffset from, DateTimeOffset to, HubCalendar calendar, BackfillNote? note = null)
     {
         var (first, last) = (calendar.DateOf(from), calendar.DateOf(to));
         var day = $"{WordText.Date(first)}（星期{Weekdays[(int)first.DayOfWeek]}）";

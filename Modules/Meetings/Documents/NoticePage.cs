@@ -19,7 +19,7 @@ internal static class NoticePage
         word.Text(WordStyle.BodyText, $"现将{kind}“{info.Topic}”的有关事项通知如下。");
         (string Heading, string Text)[] parts =
         [
-            ("时间", MeetingTime.Of(info.OpensAt, terms.ClosesAt, calendar)),
+            ("时间", MeetingTime.Get(info.OpensAt, terms.ClosesAt, calendar)),
             ("地点", info.Place),
             ("参加人员", people + (info.Activists ? "，入党积极分子列席" : "")),
             ("议程", string.Join('\n', terms.Proceedings.Agenda.Select(static (it, at) => $"{at + 1}.{it.Title}"))),

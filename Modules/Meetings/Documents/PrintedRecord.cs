@@ -41,7 +41,7 @@ public sealed class PrintedRecord(GatheringSummary meeting, MinutesListView view
 
     public string Number => $"{_content.Year}年第{_content.Number}次";
 
-    public string Time => MeetingTime.Of(_version.OpenedAt, _version.ClosedAt, calendar, _content.Backfill);
+    public string Time => MeetingTime.Get(_version.OpenedAt, _version.ClosedAt, calendar, _content.Backfill);
 
     public string Place => _content.Place;
 
@@ -86,7 +86,7 @@ public sealed class PrintedRecord(GatheringSummary meeting, MinutesListView view
             meeting.Terms.Voided ? "本次会议已作废" : null,
             IsDraft ? "草稿，尚未签署" : null,
             _version.ForYear is { } year ? $"计入{year}年度" : null,
-            _content.Backfill is { } note ? BackfillText.Of(note, calendar)
+            _content.Backfill is { } note ? BackfillText.Get(note, calendar)
             : _content.EnteredLater ? "事后录入"
             : null,
             _version.Reason is { } reason
@@ -109,7 +109,7 @@ public sealed class PrintedRecord(GatheringSummary meeting, MinutesListView view
                     round.Groups.Select(static it => new PrintedLine(it.Summary!, $"{it.Name}："))
                 )
             ),
-            .. Section("征求意见，不形成决议", _content.Polls.Select(static it => new PrintedLine(VoteText.Of(it)))),
+            .. Section("征求意见，不形成决议", _content.Polls.Select(static it => new PrintedLine(VoteText.Get(it)))),
             .. DiscussionText.Lines(_version.PrintedDiscussion),
             .. Section(
                 "发言摘录",
@@ -154,7 +154,7 @@ public sealed class PrintedRecord(GatheringSummary meeting, MinutesListView view
                 _content.Backfill?.FromTable == true ? it.Text : $"{it.Text}（未经表决）",
                 "议定："
             )),
-            .. item.Votes.Select(static it => new PrintedLine(VoteText.Of(it), "表决：")),
+            .. item.Votes.Select(static it => new PrintedLine(VoteText.Get(it), "表决：")),
         ];
 
     private static PrintedLine[] Section(string heading, IEnumerable<PrintedLine> lines) =>

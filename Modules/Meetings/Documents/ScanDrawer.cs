@@ -47,7 +47,7 @@ public static class ScanDrawer
             }
 
             // A process that is ended leaves no half page.
-            File.WriteAllBytes("page", SmallPicture.Of(picture, size).Jpeg);
+            File.WriteAllBytes("page", SmallPicture.Create(picture, size).Jpeg);
             File.Move("page", $"{page}.jpg");
         }
 

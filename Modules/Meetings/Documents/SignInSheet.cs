@@ -40,7 +40,7 @@ public sealed class SignInSheet(
     /// <summary>Null where there are too many people.</summary>
     public async Task<byte[]?> Write(Entrance entrance, CancellationToken cancellation)
     {
-        var people = await expected.Of(entrance.Gathering, MaxPeople + 1, cancellation);
+        var people = await expected.GetAll(entrance.Gathering, MaxPeople + 1, cancellation);
         if (people.Count > MaxPeople)
         {
             return null;
@@ -78,7 +78,7 @@ public sealed class SignInSheet(
         word.Text(WordStyle.Subtitle, info.Topic);
         word.Text(
             WordStyle.Note,
-            $"时间：{MeetingTime.Of(info.OpensAt, meeting.Terms.ClosedAt ?? meeting.Terms.ClosesAt, calendar, note)}\n"
+            $"时间：{MeetingTime.Get(info.OpensAt, meeting.Terms.ClosedAt ?? meeting.Terms.ClosesAt, calendar, note)}\n"
                 + $"地点：{info.Place}　　应到{count}人　　实到＿＿＿人"
         );
         word.Table(Columns, rows.Select(static (cells, at) => (string[])[$"{at + 1}", .. cells]), RowHeight);

@@ -5,7 +5,7 @@ namespace Modules.Meetings;
 /// <summary>The results of votes and polls in sentences, with the figures of the page.</summary>
 internal static class VoteText
 {
-    public static string Of(VoteRecord vote) =>
+    public static string Get(VoteRecord vote) =>
         vote.State == VoteState.Void ? $"{vote.Title}。本次表决作废：{vote.VoidReason}"
         : vote.Result is not { } result ? $"{vote.Title}。正在表决。"
         : string.Join(
@@ -17,7 +17,7 @@ internal static class VoteText
                 .Where(static it => it.Length > 0)
         );
 
-    public static string Of(PollView poll) =>
+    public static string Get(PollView poll) =>
         $"{poll.Poll.Title}（{poll.Ballots}人回答）："
         + (
             poll.Counts is { } counts

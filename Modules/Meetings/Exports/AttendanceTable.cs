@@ -32,7 +32,7 @@ public static class AttendanceTable
         [
             status.Line.Name.Length > 0 ? status.Line.Name : RollTable.Withheld,
             branchOfGroup is null ? status.Line.Unit : BranchOfGroup.PlaceName(branchOfGroup, status.Line.Unit),
-            RosterWords.Of(status.Line.Category),
+            RosterWords.Get(status.Line.Category),
             RosterWords.InFull(status.Line.Relation),
             status.Line.Expected ? "是" : "否",
             status.Line.Eligible ? "是" : "否",

@@ -126,7 +126,7 @@ public sealed class GatheringExports(
     )
     {
         yield return AttendanceTable.Header;
-        var branches = await groups.Of(entrance.Gathering.Info, cancellation);
+        var branches = await groups.Get(entrance.Gathering.Info, cancellation);
         await foreach (var line in rosters.All(entrance, cancellation))
         {
             yield return AttendanceTable.Cells(line, calendar, branches.GetValueOrDefault(line.Line.Member));

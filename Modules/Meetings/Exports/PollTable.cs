@@ -41,7 +41,7 @@ public static class PollTable
             [
                 ballot.Name.Length > 0 ? ballot.Name : RollTable.Withheld,
                 ballot.Unit,
-                RosterWords.Of(ballot.Category),
+                RosterWords.Get(ballot.Category),
                 RosterWords.InFull(ballot.Relation),
                 chosen,
             ];

@@ -6,7 +6,7 @@ namespace Modules.Meetings;
 public sealed record HallShow(HallScreenShare? Screen, HallFilm? Film, bool? Cameras)
 {
     /// <param name="reader">The id of a guest.</param>
-    public static HallShow? Of(Proceedings proceedings, string? reader) =>
+    public static HallShow? From(Proceedings proceedings, string? reader) =>
         proceedings is { Screen: null, Film: null, Cameras: null }
             ? null
             : new HallShow(

@@ -40,11 +40,11 @@ public sealed class FigureQueries(HubDatabase database) : IFeature
         $"(select 1 from attendance_mark a where a.gathering = r.gathering and a.member = r.member and a.inside = 1 limit 1)";
 
     /// <summary>All zero for a gathering that does not exist.</summary>
-    public async Task<GatheringFigures> Of(string gathering, CancellationToken cancellation = default) =>
-        (await Of([gathering], cancellation))[gathering];
+    public async Task<GatheringFigures> Get(string gathering, CancellationToken cancellation = default) =>
+        (await Get([gathering], cancellation))[gathering];
 
     /// <summary>Has an entry for each of them.</summary>
-    public async Task<IReadOnlyDictionary<string, GatheringFigures>> Of(
+    public async Task<IReadOnlyDictionary<string, GatheringFigures>> Get(
         string[] gatherings,
         CancellationToken cancellation = default
     )

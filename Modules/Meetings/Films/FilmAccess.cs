@@ -28,7 +28,7 @@ public sealed class FilmAccess(Films films, MeetingLogs logs, TimeProvider clock
     public async Task<IEnumerable<Film>> Visible(StageCaller caller)
     {
         var readsLog = await ReadsLog(caller);
-        return (await films.Of(caller.Id)).Where(film => IsVisible(caller, film, readsLog));
+        return (await films.GetAll(caller.Id)).Where(film => IsVisible(caller, film, readsLog));
     }
 
     /// <summary>Null unless the caller may see it.</summary>

@@ -33,7 +33,7 @@ public sealed class FilmMaker(
     public JobInfo Info { get; } =
         new("films", "重新转换中断的影音", "Restart interrupted conversions of films")
         {
-            Every = UnfinishedWork.Beat,
+            Every = UnfinishedWork.HeartbeatInterval,
             IsHeavy = true,
         };
 

@@ -25,7 +25,7 @@ public sealed record GuestGroup(
     bool Calling
 )
 {
-    public static GuestGroup Of(GatheringInfo info, RoomState state, string guest)
+    public static GuestGroup From(GatheringInfo info, RoomState state, string guest)
     {
         var group = state.Proceedings.Group!;
         return new GuestGroup(
@@ -33,7 +33,7 @@ public sealed record GuestGroup(
             Array.ConvertAll(group.People, static it => it.Name),
             Array.FindIndex(group.People, it => it.Member == guest) is >= 0 and var own ? own : null,
             Array.ConvertAll(state.Proceedings.Observers, static it => it.Name),
-            [.. state.Messages.Where(static it => !it.Hidden).Select(static it => GuestLine.Of(it.Entry, null))],
+            [.. state.Messages.Where(static it => !it.Hidden).Select(static it => GuestLine.From(it.Entry, null))],
             group.Summary,
             group is { IsWriting: true, Writer: { } writer } && writer.Member != guest ? writer.Name : null,
             group.HandedIn,
@@ -110,8 +110,8 @@ public sealed class GuestGroupRoutes : IRoutes
         var isKnown = request.Head > 0 && request.Head == state.Head;
         return new GuestGroupView(
             state.Head,
-            isKnown ? null : GuestGroup.Of(info, state, guest.Actor.Member),
-            notice is null ? null : GuestLine.Of(notice.Entry, null)
+            isKnown ? null : GuestGroup.From(info, state, guest.Actor.Member),
+            notice is null ? null : GuestLine.From(notice.Entry, null)
         );
     }
 

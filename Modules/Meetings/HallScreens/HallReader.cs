@@ -47,14 +47,14 @@ public sealed record HallView(
 /// <summary>The page on stage.</summary>
 public sealed record HallSlide(string Deck, int Page, int Pages, int? Scroll = null, StagePointer? Pointer = null)
 {
-    public static HallSlide? Of(StagePage? page) =>
+    public static HallSlide? From(StagePage? page) =>
         page is null ? null : new HallSlide(page.Deck, page.Page, page.Pages, page.Scroll, page.Pointer);
 }
 
 /// <summary>What the groups discuss, and until when.</summary>
 public sealed record HallGroups(string Question, long EndsAt)
 {
-    public static HallGroups? Of(GroupSplit? split) =>
+    public static HallGroups? From(GroupSplit? split) =>
         split is null ? null : new HallGroups(split.Question, split.EndsAt);
 }
 
@@ -67,14 +67,14 @@ public sealed record HallQuorum(int Present, int Needed);
 /// <summary>Who has the floor; <paramref name="Left"/>: milliseconds left while the time is stopped.</summary>
 public sealed record HallSpeaker(string Name, long? EndsAt, long? Left, bool Paused)
 {
-    public static HallSpeaker? Of(Speaker? speaker) =>
+    public static HallSpeaker? From(Speaker? speaker) =>
         speaker is null ? null : new HallSpeaker(speaker.Name, speaker.EndsAt, speaker.Left, speaker.Paused);
 }
 
 /// <summary>The poll, and how many have voted. <paramref name="Counts"/> is absent while a partial result could sway anybody.</summary>
 public sealed record HallPoll(string Title, string[] Options, long Eligible, int Ballots, int[]? Counts, bool Closed)
 {
-    public static HallPoll? Of(PollState? poll)
+    public static HallPoll? From(PollState? poll)
     {
         if (poll?.Opened.Poll is not { } form)
         {
@@ -107,7 +107,7 @@ public sealed record HallVote(
     HallCandidate[] Candidates
 )
 {
-    public static HallVote Of(VoteRecord vote, int ballots)
+    public static HallVote From(VoteRecord vote, int ballots)
     {
         var open = new HallVote(
             vote.HallTitle,
@@ -179,7 +179,7 @@ public sealed class HallReader(
         var isOpen = terms.State == GatheringState.Open;
         var counts = isOpen
             ? (await grains.GetGrain<IGatheringGrain>(info.Id).Roster(0, 1, null)).Counts
-            : (await figures.Of(info.Id)).Counts();
+            : (await figures.Get(info.Id)).Counts();
         var speaker = isOpen && await rooms.Read(info.Id) is { } live ? live.State.Floor.Speaker : null;
         var (poll, vote) = await Question(meeting);
         return new HallView(
@@ -195,18 +195,18 @@ public sealed class HallReader(
             terms.Proceedings.Current,
             new HallSeats(counts.Expected, counts.Present, isOpen ? counts.Inside : counts.Present, counts.Excused),
             GateOf(counts.Voting, vote) ?? GateToBegin(meeting, counts),
-            HallSpeaker.Of(speaker),
-            HallPoll.Of(poll),
-            vote is null ? null : HallVote.Of(vote, counts.Voting?.Ballots ?? 0),
+            HallSpeaker.From(speaker),
+            HallPoll.From(poll),
+            vote is null ? null : HallVote.From(vote, counts.Voting?.Ballots ?? 0),
             isOpen ? await screens.Pinned(info.Id, officer) : null,
             isOpen ? await codes.Current(info.Id) : null
         )
         {
             Trial = info.Trial ? true : null,
             Voice = terms.Proceedings.Voice,
-            Slide = isOpen ? HallSlide.Of(terms.Proceedings.Stage) : null,
-            Show = HallShow.Of(terms.Proceedings, reader: null),
-            Groups = HallGroups.Of(terms.Proceedings.Split),
+            Slide = isOpen ? HallSlide.From(terms.Proceedings.Stage) : null,
+            Show = HallShow.From(terms.Proceedings, reader: null),
+            Groups = HallGroups.From(terms.Proceedings.Split),
             Recording = terms.Proceedings.Recording == RecordingState.On ? true : null,
         };
     }
@@ -217,7 +217,7 @@ public sealed class HallReader(
     private async Task<(PollState? Poll, VoteRecord? Vote)> Question(GatheringSummary meeting)
     {
         var poll = (await log.Polls(meeting.Info.Id)).MaxBy(static it => (!it.Closed, it.Opened.Seq));
-        var vote = (await votes.Of(meeting.Info.Id)).MaxBy(static it => it.Version);
+        var vote = (await votes.GetAll(meeting.Info.Id)).MaxBy(static it => it.Version);
         if (vote is null || (vote.State != VoteState.Open && poll?.Opened.Seq > vote.Version))
         {
             return (poll, null);

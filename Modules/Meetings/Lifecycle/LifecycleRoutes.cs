@@ -47,7 +47,7 @@ public sealed class LifecycleRoutes : IRoutes
         }
 
         var now = clock.Now() - meeting.Terms.ClockSet;
-        var heads = await figures.Of(entrance.Id);
+        var heads = await figures.Get(entrance.Id);
         var earnsNothing = now - openedAt < PointRules.ShortestAttended || heads.Present < PointRules.Company;
         return new EndingView(
             (int)(now - openedAt).TotalMinutes,
@@ -80,7 +80,7 @@ public sealed class LifecycleRoutes : IRoutes
             standing.Refusal == RightRefusals.OfficerOnly ? null : standing.Refusal
         )
         {
-            Amendments = await amendments.Of(MeetingVoids.Subject(entrance.Id)),
+            Amendments = await amendments.GetAll(MeetingVoids.Subject(entrance.Id)),
         };
     }
 }

@@ -35,7 +35,7 @@ public sealed class LeaveKinds(HubDatabase database, UnconfirmedAccounts account
             .ToDictionary(static it => it.Member, static it => it.Kind!);
     }
 
-    internal async Task<string?> Of(string gathering, string member) =>
+    internal async Task<string?> Find(string gathering, string member) =>
         KindOf(
             await database.First<string>(
                 $"select reason from excuse where gathering = {gathering} and member = {member}"

@@ -277,7 +277,7 @@ public sealed class MinutesReader(
         var (body, record) = (version.Body, await RecordOf(entrance.Gathering, version, current));
         var info = entrance.Gathering.Info;
         var discussion = version.SignedBy is null
-            ? await discussions.Of(info, isOfficer: true, signed: null)
+            ? await discussions.Find(info, isOfficer: true, signed: null)
             : await discussions.StillShown(entrance.Id, record.Discussion);
         var people = Named(entrance, record);
         int? annex = withAnnex || people.Length <= MaxNamesInText ? null : people.Length;
@@ -405,7 +405,7 @@ public sealed class MinutesReader(
             RecorderId = (text.Recorder ?? own.Recorder) == own.Recorder ? own.RecorderId : null,
             LecturerId = text.Lecturer.Length == 0 ? own.LecturerId : null,
             Items = text.Items(own.Items),
-            Photos = await photos.Of(text),
+            Photos = await photos.Get(text),
         };
 
     /// <summary>What the meeting itself holds, without the fields of its record.</summary>
@@ -427,12 +427,12 @@ public sealed class MinutesReader(
             proceedings.Recorder?.Name,
             await votes.IsLate(info.Id),
             await minutes.Items(meeting),
-            [.. (await log.Polls(info.Id)).Select(PollView.Of)],
+            [.. (await log.Polls(info.Id)).Select(PollView.From)],
             await papers.Latest(info.Id),
-            [.. (await published.Of(info.Id)).Select(static it => it.Decision)]
+            [.. (await published.GetAll(info.Id)).Select(static it => it.Decision)]
         )
         {
-            Amendments = await amendments.Of(info.Id),
+            Amendments = await amendments.GetAll(info.Id),
             Backfill = (await backfills.Among([meeting])).GetValueOrDefault(info.Id),
             Lecturer = proceedings.Lecturer?.Name,
             RecorderId = proceedings.Recorder?.Member,

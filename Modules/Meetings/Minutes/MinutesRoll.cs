@@ -7,7 +7,7 @@ namespace Modules.Meetings;
 /// <summary>Who came to a meeting that is over, and who was expected but did not.</summary>
 public sealed class MinutesRoll(HubDatabase database) : IFeature
 {
-    public async Task<MinutesPerson[]> Of(GatheringSummary meeting)
+    public async Task<MinutesPerson[]> GetAll(GatheringSummary meeting)
     {
         // An observer who followed from the console has no marks.
         var observers = meeting.Terms.Proceedings.Observers.Select(static it => new MinutesPerson(
@@ -18,7 +18,7 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
             false,
             false
         ));
-        return [.. (await Of(meeting, $"1 = 1")).UnionBy(observers, static it => it.Member)];
+        return [.. (await GetAll(meeting, $"1 = 1")).UnionBy(observers, static it => it.Member)];
     }
 
     /// <summary>False once the times of coming and going have expired. Nobody is then late or has left early.</summary>
@@ -27,7 +27,7 @@ public sealed class MinutesRoll(HubDatabase database) : IFeature
 
     /// <summary>Some people of the roster and the marks.</summary>
     /// <param name="members">A condition on the column <c>member</c>.</param>
-    internal async Task<MinutesPerson[]> Of(GatheringSummary meeting, Sql members)
+    internal async Task<MinutesPerson[]> GetAll(GatheringSummary meeting, Sql members)
     {
         var (id, terms) = (meeting.Info.Id, meeting.Terms);
         Sql which = $"gathering = {id} and {members}";

@@ -58,7 +58,7 @@ public sealed class MinutesSearch(
 
         var text = await records.Signed(meeting, signed);
         string[] gists = [.. text.All(RecordKeys.Text), .. text.All(RecordKeys.Speech), .. text.All(RecordKeys.Title)];
-        var motions = (await votes.Of(meeting.Info.Id)).Select(static vote => vote.HallTitle);
+        var motions = (await votes.GetAll(meeting.Info.Id)).Select(static vote => vote.HallTitle);
         string[] lines = [.. motions, .. signed.Body.Decisions, .. gists, signed.Body.Remarks];
         return words.All(word =>
             Names(word, meeting.Info.Topic, meeting.Info.OpensAt)
@@ -86,7 +86,7 @@ public sealed class MinutesSearch(
             word.Length > 2
             && word.All(char.IsAsciiLetterLower)
             && Pinyin
-                .Of(topic)
+                .GetAll(topic)
                 .Any(syllables =>
                     Enumerable
                         .Range(0, syllables.Length)

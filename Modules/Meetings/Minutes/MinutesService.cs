@@ -57,7 +57,7 @@ public sealed class MinutesService(
     /// <summary>The room writes every decision of its log into a version. Those that were withdrawn are left out here.</summary>
     private async Task<MinutesVersion[]> WithoutWithdrawn(string gathering, params MinutesVersion[] versions)
     {
-        var withdrawn = versions.Any(static it => it.Body.Decisions.Length > 0) ? await amendments.Of(gathering) : [];
+        var withdrawn = versions.Any(static it => it.Body.Decisions.Length > 0) ? await amendments.GetAll(gathering) : [];
         return Array.ConvertAll(versions, version =>
         {
             var decisions = version.Body.Decisions.ToList();
@@ -120,7 +120,7 @@ public sealed class MinutesService(
             Number = new MeetingNumber(year, number),
             Voters = await past.Voters(meeting, current),
             Quotes = quotes,
-            Discussion = await discussions.Of(meeting.Info, isOfficer: true, latest.Body.Record?.Discussion),
+            Discussion = await discussions.Find(meeting.Info, isOfficer: true, latest.Body.Record?.Discussion),
             Served = served,
             SeenDoubts = doubts is [] ? null : Array.ConvertAll(doubts, static it => it.Key),
             Fields = Array.FindAll(working.Wording, static it => it.Key != RecordKeys.Remarks),
@@ -141,7 +141,7 @@ public sealed class MinutesService(
 
     /// <summary>What a signature would fix now.</summary>
     public async Task<MinutesRecord> Current(GatheringSummary meeting) =>
-        new((await figures.Of(meeting.Info.Id)).Counts(), await roll.Of(meeting), [])
+        new((await figures.Get(meeting.Info.Id)).Counts(), await roll.GetAll(meeting), [])
         {
             SaysNotActivated = true,
             CountsOnly = meeting.IsCounted ? true : null,
@@ -200,13 +200,13 @@ public sealed class MinutesService(
             await database.Query<(int Item, string Text)>($"select item, text from agenda_gist where gathering = {id}")
         ).ToDictionary();
         var entries = await log.Entries($"gathering = {id} and kind = 'Decision' order by seq", default);
-        var withdrawn = await amendments.Of(id);
+        var withdrawn = await amendments.GetAll(id);
         var noted = entries
             .Select(static it => (Item: it.Value ?? 0, Decision: new NotedDecision($"noted/{it.Seq}", it.Text ?? "")))
             .ExceptBy(withdrawn.Select(static it => it.Word), static it => it.Decision.Id)
             .ToLookup(static it => it.Item, static it => it.Decision);
         // The ids of those who confirmed a count would give a withheld scrutineer away.
-        var voted = (await votes.Of(id))
+        var voted = (await votes.GetAll(id))
             .Select(static it => it with { Confirmed = null })
             .ToLookup(static it => it.Item ?? 0);
         return
@@ -236,7 +236,7 @@ public sealed class MinutesService(
     {
         var info = meeting.Info;
         // A 党员大会 with last year's 述职 is still one of this year's 党员大会.
-        var year = Period.Of(
+        var year = Period.From(
             Cycle.Year,
             CountedYear.Day(info.Type.IsLife() ? info.ForYear : null, calendar.DateOf(info.OpensAt))
         );

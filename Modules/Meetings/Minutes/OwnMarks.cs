@@ -16,11 +16,11 @@ public sealed class OwnMarks(
 ) : IFeature
 {
     /// <summary>Null if the meeting is not over, or the member neither came nor was expected.</summary>
-    public async Task<MeetingMark?> Of(GatheringSummary meeting, string member)
+    public async Task<MeetingMark?> Find(GatheringSummary meeting, string member)
     {
         if (
             meeting.Terms.State is not (GatheringState.Closed or GatheringState.Signed)
-            || await roll.Of(meeting, $"member = {member}") is not [{ Capacity: Capacity.Member } person]
+            || await roll.GetAll(meeting, $"member = {member}") is not [{ Capacity: Capacity.Member } person]
         )
         {
             return null;
@@ -28,11 +28,11 @@ public sealed class OwnMarks(
 
         return person.Presence != Presence.Present && await catchUps.Notes(meeting.Info.Id, member) is [_]
             ? MeetingMark.CaughtUp
-            : Of(person);
+            : Find(person);
     }
 
     /// <summary>As the minutes have it, which know nothing of 补学.</summary>
-    public static MeetingMark Of(MinutesPerson person) =>
+    public static MeetingMark Find(MinutesPerson person) =>
         person switch
         {
             { Late: true, LeftEarly: true } => MeetingMark.LateAndLeftEarly,
@@ -54,8 +54,8 @@ public sealed class OwnMarks(
             .. CatchUps.IsOfferedFor(type) ? [MeetingMark.CaughtUp] : Array.Empty<MeetingMark>(),
         ];
 
-    public async Task<MeetingMark?> Of(string gathering, string member) =>
-        await gatherings.One(gathering) is { } meeting ? await Of(meeting, member) : null;
+    public async Task<MeetingMark?> Find(string gathering, string member) =>
+        await gatherings.One(gathering) is { } meeting ? await Find(meeting, member) : null;
 
     /// <summary>The stored name of the mark that was asked for; null if it is not a choice.</summary>
     public async Task<string?> Wanted(string gathering, string? requested) =>
@@ -105,7 +105,7 @@ public sealed class OwnMarks(
             return meeting.Terms.Voided ? VoidRefusals.IsVoid : ReopenRefusals.Reopened;
         }
 
-        if (await Of(meeting, member) == wanted)
+        if (await Find(meeting, member) == wanted)
         {
             return new Changes();
         }
@@ -132,7 +132,7 @@ public sealed class OwnMarks(
             _ => changes
                 .Then(Strike($"excuse", $"'Excused'"))
                 .May(
-                    $"update attendance_struck set leave_kind = {await leaveKinds.Of(gathering, member)} where correction = {correction} and {own} and entry = 'Excused'"
+                    $"update attendance_struck set leave_kind = {await leaveKinds.Find(gathering, member)} where correction = {correction} and {own} and entry = 'Excused'"
                 ),
         };
 

@@ -74,7 +74,7 @@ public sealed class PublishedDecisions(CommandRunner commands, HubDatabase datab
             }
         );
 
-    public Task<IReadOnlyList<PublishedDecision>> Of(params string[] gatherings) =>
+    public Task<IReadOnlyList<PublishedDecision>> GetAll(params string[] gatherings) =>
         database.Query<PublishedDecision>(
             $"select gathering, decision, text, passed from published_decision where gathering in {gatherings} order by at, decision"
         );
@@ -90,7 +90,7 @@ public sealed class PublishedDecisions(CommandRunner commands, HubDatabase datab
             order by g.opens_at desc, g.id limit {Paging.Default} offset {skip}
             """
         );
-        var decisions = (await Of([.. meetings.Select(static it => it.Id)])).ToLookup(static it => it.Gathering);
+        var decisions = (await GetAll([.. meetings.Select(static it => it.Id)])).ToLookup(static it => it.Gathering);
         return [.. meetings.Select(it => new CommitteeMeeting(it.Name, it.Type, it.At, [.. decisions[it.Id]]))];
     }
 

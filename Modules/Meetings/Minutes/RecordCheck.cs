@@ -90,7 +90,7 @@ public sealed class RecordCheck(
     )
     {
         var text = await records.Working(meeting, signed);
-        var people = (current ?? await roll.Of(meeting)).ToDictionary(static it => it.Member);
+        var people = (current ?? await roll.GetAll(meeting)).ToDictionary(static it => it.Member);
         foreach (var (member, mark) in text.WaitingMarks.Where(static it => it.Member != RecordMarks.Others))
         {
             if (mark == RecordMarks.NotExpected)
@@ -122,7 +122,7 @@ public sealed class RecordCheck(
         var doubts = await Find(
             meeting,
             await records.Signed(meeting, signed),
-            record?.People ?? await roll.Of(meeting),
+            record?.People ?? await roll.GetAll(meeting),
             isCounted
         );
         doubts.AddRange((await OfUnnamed(meeting)).Where(static it => it.Kind != RecordDoubtKind.Unconfirmed));
@@ -131,7 +131,7 @@ public sealed class RecordCheck(
             doubts.Insert(0, Doubt(RecordDoubtKind.RoundOrder, meeting));
         }
 
-        var now = (await figures.Of(meeting.Info.Id)).Counts();
+        var now = (await figures.Get(meeting.Info.Id)).Counts();
         if (
             record is not null
             && (
@@ -226,7 +226,7 @@ public sealed class RecordCheck(
     /// <summary>A vote is never recounted, so the marks have to agree with it.</summary>
     private async Task<IEnumerable<RecordDoubt>> OfVotes(GatheringSummary meeting, MinutesPerson[] people)
     {
-        var counted = (await votes.Of(meeting.Info.Id)).Where(static it => it.State == VoteState.Closed).ToList();
+        var counted = (await votes.GetAll(meeting.Info.Id)).Where(static it => it.State == VoteState.Closed).ToList();
         if (counted.Count == 0)
         {
             return [];
@@ -322,7 +322,7 @@ public sealed class RecordCheck(
         if (await past.AreInferred(meeting))
         {
             // A table names its people itself, but a typed record began with the inferred list.
-            var isFromTable = (await backfills.Of([meeting.Info.Id])).Values.Any(static it => it.FromTable == true);
+            var isFromTable = (await backfills.Get([meeting.Info.Id])).Values.Any(static it => it.FromTable == true);
             return unnamed is null && isFromTable ? [] : [Doubt(RecordDoubtKind.Unconfirmed, meeting)];
         }
 

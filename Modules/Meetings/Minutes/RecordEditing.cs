@@ -95,7 +95,7 @@ public sealed class RecordEditing(
     private async Task<Refusal?> ValidateBegun(GatheringSummary meeting, RecordField field) =>
         meeting.Terms is { State: GatheringState.Open, Proceedings.Current: 0 }
         && (field.Is(RecordKeys.Text) || field.Is(RecordKeys.Speech))
-        && await figures.Of(meeting.Info.Id) is var heads
+        && await figures.Get(meeting.Info.Id) is var heads
         && heads.Present < meeting.Info.Type.NeededToBegin(heads.Expected)
             ? GatheringRefusals.TwoThirds
             : null;

@@ -84,12 +84,12 @@ public sealed class RecordMarks(
             );
         RecordLine[] lines =
         [
-            .. (await roll.Of(meeting, members))
+            .. (await roll.GetAll(meeting, members))
                 .Where(static it => it.Capacity == Capacity.Member)
                 .Select(it => new RecordLine(
                     it.Member,
                     it.Name,
-                    typed[RecordKeys.Mark + it.Member] is { Length: > 0 } waiting ? waiting : $"{OwnMarks.Of(it)}"
+                    typed[RecordKeys.Mark + it.Member] is { Length: > 0 } waiting ? waiting : $"{OwnMarks.Find(it)}"
                 )),
             .. unmarked
                 .Concat(added)
@@ -138,7 +138,7 @@ public sealed class RecordMarks(
         }
 
         // Until it is signed, a 补录 is still being copied from paper.
-        var reason = (await backfills.Of([id])).Count > 0 ? null : BeforeSigning;
+        var reason = (await backfills.Get([id])).Count > 0 ? null : BeforeSigning;
         return fenced
             .Then(await Change(actor, meeting, field, [], reason, now))
             .AfterCommit(all => Reread(all, id).Ignore());
@@ -221,7 +221,7 @@ public sealed class RecordMarks(
 
         var leaves = field.Text == NotExpected;
         var (was, wanted) = (
-            await marks.Of(meeting, member),
+            await marks.Find(meeting, member),
             leaves ? MeetingMark.Absent : Enum.Parse<MeetingMark>(field.Text)
         );
         if (was == wanted && !leaves)

@@ -20,7 +20,7 @@ public sealed class RecordPhotos(
     public const int Max = 30;
 
     /// <summary>In the record's order; null if it has none.</summary>
-    public async Task<MinutesPhoto[]?> Of(RecordText text)
+    public async Task<MinutesPhoto[]?> Get(RecordText text)
     {
         var ids = text.Photos;
         if (ids.Length == 0)

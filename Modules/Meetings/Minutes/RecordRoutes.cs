@@ -48,8 +48,8 @@ public sealed class RecordRoutes : IRoutes
         return new RecordView(
             working.Wording,
             await reader.Own(meeting),
-            await photos.Of(working) ?? [],
-            (await figures.Of(entrance.Id)).Counts(),
+            await photos.Get(working) ?? [],
+            (await figures.Get(entrance.Id)).Counts(),
             RecordMarks.Validate(entrance.Actor, meeting) is null,
             asSigned is not null && working.Fields.Any(it => it.Text != asSigned[it.Key])
         );

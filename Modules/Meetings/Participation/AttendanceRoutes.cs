@@ -77,7 +77,7 @@ public sealed class AttendanceRoutes : IRoutes
             {
                 book.Row(YearTable.Header(first!, calendar));
                 foreach (
-                    var row in (await showing.Of(rows))
+                    var row in (await showing.Get(rows))
                         .OrderBy(static it => it.Name.Length == 0)
                         .ThenBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal)
                 )

@@ -23,7 +23,7 @@ public sealed class UnitRoutes : IRoutes
         Entrance? entrance,
         UnitTurnouts units,
         CancellationToken cancellation
-    ) => Validate(entrance) is { } refusal ? refusal : (await units.Of(entrance!.Id, cancellation)).ToArray();
+    ) => Validate(entrance) is { } refusal ? refusal : (await units.GetAll(entrance!.Id, cancellation)).ToArray();
 
     private static async Task<Answer> Remind(
         RemindUnit request,

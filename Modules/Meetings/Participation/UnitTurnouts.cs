@@ -13,7 +13,7 @@ public sealed record UnitTurnout(string Node, string Name, int Expected, int Pre
 public sealed class UnitTurnouts(HubDatabase database) : IFeature
 {
     /// <summary>In the order of their names, never by turnout.</summary>
-    public Task<IReadOnlyList<UnitTurnout>> Of(string gathering, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<UnitTurnout>> GetAll(string gathering, CancellationToken cancellation) =>
         database.Query<UnitTurnout>(
             $"""
             select b.id as node, b.name, count(*) as expected, count(p.inside) as present,

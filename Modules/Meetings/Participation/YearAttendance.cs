@@ -54,7 +54,7 @@ public sealed class YearAttendance(
     {
         var today = calendar.DateOf(clock.Now());
         var year = requested ?? today.Year;
-        return year < FirstYear || year > today.Year ? null : Period.Of(Cycle.Year, new DateOnly(year, 1, 1));
+        return year < FirstYear || year > today.Year ? null : Period.From(Cycle.Year, new DateOnly(year, 1, 1));
     }
 
     /// <summary>The meetings at which somebody of the node or its groups was expected, the earliest first.</summary>
@@ -113,7 +113,7 @@ public sealed class YearAttendance(
             cancellation
         );
         var disputed = await disputes.Among(members);
-        var notes = await backfills.Of([.. rows.Select(static it => it.Id).Distinct()]);
+        var notes = await backfills.Get([.. rows.Select(static it => it.Id).Distinct()]);
         return rows.ToLookup(
             static it => it.Member,
             it => new MarkedMeeting(
@@ -205,7 +205,7 @@ public sealed class YearAttendance(
 
     private async Task<YearMeeting[]> WithNotes(IReadOnlyList<YearMeeting> meetings)
     {
-        var notes = await backfills.Of([.. meetings.Select(static it => it.Id)]);
+        var notes = await backfills.Get([.. meetings.Select(static it => it.Id)]);
         return [.. meetings.Select(it => it with { Backfill = notes.GetValueOrDefault(it.Id) })];
     }
 

@@ -107,7 +107,7 @@ public sealed class AgendaProposals(
         return refusal;
     }
 
-    public Task<IReadOnlyList<AgendaProposal>> Of(GatheringInfo info, Actor reader) =>
+    public Task<IReadOnlyList<AgendaProposal>> GetAll(GatheringInfo info, Actor reader) =>
         Read(
             $"p.gathering = {info.Id} and (p.member = {reader.Member} or {PlanRules.MayArrange(info, reader)} = 1)"
         );

@@ -12,7 +12,7 @@ public sealed record MeetingPaper(string Paper, int Version, string Media, strin
 public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, MediaStore media) : IFeature
 {
     /// <summary>All versions: papers in the order they were added, each with its newest version first.</summary>
-    public async Task<MeetingPaper[]> Of(string gathering) => [.. (
+    public async Task<MeetingPaper[]> GetAll(string gathering) => [.. (
                 await database.Query<MeetingPaper>(
                     $"""
                     select p.paper, p.version, p.media, m.name, m.bytes, p.at from meeting_paper p
@@ -23,7 +23,7 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
             ).GroupBy(static it => it.Paper).SelectMany(static versions => versions.Reverse())];
 
     public async Task<MeetingPaper[]> Latest(string gathering) =>
-        [.. (await Of(gathering)).DistinctBy(static it => it.Paper)];
+        [.. (await GetAll(gathering)).DistinctBy(static it => it.Paper)];
 
     public static Refusal? AuthorizeChange(GatheringSummary meeting, Actor actor)
     {

@@ -17,7 +17,7 @@ public sealed class PaperRoutes : IRoutes
                 entrance is null
                     ? CommonRefusals.NotFound
                     : new MeetingPapersView(
-                        await papers.Of(entrance.Id),
+                        await papers.GetAll(entrance.Id),
                         MeetingPapers.AuthorizeChange(entrance.Gathering, entrance.Actor) is null
                     )
         );
@@ -65,7 +65,7 @@ public sealed class PaperRoutes : IRoutes
     {
         if (
             entrance is null
-            || !(await papers.Of(entrance.Id)).Any(it => it.Media == file)
+            || !(await papers.GetAll(entrance.Id)).Any(it => it.Media == file)
             || await media.FindAsync(file) is not { } row
         )
         {

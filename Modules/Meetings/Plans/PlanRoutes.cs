@@ -94,7 +94,7 @@ public sealed class PlanRoutes : IRoutes
             entrance.Gathering.Terms.Proceedings.Agenda,
             (await plans.Status(info.Id)).CancelReason,
             await plans.Series(info.Id),
-            await proposals.Of(info, actor),
+            await proposals.GetAll(info, actor),
             Invited: entrance.Place is not null,
             MayPropose(entrance),
             PlanRules.MayArrange(info, actor),

@@ -82,7 +82,7 @@ public sealed class PlanService(
         foreach (var id in meetings)
         {
             var it = (await gatherings.One(id))!;
-            var counts = (await figures.Of(id)).Counts();
+            var counts = (await figures.Get(id)).Counts();
             await grains
                 .GetGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
                 .Announce(new GatheringNews("planned", new GatheringBrief(it.Info, it.Terms, counts), null));

@@ -86,7 +86,7 @@ public sealed class SeriesDates(WorkingDays days, HubCalendar calendar) : IFeatu
     private SeriesDate Nth(GatheringInfo first, RepeatMeeting request, int nth)
     {
         var at = PlanRules.Occurrence(first.OpensAt, request.Every, nth, calendar);
-        var month = Period.Of(Cycle.Month, calendar.DateOf(at));
+        var month = Period.From(Cycle.Month, calendar.DateOf(at));
         var wanted = request.On?.In(month) ?? calendar.DateOf(at);
         var isWeekly = request.Every == Recurrence.Weekly;
         // A weekend that was chosen by its weekday is meant.

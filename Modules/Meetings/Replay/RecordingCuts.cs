@@ -85,7 +85,7 @@ public sealed class RecordingCuts(
     private async Task<(Changes? Changes, ScreenCut Screen)> Prepare(string gathering, long from, long to)
     {
         var (first, end) = (from / SoundPackets.PacketMilliseconds, ((to - 1) / SoundPackets.PacketMilliseconds) + 1);
-        var all = await recordings.Of(gathering);
+        var all = await recordings.GetAll(gathering);
         var touched = Array.FindAll(all, take => take.Start < end && take.Start + take.Length > first);
         var rests = new List<Take?>();
         foreach (var take in touched.Where(take => take.Start < first || take.Start + take.Length > end))

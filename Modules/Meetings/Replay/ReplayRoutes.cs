@@ -236,7 +236,7 @@ public sealed class ReplayAccess(Recordings recordings, RecordingCuts cuts, Meet
         // Here, so that nobody hears them whatever has failed before.
         refusal ??= await cuts.CutItemsAboutPeople(entrance!.Id, entrance.Gathering.Terms.Proceedings.Agenda);
         return refusal is not null ? (refusal, null)
-            : await recordings.Of(entrance!.Id) is { Length: > 0 } takes ? (null, new ReplayTimeline(takes))
+            : await recordings.GetAll(entrance!.Id) is { Length: > 0 } takes ? (null, new ReplayTimeline(takes))
             : (RecordingRefusals.None, null);
     }
 }

@@ -15,7 +15,7 @@ public sealed class ScreenCuts(ScreenRecordings screens, LogQueries log, IScreen
     /// <param name="sound">The recording's takes. The replay leaves out the time without any.</param>
     public async Task<ScreenCut> Cut(string gathering, long from, long to, StoredTake[] sound, Changes changes)
     {
-        var all = await screens.Of(gathering);
+        var all = await screens.GetAll(gathering);
         var first = Array.FindIndex(all, it => it.Touches(from, to));
         if (first < 0)
         {
@@ -25,7 +25,7 @@ public sealed class ScreenCuts(ScreenRecordings screens, LogQueries log, IScreen
         var last = Array.FindLastIndex(all, it => it.Touches(from, to));
         var key = Math.Max(0, Array.FindLastIndex(all, last, static it => it.HasKey));
         var end = last + 1 + all.Skip(last + 1).TakeWhile(static it => !it.HasKey).Count();
-        var before = (await screens.Frames([all[first]])).Where(it => FrameHeader.Of(it).At < from);
+        var before = (await screens.Frames([all[first]])).Where(it => FrameHeader.From(it).At < from);
         var chain = await screens.Frames(all[key..end]);
         var after = await After(gathering, chain, to, all.ElementAtOrDefault(end)?.From, sound);
         await screens.Replace(
@@ -40,15 +40,15 @@ public sealed class ScreenCuts(ScreenRecordings screens, LogQueries log, IScreen
     /// <summary>What stays of a key frame and its followers after a cut that ends among them. Null: it is lost.</summary>
     private async Task<byte[][]?> After(string gathering, byte[][] chain, long to, long? nextKeyAt, StoredTake[] sound)
     {
-        var next = chain.Count(it => FrameHeader.Of(it).At < to);
-        if (next == 0 || !FrameHeader.Of(chain[0]).IsKey)
+        var next = chain.Count(it => FrameHeader.From(it).At < to);
+        if (next == 0 || !FrameHeader.From(chain[0]).IsKey)
         {
             return [];
         }
 
         // A screen at rest sends nothing, so the page that is shown after the cut may have come during it.
-        var standing = FrameHeader.Of(chain[next - 1]);
-        var replacedAt = next < chain.Length ? FrameHeader.Of(chain[next]).At : nextKeyAt;
+        var standing = FrameHeader.From(chain[next - 1]);
+        var replacedAt = next < chain.Length ? FrameHeader.From(chain[next]).At : nextKeyAt;
         var until = Math.Min(replacedAt ?? long.MaxValue, await RecordedUntil(gathering, standing));
         if (to < until - SlackMilliseconds && IsReplayed(sound, to + SlackMilliseconds, until))
         {
@@ -91,7 +91,7 @@ public sealed class ScreenCuts(ScreenRecordings screens, LogQueries log, IScreen
             .Chunk(MediaStore.MaxBytes / FeedLimits.MaxFrameBytes)
             .Select(part =>
             {
-                var (first, last) = (FrameHeader.Of(part[0]), FrameHeader.Of(part[^1]));
+                var (first, last) = (FrameHeader.From(part[0]), FrameHeader.From(part[^1]));
                 return new ScreenTake(member, first.At, last.At, first.IsKey, [.. part.SelectMany(static it => it)]);
             });
 }

@@ -73,7 +73,7 @@ public sealed class ScreenEncoder(
         var encoded = new byte[files.Length][];
         for (var nth = 0; nth < files.Length; nth++)
         {
-            var header = FrameHeader.Of(frames[first + nth]);
+            var header = FrameHeader.From(frames[first + nth]);
             header = nth == 0 ? header with { Traits = header.Traits | FrameTraits.Key } : header;
             encoded[nth] = header.Before(await File.ReadAllBytesAsync(files[nth], cancellation));
         }

@@ -143,7 +143,7 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
     {
         if (kind != DataKind.RoomText)
         {
-            return hasRules ? await RetentionPolicies.Of(database, kind) : RetentionPolicies.UsualOf(kind);
+            return hasRules ? await RetentionPolicies.Get(database, kind) : RetentionPolicies.UsualOf(kind);
         }
 
         var policy = hasRules ? await MeetingPolicies.On(database, HubCalendar.Usual.DateOf(now)) : new MeetingPolicy();

@@ -17,7 +17,7 @@ public sealed class RoomRemains(
 
     public async Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now)
     {
-        var (mediaKept, marksKept) = (await policies.Of(DataKind.RoomMedia), await policies.Of(DataKind.Attendance));
+        var (mediaKept, marksKept) = (await policies.Get(DataKind.RoomMedia), await policies.Get(DataKind.Attendance));
         // A meeting's papers belong to its record, and go with its text.
         Sql shown = $"""
             from media m join gathering g on g.id = m.gathering
@@ -85,7 +85,7 @@ public sealed class RoomRemains(
             )
         )
         {
-            if (Stay.Of(own, opened, closed) is { FirstIn: not null } stay)
+            if (Stay.From(own, opened, closed) is { FirstIn: not null } stay)
             {
                 changes.Must(
                     $"""

@@ -178,14 +178,14 @@ public sealed class GatheringAccess(
     /// </summary>
     public async Task<BriefView[]> Briefs(IReadOnlyList<Entrance> entrances, CancellationToken cancellation)
     {
-        var stored = await figures.Of(
+        var stored = await figures.Get(
             [.. entrances.Where(static e => !IsLive(e)).Select(static e => e.Id)],
             cancellation
         );
         var notes = await backfills.Among(entrances.Select(static e => e.Gathering));
         return await Task.WhenAll(
             entrances.Select(async entrance =>
-                BriefView.Of(
+                BriefView.From(
                     entrance.Gathering.Info,
                     entrance.Gathering.Terms,
                     IsLive(entrance)

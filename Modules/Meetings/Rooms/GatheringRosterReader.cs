@@ -85,7 +85,7 @@ public sealed class GatheringRosterReader(
                 only,
                 cancellation
             );
-            var heads = await figures.Of(entrance.Id, cancellation);
+            var heads = await figures.Get(entrance.Id, cancellation);
             page = new RosterPage(lines, next, heads.Counts(withVoters: true));
         }
 

@@ -152,7 +152,7 @@ public sealed class GatheringRoutes : IRoutes
 
         var page = await rosters.Page(entrance!, after ?? 0, wanted, q, only == "notJoined", cancellation);
         return showing.WithAccessLog(
-            new RosterPageView(Array.ConvertAll(page.Lines, RosterLineView.Of), page.Next, page.Counts),
+            new RosterPageView(Array.ConvertAll(page.Lines, RosterLineView.From), page.Next, page.Counts),
             entrance!.Id,
             wanted?.ToString()
         );
@@ -186,7 +186,7 @@ public sealed class GatheringRoutes : IRoutes
             ? CommonRefusals.NotFound
             : new PollsView(
                 entrance.Officer ? await log.Prepared(entrance.Id, cancellation) : [],
-                [.. (await log.Polls(entrance.Id, cancellation)).Select(PollView.Of)]
+                [.. (await log.Polls(entrance.Id, cancellation)).Select(PollView.From)]
             );
 
     private static async Task<Answer<BallotsView>> Ballots(

@@ -78,7 +78,7 @@ public sealed record BriefView(
     [SaidInRoom]
     public Proceedings? Proceedings { get; init; }
 
-    public static BriefView Of(GatheringInfo info, GatheringTerms terms, Counts counts, Mine mine) =>
+    public static BriefView From(GatheringInfo info, GatheringTerms terms, Counts counts, Mine mine) =>
         new(
             info.Id,
             info.Node,
@@ -158,7 +158,7 @@ public sealed record EntryView(
     public int? Replies { get; init; }
 
     public static EntryView Standing(RoomMessage message) =>
-        Of(message.Entry) with
+        From(message.Entry) with
         {
             Why = message.Why,
             Reactions = message.Reactions is []
@@ -168,7 +168,7 @@ public sealed record EntryView(
         };
 
     /// <summary>The entry as it may be told (<see cref="Retractions.Told"/>, <see cref="Entry.For"/>).</summary>
-    public static EntryView Of(Entry entry) =>
+    public static EntryView From(Entry entry) =>
         new(
             entry.Seq,
             entry.Kind,
@@ -179,7 +179,7 @@ public sealed record EntryView(
             entry.Target,
             entry.Subject,
             entry.Said,
-            PictureView.Of(entry.Picture),
+            PictureView.From(entry.Picture),
             entry.Value,
             entry.Counters?.Select(static c => new object[] { c.Seq, c.Emoji, c.Count }).ToArray(),
             entry.Poll,
@@ -206,7 +206,7 @@ public sealed record ReactionView(string Emoji, int Count);
 /// <summary>A picture by reference.</summary>
 public sealed record PictureView(string Media, int W, int H)
 {
-    public static PictureView? Of(PictureRef? picture) =>
+    public static PictureView? From(PictureRef? picture) =>
         picture is null ? null : new PictureView(picture.Media, picture.Width, picture.Height);
 }
 
@@ -239,7 +239,7 @@ public sealed record PollView(
     bool Closed
 )
 {
-    public static PollView Of(PollState poll) =>
+    public static PollView From(PollState poll) =>
         new(
             poll.Opened.Poll!,
             poll.Opened.Seq,
@@ -290,7 +290,7 @@ public sealed record RosterLineView(
     /// <summary>Since when the member has had no device, while their seat is still kept.</summary>
     public DateTimeOffset? DroppedAt { get; init; }
 
-    public static RosterLineView Of(RosterStatus status)
+    public static RosterLineView From(RosterStatus status)
     {
         var line = status.Line;
         return new RosterLineView(

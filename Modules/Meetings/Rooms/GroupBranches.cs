@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 public sealed class GroupBranches(HubDatabase database) : IFeature
 {
     /// <summary>By member, for those who were in a 党小组 at the opening: the name of its branch.</summary>
-    public async Task<Dictionary<string, string>> Of(GatheringInfo info, CancellationToken cancellation)
+    public async Task<Dictionary<string, string>> Get(GatheringInfo info, CancellationToken cancellation)
     {
         var at = info.OpensAt;
         var rows = await database.Query<(string Member, string Branch)>(

@@ -76,7 +76,7 @@ public sealed record GuestRoom(
     /// <summary>Absent while there is no screen, camera or film.</summary>
     public HallShow? Show { get; init; }
 
-    public static GuestRoom Of(GatheringInfo info, RoomState state, Actor guest, EntranceView seat) =>
+    public static GuestRoom From(GatheringInfo info, RoomState state, Actor guest, EntranceView seat) =>
         new(
             info.Topic,
             info.NodeName,
@@ -87,26 +87,26 @@ public sealed record GuestRoom(
             state.Floor.Queue.Any(hand => hand.Member == guest.Member),
             seat.WhyMuted,
             state.Rules is { } rules && !seat.Accepted ? new GuestRules(rules.Version, rules.Text) : null,
-            [.. state.Messages.Where(static it => !it.Hidden).Select(static it => GuestLine.Of(it.Entry, null))],
+            [.. state.Messages.Where(static it => !it.Hidden).Select(static it => GuestLine.From(it.Entry, null))],
             [
                 .. QuestionsState
                     .ForSnapshot(state.Questions)
                     .Where(static it => it.Stands)
-                    .Select(static it => GuestLine.Of(it.Entry, it.Answer)),
+                    .Select(static it => GuestLine.From(it.Entry, it.Answer)),
             ]
         )
         {
             Voice = state.Proceedings.Voice,
-            Slide = HallSlide.Of(state.Proceedings.Stage),
+            Slide = HallSlide.From(state.Proceedings.Stage),
             Shown = state.Proceedings.Stage?.Shown,
             Turns =
                 guest.Member == state.Proceedings.Lecturer?.Member
                 || (guest.Member == state.Floor.Speaker?.Member && guest.Member == state.Proceedings.Stage?.By)
                     ? true
                     : null,
-            Show = HallShow.Of(state.Proceedings, guest.Member),
+            Show = HallShow.From(state.Proceedings, guest.Member),
             ConferenceAt = state.Proceedings.ConferenceAt,
-            Groups = HallGroups.Of(state.Proceedings.Split),
+            Groups = HallGroups.From(state.Proceedings.Split),
             HadGroups = state.Proceedings.HadGroups,
             Recording = state.Proceedings.Recording,
             OnStage =
@@ -120,7 +120,7 @@ public sealed record GuestRules(int Version, string Text);
 
 public sealed record GuestLine(long Seq, DateTimeOffset At, string Name, string Text, string? Answer)
 {
-    public static GuestLine Of(Entry entry, string? answer) =>
+    public static GuestLine From(Entry entry, string? answer) =>
         new(entry.Seq, entry.At, entry.AuthorName ?? "", entry.Text ?? "", answer);
 }
 
@@ -238,7 +238,7 @@ public sealed class GuestRoutes : IRoutes
 
         return new GuestView(
             state.Head,
-            state.Head == request.Head ? null : GuestRoom.Of(info, state, guest.Actor, seat),
+            state.Head == request.Head ? null : GuestRoom.From(info, state, guest.Actor, seat),
             state.Proceedings.Split is null ? null : (await guest.Submit(static actor => new FindGroup(actor))).Group
         );
     }

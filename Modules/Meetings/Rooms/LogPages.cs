@@ -45,6 +45,6 @@ public sealed class LogPages(IGatheringStore store, TalkQueries talk) : IWebFeat
             message.Entry.For(reader.Member, reader.Officer, reader.From) is var known
             && known.Kind == EntryKind.Message
                 ? EntryView.Standing(message with { Entry = known })
-                : EntryView.Of(known);
+                : EntryView.From(known);
     }
 }

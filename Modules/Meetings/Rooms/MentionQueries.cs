@@ -75,14 +75,14 @@ public sealed class MentionQueries(HubDatabase database, NameRule names, Namesak
             .GroupBy(static it => it.Name, static it => it.Member)
             .Where(static it => it.Count() > 1);
         // The hint goes into the message, so it holds only what every member may see.
-        var hints = await namesakes.Of(actor with { Offices = [] }, [.. alike.SelectMany(static it => it)]);
+        var hints = await namesakes.Get(actor with { Offices = [] }, [.. alike.SelectMany(static it => it)]);
         return new MentionableView(
             [.. listed.Select(static it => it.Name).Distinct()],
             [
                 .. people.Select(it => new Mentionable(
                     it.Member,
                     it.Name,
-                    [.. Pinyin.Of(it.Name)],
+                    [.. Pinyin.GetAll(it.Name)],
                     hints.GetValueOrDefault(it.Member)
                 )),
             ]

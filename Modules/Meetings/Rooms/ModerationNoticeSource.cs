@@ -18,7 +18,7 @@ public sealed class ModerationNoticeSource(HubDatabase database, IThreadSource t
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         var hidden = await Hidden(request.Member, request.Since, cancellation);
-        return hidden.Select(Of);
+        return hidden.Select(Get);
     }
 
     /// <summary>Messages of the member that were hidden or judged on appeal since.</summary>
@@ -58,7 +58,7 @@ public sealed class ModerationNoticeSource(HubDatabase database, IThreadSource t
             cancellation
         );
 
-    private static NoticeView Of(HiddenMessage it) =>
+    private static NoticeView Get(HiddenMessage it) =>
         new(NoticeKind.Hidden, $"{it.Gathering}/{it.Seq}", it.Node, it.NodeName, it.DecidedAt ?? it.HiddenAt)
         {
             Title = it.Topic,

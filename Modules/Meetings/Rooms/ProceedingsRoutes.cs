@@ -59,10 +59,10 @@ public sealed class ProceedingsRoutes : IRoutes
         var committee = info.Type.Votes() ? await summoning.Committee(info.Node) : [];
         return new ChairingView(
             terms.Proceedings.Chair ?? new NamedPerson(info.Summoner, info.SummonerName),
-            [.. committee.Where(it => RosterScope.MayChair(info, it)).Select(NamedPerson.Of)],
+            [.. committee.Where(it => RosterScope.MayChair(info, it)).Select(NamedPerson.From)],
             await summoning.Gaps(info),
             terms.State is GatheringState.Closed or GatheringState.Signed
-                ? await proofs.Of(entrance.Actor, info)
+                ? await proofs.Get(entrance.Actor, info)
                 : null
         );
     }
@@ -144,7 +144,7 @@ public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning
         member is not null
         && await organisation.Actor(member, default) is { } person
         && (Rights.Belongs(person, info.NodePath) || await summoning.Invites(info, member))
-            ? NamedPerson.Of(person)
+            ? NamedPerson.From(person)
             : null;
 
     public async Task<bool> MayStudy(Actor actor, IEnumerable<AgendaItem> agenda)

@@ -43,7 +43,7 @@ public sealed class ReachQueries(
             RosterScope.KeepsAttendance(gathering.Info, officer) ? MaxNames : 0
         );
         return new Reached(
-            (await figures.Of(gathering.Info.Id, cancellation)).Expected - waiting - lost.Length,
+            (await figures.Get(gathering.Info.Id, cancellation)).Expected - waiting - lost.Length,
             lost.Length,
             [.. lost.Take(names).Select(static it => it.Member)]
         )

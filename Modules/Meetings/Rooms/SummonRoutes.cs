@@ -155,7 +155,7 @@ public sealed partial class SummonRoutes : IRoutes
         );
         return answer is { Refusal: null, Gathering: { } brief }
             ? Answers.Created(
-                BriefView.Of(brief.Info, brief.Terms, brief.Counts, await access.OfCaller(brief.Info, acting))
+                BriefView.From(brief.Info, brief.Terms, brief.Counts, await access.OfCaller(brief.Info, acting))
             )
             : answer.Refusal ?? CommonRefusals.Unavailable;
     }

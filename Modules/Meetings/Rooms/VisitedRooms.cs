@@ -7,7 +7,7 @@ namespace Modules.Meetings;
 public sealed class VisitedRooms(HubDatabase database) : IFeature
 {
     /// <summary>The open gatherings that the member has entered.</summary>
-    public async Task<IEnumerable<string>> Of(string member) =>
+    public async Task<IEnumerable<string>> GetAll(string member) =>
         (
             await database.Query<string>(
                 $"""

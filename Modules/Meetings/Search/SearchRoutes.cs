@@ -27,7 +27,7 @@ public sealed class SearchRoutes : IRoutes
     {
         var before = long.MaxValue;
         return PlainText.CodePoints(request.Words ?? "") > SearchWords.MaxCodePoints ? SearchRefusals.Long
-            : SearchWords.Of(request.Words ?? "") is not { } words ? SearchRefusals.Short
+            : SearchWords.From(request.Words ?? "") is not { } words ? SearchRefusals.Short
             : request.After is { } after
             && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out before)
                 ? CommonRefusals.Invalid

@@ -21,7 +21,7 @@ public sealed class SearchWords
     public int[] Keys { get; }
 
     /// <summary>Null: one of the words is a single Han character, or there are none.</summary>
-    public static SearchWords? Of(string typed)
+    public static SearchWords? From(string typed)
     {
         string[] words =
         [

@@ -33,7 +33,7 @@ public sealed class DeckMaker(
     public JobInfo Info { get; } =
         new("decks", "重新转换中断的课件", "Restart interrupted conversions of slides")
         {
-            Every = UnfinishedWork.Beat,
+            Every = UnfinishedWork.HeartbeatInterval,
             IsHeavy = true,
         };
 
@@ -61,7 +61,7 @@ public sealed class DeckMaker(
 
     public async Task<(Refusal?, DeckView?)> FromPaper(StageCaller caller, string id, string paper)
     {
-        if (!(await papers.Of(caller.Id)).Any(it => it.Media == paper) || await media.FindAsync(paper) is not { } row)
+        if (!(await papers.GetAll(caller.Id)).Any(it => it.Media == paper) || await media.FindAsync(paper) is not { } row)
         {
             return (CommonRefusals.NotFound, null);
         }
@@ -94,7 +94,7 @@ public sealed class DeckMaker(
 
     private async Task<(Refusal?, DeckView?)> FromText(StageCaller caller, string id, string title, string text)
     {
-        var pages = TextPages.Of(text);
+        var pages = TextPages.GetAll(text);
         if (pages.Count is 0 or > StageLimits.MaxPages)
         {
             return (pages.Count == 0 ? StageRefusals.Empty : StageRefusals.TooManyPages, null);

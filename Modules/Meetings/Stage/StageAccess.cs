@@ -31,7 +31,7 @@ public sealed class StageAccess(Decks decks, MeetingLogs logs, ILiveRooms rooms,
     public async Task<StageView> Read(StageCaller caller)
     {
         var readsLog = await ReadsLog(caller);
-        var visible = (await decks.Of(caller.Id)).Where(deck => LastVisible(caller, deck, readsLog) > 0);
+        var visible = (await decks.GetAll(caller.Id)).Where(deck => LastVisible(caller, deck, readsLog) > 0);
         return new StageView(
             [.. visible.Select(deck => ViewOf(caller, deck))],
             await ValidatePresent(caller) is null,

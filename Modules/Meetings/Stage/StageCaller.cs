@@ -15,14 +15,14 @@ public sealed record StageCaller(GatheringSummary Gathering, Actor Actor, bool I
     /// <summary>They see every deck whole, also before it is shown.</summary>
     public bool Leads => MayChair || Actor.Member == Proceedings.Lecturer?.Member;
 
-    public static StageCaller? Of(Entrance? entrance) =>
+    public static StageCaller? From(Entrance? entrance) =>
         entrance is null ? null : new StageCaller(entrance.Gathering, entrance.Actor, entrance.Place?.Inside == true);
 
     public static async ValueTask<StageCaller?> BindAsync(HttpContext context)
     {
         if (!context.Request.Path.StartsWithSegments("/api/guest"))
         {
-            return Of(await Entrance.BindAsync(context));
+            return From(await Entrance.BindAsync(context));
         }
 
         // A guest sees the room only while it is open, and is counted and seen meanwhile.

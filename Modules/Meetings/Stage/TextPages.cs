@@ -12,7 +12,7 @@ public static class TextPages
     private const string SentenceEnds = "。！？；!?;";
 
     /// <summary>A page ends with a paragraph where it can, and otherwise with a sentence.</summary>
-    public static List<string> Of(string text)
+    public static List<string> GetAll(string text)
     {
         var (pages, page, weight) = (new List<string>(), new StringBuilder(), 0);
         foreach (

@@ -33,7 +33,7 @@ public sealed record QuestionView(
     bool? Recalled
 )
 {
-    public static QuestionView Of(QuestionState question) =>
+    public static QuestionView From(QuestionState question) =>
         new(
             question.Entry.Seq,
             question.Entry.Kind,
@@ -82,7 +82,7 @@ public sealed class HighlightsReader(TalkQueries talk, LogPages pages) : IWebFea
         return new HighlightsView(
             page.Head,
             page.Entries,
-            [.. QuestionsState.MostWanted(questions, MaxQuestions).Select(QuestionView.Of)],
+            [.. QuestionsState.MostWanted(questions, MaxQuestions).Select(QuestionView.From)],
             await talk.CountSaid(meeting.Id, page.Head, cancellation),
             await talk.Branches(meeting, cancellation)
         );

@@ -99,9 +99,9 @@ public sealed class ViewRoutes : IRoutes
 
         return new OutlineView(
             entrance!.Gathering.Head,
-            Array.ConvertAll(await talk.Questions(entrance.Id, cancellation), QuestionView.Of),
-            [.. (await log.Polls(entrance.Id, cancellation)).Select(PollView.Of)],
-            Array.ConvertAll(await talk.Decisions(entrance.Id, cancellation), EntryView.Of)
+            Array.ConvertAll(await talk.Questions(entrance.Id, cancellation), QuestionView.From),
+            [.. (await log.Polls(entrance.Id, cancellation)).Select(PollView.From)],
+            Array.ConvertAll(await talk.Decisions(entrance.Id, cancellation), EntryView.From)
         );
     }
 

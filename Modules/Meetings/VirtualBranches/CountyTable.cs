@@ -57,7 +57,7 @@ public sealed class CountyTable
         }
     }
 
-    public static CountyTable Of(CountyOptions options) =>
+    public static CountyTable From(CountyOptions options) =>
         options is { File: { Length: > 0 } path } ? Open(path) : new CountyTable(TextReader.Null);
 
     /// <summary>Reads the file at <paramref name="path"/>.</summary>

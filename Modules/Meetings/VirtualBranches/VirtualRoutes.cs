@@ -253,7 +253,7 @@ public sealed class VirtualRoutes : IRoutes
             row.FoundedAt.ToUnixTimeMilliseconds(),
             row.State,
             inside ? row.Reason : null,
-            SizeBand.Of(row.Members),
+            SizeBand.Get(row.Members),
             row.OpenJoining,
             row.MemberSummons,
             new VirtualMineView(
@@ -360,7 +360,7 @@ public sealed class VirtualRoutes : IRoutes
         showing.ReadAs(new ListReader(actor, path) { KeepsList = leads });
         showing.LogAccessTo([id], string.IsNullOrEmpty(q) ? "" : "search");
         // Whoever looks for a name is not told either that there is one.
-        var shown = word.Length == 0 ? rows : (await showing.Of(rows)).Where(static it => it.Name.Length > 0);
+        var shown = word.Length == 0 ? rows : (await showing.Get(rows)).Where(static it => it.Name.Length > 0);
         return new VirtualMembersView(
             [.. shown],
             rows.Count < Paging.Default
@@ -402,7 +402,7 @@ public sealed class VirtualRoutes : IRoutes
                     row.Topic,
                     row.CountyName,
                     row.FoundedAt,
-                    SizeBand.Of(row.Members)
+                    SizeBand.Get(row.Members)
                 )),
             ],
             rows.Count == Page ? rows[^1].Id : null
@@ -443,7 +443,7 @@ public static class SizeBand
         (0, "1-9"),
     ];
 
-    public static string Of(int members) => Bands.First(band => members >= band.From).Band;
+    public static string Get(int members) => Bands.First(band => members >= band.From).Band;
 }
 
 /// <summary>One line of the public register: no member, no number of members.</summary>

@@ -75,7 +75,7 @@ public sealed class VotingRulesRoutes : IRoutes
             return refusal;
         }
 
-        var requested = await exclusions.Of(id);
+        var requested = await exclusions.GetAll(id);
         showing.LogAccessTo(requested.Count > 0 ? [id] : []);
         return new NodeVotingView(
             calendar.DateOf(clock.Now()),

@@ -127,7 +127,7 @@ public sealed class CensusRoutes : IRoutes
 
         showing.LogAccessTo([id], requested.ToString());
 
-        var lines = await showing.Of(await censuses.Lines(place, requested, skip, cancellation));
+        var lines = await showing.Get(await censuses.Lines(place, requested, skip, cancellation));
         return new CensusLinesView(
             [
                 .. lines.Select(line =>

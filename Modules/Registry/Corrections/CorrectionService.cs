@@ -211,7 +211,7 @@ public sealed class CorrectionService(
     {
         if (request is { Field: CorrectionField.Attendance, About: var gathering })
         {
-            return await marks.Of(gathering ?? "", member) is { } mark
+            return await marks.Find(gathering ?? "", member) is { } mark
                 ? new DisputedFigure(gathering!, $"{mark}", await marks.EnteredBy(gathering!, member))
                 : null;
         }
@@ -404,7 +404,7 @@ public sealed class CorrectionService(
 
     private static bool Names(string reason, Actor officer) =>
         Appellation.AnyIn(
-            Folded.Of(reason),
+            Folded.Get(reason),
             Appellation.Fitting(officer.Name, officer.Offices.Select(static it => it.Role))
         );
 

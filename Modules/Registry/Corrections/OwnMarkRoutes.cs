@@ -33,7 +33,7 @@ public sealed class OwnMarkRoutes : IRoutes
             .Where(it => it.About == info.Id && it.State != CorrectionState.Withdrawn)
             .MaxBy(static it => (it.FiledAt, it.Level));
         return new OwnMarkView(
-            await marks.Of(entrance.Gathering, member),
+            await marks.Find(entrance.Gathering, member),
             OwnMarks.Choices(info.Type),
             dispute,
             await catchUps.Pending(info.Id, member),

@@ -108,7 +108,7 @@ public sealed class MyDataFile(
                 if (names is null)
                 {
                     names = [.. row.Cast<string>()];
-                    book.Row(names.Select(MyDataHeadings.Of));
+                    book.Row(names.Select(MyDataHeadings.Get));
                 }
                 else
                 {
@@ -158,7 +158,7 @@ public sealed class MyDataFile(
             null => "",
             long number when IsMoment(name) => Moment(number),
             long number when number is >= int.MinValue and <= int.MaxValue => (int)number,
-            string text => MyDataWords.Of(name, text),
+            string text => MyDataWords.Get(name, text),
             _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
         };
 

@@ -247,5 +247,5 @@ public static class MyDataHeadings
     };
 
     /// <summary>The name itself where there is no word for it.</summary>
-    public static string Of(string column) => Words.GetValueOrDefault(column, column);
+    public static string Get(string column) => Words.GetValueOrDefault(column, column);
 }

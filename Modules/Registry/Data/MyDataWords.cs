@@ -56,11 +56,11 @@ public static class MyDataWords
     };
 
     /// <summary>The value itself in any other column, and where there is no word for it.</summary>
-    public static string Of(string column, string value) =>
+    public static string Get(string column, string value) =>
         (column.Split('_')[^1], value) switch
         {
-            ("category", _) when Enum.TryParse<Category>(value, out var category) => RosterWords.Of(category),
-            ("relation", _) when Enum.TryParse<Relation>(value, out var relation) => RosterWords.Of(relation),
+            ("category", _) when Enum.TryParse<Category>(value, out var category) => RosterWords.Get(category),
+            ("relation", _) when Enum.TryParse<Relation>(value, out var relation) => RosterWords.Get(relation),
             ("role", _) when Enum.TryParse<Role>(value, out var role) => RosterPost.Word(role),
             ("step", "Applied") => "递交入党申请书",
             ("state", "Applied") => "已更正",

@@ -28,7 +28,7 @@ public sealed class AdmissionReviews(
     HubCalendar calendar
 ) : IFeature, IApprovals
 {
-    public async Task<AdmissionReview> Of(string member)
+    public async Task<AdmissionReview> Get(string member)
     {
         var row = await database.First<Row>(
             $"select reviewed_on, evidence from admission_review where member = {member}"

@@ -65,7 +65,7 @@ public sealed class Admissions(
 
     Flow IFlowDeciders.Flow => Flow.Admission;
 
-    public Task<IReadOnlyList<Admission>> Of(string member, DateOnly day) =>
+    public Task<IReadOnlyList<Admission>> GetAll(string member, DateOnly day) =>
         Read($"a.member = {member} order by a.at, a.day", day);
 
     public Task<IReadOnlyList<Admission>> Decided(string member, DateTimeOffset since) =>

@@ -36,7 +36,7 @@ public sealed class ApprovalVotes(
         }
 
         var lapsed =
-            await admissions.Of(request.Subject, meeting.Day) is [.., { State: AdmissionState.Lapsed } last]
+            await admissions.GetAll(request.Subject, meeting.Day) is [.., { State: AdmissionState.Lapsed } last]
             && last.Path.StartsWith(meeting.Info.NodePath, StringComparison.Ordinal);
         return lapsed ? DevelopmentRefusals.AdmissionLapsed : VoteRefusals.Topic;
     }

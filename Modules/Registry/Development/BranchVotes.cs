@@ -147,7 +147,7 @@ public sealed class BranchVotes(
                 meeting.Late
                 && await votes.VotedSince(person.Member, meeting.Info.OpensAt, except: meeting.Info.Id)
             )
-            || (await admissions.Of(person.Member, meeting.Day)).Any(static one => one.State == AdmissionState.Waiting)
+            || (await admissions.GetAll(person.Member, meeting.Day)).Any(static one => one.State == AdmissionState.Waiting)
         )
         {
             return DevelopmentRefusals.AdmissionDecided;
@@ -156,7 +156,7 @@ public sealed class BranchVotes(
         var failed = earlier is [.., { Passed: false } last] && file.Stage == Category.Probationary ? last.Topic : null;
         return topic switch
         {
-            Admission when !(await reviews.Of(person.Member)).Complete => DevelopmentRefusals.AdmissionReview,
+            Admission when !(await reviews.Get(person.Member)).Complete => DevelopmentRefusals.AdmissionReview,
             Extension when failed != Conversion => DevelopmentRefusals.AdmissionOrder,
             Cancellation when failed != (file.Extended ? Conversion : Extension) => DevelopmentRefusals.AdmissionOrder,
             _ => null,

@@ -137,8 +137,8 @@ public sealed class DevelopmentFiles(
             above,
             above && await admissions.SpeaksForApprover(reader, person.Path, today),
             await development.Steps(person.Member, cancellation),
-            file.Stage == Category.Candidate ? await reviews.Of(person.Member) : null,
-            await admissions.Of(person.Member, today)
+            file.Stage == Category.Candidate ? await reviews.Get(person.Member) : null,
+            await admissions.GetAll(person.Member, today)
         )
         {
             JoinedOn = dates.Joined,

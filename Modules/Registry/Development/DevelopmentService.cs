@@ -295,7 +295,7 @@ public sealed class DevelopmentService(
         // Paper must not overrule or replace a vote held here.
         var since = calendar.At(step.Day, TimeOnly.MinValue);
         if (
-            (await admissions.Of(person.Member, today)).Any(static one => one.State == AdmissionState.Waiting)
+            (await admissions.GetAll(person.Member, today)).Any(static one => one.State == AdmissionState.Waiting)
             || await database.First<long>(
                 $"select count(*) from vote where subject = {person.Member} and state <> 'Void' and opened_at >= {since}"
             ) > 0

@@ -87,7 +87,7 @@ public sealed class OutsideApprovals(
             }
 
             // The letter may arrive after the last day, so the resolution is read as it stood on the day of the decision.
-            if (await admissions.Of(member, DateOnly.MinValue) is not [.., { State: AdmissionState.Waiting } found])
+            if (await admissions.GetAll(member, DateOnly.MinValue) is not [.., { State: AdmissionState.Waiting } found])
             {
                 return DevelopmentRefusals.AdmissionNothing;
             }
@@ -128,7 +128,7 @@ public sealed class OutsideApprovals(
     {
         if (
             !Rights.KeepsRoot(officer)
-            || await admissions.Of(member.Member, calendar.DateOf(clock.Now()))
+            || await admissions.GetAll(member.Member, calendar.DateOf(clock.Now()))
                 is not [.., { State: AdmissionState.Rejected, Reference: not null } refused]
         )
         {

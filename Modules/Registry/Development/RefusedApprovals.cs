@@ -29,7 +29,7 @@ public sealed class RefusedApprovals(HubDatabase database, Admissions admissions
 
     public async Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now)
     {
-        var all = await admissions.Of(member.Member, calendar.DateOf(now));
+        var all = await admissions.GetAll(member.Member, calendar.DateOf(now));
         // A later resolution has taken its place.
         var state = all[^1].Id == decision.Id ? AdmissionState.Waiting : AdmissionState.Lapsed;
         return DevelopmentService

@@ -65,7 +65,7 @@ public sealed class FilingInbox(HubDatabase database, TimeProvider clock) : IFil
 
     public async Task<string> Deliver(Filing filing, CancellationToken cancellation)
     {
-        if (filing.File is { } file && await Hashing.Of(file.WriteTo, cancellation) != file.Sha256)
+        if (filing.File is { } file && await Hashing.Get(file.WriteTo, cancellation) != file.Sha256)
         {
             throw new InvalidDataException("The file is not the one that was announced.");
         }
@@ -92,7 +92,7 @@ public sealed class FilingInbox(HubDatabase database, TimeProvider clock) : IFil
 /// <summary>The hash of what is written, without keeping any of it.</summary>
 public static class Hashing
 {
-    public static async Task<string> Of(Func<Stream, CancellationToken, Task> write, CancellationToken cancellation)
+    public static async Task<string> Get(Func<Stream, CancellationToken, Task> write, CancellationToken cancellation)
     {
         using var hash = SHA256.Create();
         await using (var stream = new CryptoStream(Stream.Null, hash, CryptoStreamMode.Write))

@@ -78,7 +78,7 @@ public sealed class Letters(
 ) : IFeature, INewcomers
 {
     /// <summary>A test copy has the real system's key, so it signs nothing.</summary>
-    public async Task<CaseLetter> Of(Transfer it)
+    public async Task<CaseLetter> Get(Transfer it)
     {
         if (!it.IsParty || await hold.IsOn())
         {
@@ -112,7 +112,7 @@ public sealed class Letters(
                 is not { } it
                 ? CommonRefusals.NotFound
             : !it.Mine ? TransferRefusals.Hands
-            : !(await Of(it)).Partners.Any(partner => partner.Id == request.Partner) ? TransferRefusals.State
+            : !(await Get(it)).Partners.Any(partner => partner.Id == request.Partner) ? TransferRefusals.State
             : new Changes()
                 .Audit(TransferActions.Addressed, id, request.Partner!)
                 .Push(it.Member!, "transfer", id)

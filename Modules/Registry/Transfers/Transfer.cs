@@ -421,5 +421,5 @@ public static class TransferActions
     public const string Withdrawn = "transfer.withdrawn";
 
     /// <summary>The step of a transfer, by the word that its timeline has for it.</summary>
-    public static string Of(string step) => $"transfer.{step}";
+    public static string Get(string step) => $"transfer.{step}";
 }

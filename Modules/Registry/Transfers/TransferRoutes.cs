@@ -159,7 +159,7 @@ public sealed class TransferRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await transfers.Open(acting, id, cancellation) is { } it
-            ? await TransferPageView.Of(it, transfers, cancellation)
+            ? await TransferPageView.From(it, transfers, cancellation)
             : CommonRefusals.NotFound;
 
     /// <summary>Whom a unit's case moves: a named list for its organisers, each look on record.</summary>
@@ -244,7 +244,7 @@ public sealed record CaseCall(
             ? CommonRefusals.NotFound
             : await Service.Do(By, Id, request)
                 ?? Answers.Ok(
-                    await TransferPageView.Of(
+                    await TransferPageView.From(
                         (await Transfers.Open(By, Id, Cancellation, before.As))!,
                         Transfers,
                         Cancellation
@@ -262,7 +262,7 @@ public sealed record TransferPageView(
     IReadOnlyList<ContactLine> Contact
 )
 {
-    internal static async Task<TransferPageView> Of(
+    internal static async Task<TransferPageView> From(
         Transfer it,
         TransferQueries transfers,
         CancellationToken cancellation

@@ -510,7 +510,7 @@ internal sealed partial class TransferRules(
             );
             if (next.IsSent)
             {
-                changes.Audit(TransferActions.Of(action), it.Id, $"{state}");
+                changes.Audit(TransferActions.Get(action), it.Id, $"{state}");
             }
         }
 

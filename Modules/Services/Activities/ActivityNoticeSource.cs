@@ -16,7 +16,7 @@ public sealed class ActivityNoticeSource(ActivityNotices activityNotices, Activi
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
-        var news = await activityNotices.Of(request.Member, request.Since, cancellation);
+        var news = await activityNotices.GetAll(request.Member, request.Since, cancellation);
         var offers = (await activities.Offers(request.Actor))
             .Where(offer => offer.At > request.Since)
             .DistinctBy(static offer => offer.Activity)

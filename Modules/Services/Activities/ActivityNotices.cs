@@ -18,7 +18,7 @@ public sealed class ActivityNotices(HubDatabase database) : IFeature, IExpiring
     internal const string Activity = "activity",
         Project = "project";
 
-    public Task<IReadOnlyList<ActivityNotice>> Of(
+    public Task<IReadOnlyList<ActivityNotice>> GetAll(
         string member,
         DateTimeOffset since,
         CancellationToken cancellation = default

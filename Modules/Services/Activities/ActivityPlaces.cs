@@ -47,7 +47,7 @@ public sealed class ActivityPlaces(
                 return CommonRefusals.NotFound;
             }
 
-            var own = await Of(actor.Member, id);
+            var own = await Find(actor.Member, id);
             var refusal =
                 row.State != ActivityState.Open ? ActivityRefusals.NotOpen
                 : row.MembersOnly && !Rights.IsPartyMember(actor.Category) ? ActivityRefusals.MembersOnly
@@ -76,7 +76,7 @@ public sealed class ActivityPlaces(
     public Task<Refusal?> Leave(Actor actor, string id, ActivityRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"leave {id}", async now => await store.Visible(actor, id) is not { } row
                 ? CommonRefusals.NotFound
-            : await Of(actor.Member, id) is not { } own ? new Changes()
+            : await Find(actor.Member, id) is not { } own ? new Changes()
             : !row.Runs(now) || (await Options(id))[own.Option].EndsAt <= now ? ActivityRefusals.Over
             : row.Lock().Then(await Drop(row, actor.Member, own, now)));
 
@@ -110,7 +110,7 @@ public sealed class ActivityPlaces(
             """
         );
 
-    internal Task<OwnSignUp?> Of(string member, string id) =>
+    internal Task<OwnSignUp?> Find(string member, string id) =>
         database.First<OwnSignUp>(
             $"""
             select p.choice as "option", case when p.placed = 1 then 0 else (

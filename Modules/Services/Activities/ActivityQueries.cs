@@ -150,7 +150,7 @@ public sealed class ActivityQueries(
                 ? await database.First<string>($"select name from member where id = {row.Proposer}")
                 : null,
             await places.Options(id),
-            await places.Of(actor.Member, id),
+            await places.Find(actor.Member, id),
             [
                 .. all.Where(it =>
                     organises
@@ -166,7 +166,7 @@ public sealed class ActivityQueries(
             may
         )
         {
-            Amendments = await amendments.Of(id),
+            Amendments = await amendments.GetAll(id),
             MayAmend = await waysBack.OpenTo(actor, row, clock.Now()),
         };
     }

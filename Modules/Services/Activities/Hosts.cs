@@ -52,7 +52,7 @@ public sealed class Hosts(HubDatabase database) : IFeature
         {
             found.AddRange(
                 await database.Query<HostUnit>(
-                    $"select id, name from node where id = {unit} and {node} in ({NodeLines.Of([unit])})"
+                    $"select id, name from node where id = {unit} and {node} in ({NodeLines.Get([unit])})"
                 )
             );
         }
@@ -87,7 +87,7 @@ public sealed class Hosts(HubDatabase database) : IFeature
 
     /// <summary>The nodes where the person takes part or holds a post, and all above them.</summary>
     internal static Sql Lines(Actor actor) =>
-        NodeLines.Of([
+        NodeLines.Get([
             actor.Node,
             .. actor
                 .Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat)

@@ -28,7 +28,7 @@ public sealed class AgencyDirectory(HubDatabase database, Pools pools) : IFeatur
         foreach (var unit in keeps)
         {
             attached.AddRange(
-                (await database.Query<string>(NodeLines.Of([unit.Id]), cancellation))
+                (await database.Query<string>(NodeLines.Get([unit.Id]), cancellation))
                     .Where(it => it != unit.Id)
                     .Select(it => (it, unit))
             );
@@ -36,7 +36,7 @@ public sealed class AgencyDirectory(HubDatabase database, Pools pools) : IFeatur
 
         // Whoever belongs nowhere in the tree is served by its root.
         var agencies = await Read(
-            $"(a.node in ({NodeLines.Of(actor)}) or ({IsInTree(actor.Path)} = 0 and n.parent is null))",
+            $"(a.node in ({NodeLines.Get(actor)}) or ({IsInTree(actor.Path)} = 0 and n.parent is null))",
             KeptBy(actor),
             cancellation
         );
@@ -59,7 +59,7 @@ public sealed class AgencyDirectory(HubDatabase database, Pools pools) : IFeatur
 
     /// <summary>Those that can be given a part of a request that was filed at the node.</summary>
     public Task<AgencyView[]> Serving(string node, CancellationToken cancellation = default) =>
-        Read($"a.node in ({NodeLines.Of([node])}) and a.kind <> {AgencyKind.Unit}", [], cancellation);
+        Read($"a.node in ({NodeLines.Get([node])}) and a.kind <> {AgencyKind.Unit}", [], cancellation);
 
     internal static string[] Lines(string stored) => stored.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 

@@ -70,5 +70,5 @@ internal static class Allowance
             .Select(it => (DateTimeOffset?)days.EndOf(it.Second, Limit.CalendarDays(Days)))
             .LastOrDefault(until => until > now);
 
-    public static int Of(DateTimeOffset? limitedUntil) => limitedUntil is null ? 2 : 1;
+    public static int Get(DateTimeOffset? limitedUntil) => limitedUntil is null ? 2 : 1;
 }

@@ -72,7 +72,7 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
                 )
             ).Take(Paging.Max),
         ];
-        var (services, own) = (await Services([.. rows.Select(static it => it.Agency)]), await Of(actor.Member, now));
+        var (services, own) = (await Services([.. rows.Select(static it => it.Agency)]), await GetAll(actor.Member, now));
         return new AppointmentsView(
             [.. rows.Select(it => Brief(it, services, now))],
             [.. own.Where(it => IsShown(it, now)).Select(View)],
@@ -101,7 +101,7 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
                     .Slots.Where(it => it > now && row.CancelledAt is null)
                     .Select(it => new DutySlot(it, taken.GetValueOrDefault(it))),
             ],
-            [.. (await Of(actor.Member, now)).Where(it => it.Duty == id && IsShown(it, now)).Select(View)],
+            [.. (await GetAll(actor.Member, now)).Where(it => it.Duty == id && IsShown(it, now)).Select(View)],
             await database.First<string>(
                 $"select member from appointment_wait where duty = {id} and member = {actor.Member}"
             )
@@ -120,7 +120,7 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
     }
 
     /// <summary>Back to the earliest no-show that can still have an effect.</summary>
-    internal Task<IReadOnlyList<AppointmentRow>> Of(string member, DateTimeOffset now) =>
+    internal Task<IReadOnlyList<AppointmentRow>> GetAll(string member, DateTimeOffset now) =>
         Read(
             $"p.member = {member} and p.ends_at > {now.AddDays((-2 * Allowance.Days) - 2)} and p.state <> 'Cancelled'"
         );

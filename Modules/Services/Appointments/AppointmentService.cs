@@ -154,10 +154,10 @@ public sealed class AppointmentService(
                 return holder == actor.Member ? new Changes().Answer(had) : AppointmentRefusals.SlotTaken;
             }
 
-            var (id, own) = (Ids.New("ap-"), await appointments.Of(actor.Member, now));
+            var (id, own) = (Ids.New("ap-"), await appointments.GetAll(actor.Member, now));
             var (time, max) = (
                 new TimeRange(request.At.Moment(), request.At.Moment().AddMinutes(day.SlotMinutes)),
-                Allowance.Of(appointments.LimitedUntil(own, now))
+                Allowance.Get(appointments.LimitedUntil(own, now))
             );
             TimeRange[] open =
             [

@@ -25,22 +25,22 @@ public sealed class DutyDayRoutes : IRoutes
             Answers.Done(await rota.Set(acting, id, request))
         );
         api.MapLazyPost("/duty-days", async (AddDutyDay request, Acting acting, DutyDays days) =>
-            Answers.Done(await days.Add(DutyCaller.Of(acting), request))
+            Answers.Done(await days.Add(DutyCaller.From(acting), request))
         );
         api.MapLazyPost("/duty-days/{id}/cancel", async (string id, ReasonedRequest request, Acting acting, DutyDays days) =>
-            Answers.Done(await days.Cancel(DutyCaller.Of(acting), id, request))
+            Answers.Done(await days.Cancel(DutyCaller.From(acting), id, request))
         );
         api.MapLazyPost("/duty-days/{id}/swap", async (string id, SwapDuty request, Acting acting, DutyDays days) =>
-            Answers.Done(await days.Swap(DutyCaller.Of(acting), id, request))
+            Answers.Done(await days.Swap(DutyCaller.From(acting), id, request))
         );
         api.MapLazyGet("/duty-days/{id}/visitors", async (string id, Acting acting, NoShows noShows, AccessLog accessLog) =>
-                Answers.Found(await Visitors(DutyCaller.Of(acting), id, noShows, accessLog))
+                Answers.Found(await Visitors(DutyCaller.From(acting), id, noShows, accessLog))
             )
             .Shows(Shown.SignUp);
         api.MapLazyPost(
             "/appointments/{id}/no-show",
             async (string id, EnterNoShow request, Acting acting, NoShows noShows) =>
-                Answers.Done(await noShows.Enter(DutyCaller.Of(acting), id, request))
+                Answers.Done(await noShows.Enter(DutyCaller.From(acting), id, request))
         );
 
         var linked = api.MapGroup("/agency-duty").AllowAnonymous();
@@ -53,7 +53,7 @@ public sealed class DutyDayRoutes : IRoutes
             "/visitors",
             (ReadDuty request, AgencyAccess access, NoShows noShows, AccessLog accessLog, HttpContext context) =>
                 access.Read(context, request.Code, contact =>
-                    Visitors(DutyCaller.Of(contact), request.Id ?? "", noShows, accessLog)
+                    Visitors(DutyCaller.From(contact), request.Id ?? "", noShows, accessLog)
                 )
         );
         linked.MapLazyPost("/add", (ByLink<AddDutyDay> sent, AgencyAccess access, DutyDays days, HttpContext context) =>
@@ -81,7 +81,7 @@ public sealed class DutyDayRoutes : IRoutes
         Func<DutyCaller, string, T, Task<Refusal?>> act
     ) =>
         access.Act(context, sent.Code, async contact =>
-            sent.Asked is { } requested ? await act(DutyCaller.Of(contact), sent.Id ?? "", requested) : CommonRefusals.Invalid
+            sent.Asked is { } requested ? await act(DutyCaller.From(contact), sent.Id ?? "", requested) : CommonRefusals.Invalid
         );
 
     /// <summary>No names are shown unless the look is on record.</summary>

@@ -128,14 +128,14 @@ public sealed class NoShows(
                 """
             );
             var filed = await cases.File(
-                CaseCaller.Of(actor),
+                CaseCaller.From(actor),
                 new NewCase(
                     CaseKind.NoShow,
                     row.Node,
                     DecidedWithin,
                     TitleOf(row),
                     request.Reason ?? "",
-                    [CaseParty.Of(actor), .. barred.Select(CaseParty.Barred)]
+                    [CaseParty.From(actor), .. barred.Select(CaseParty.Barred)]
                 ),
                 now,
                 file =>

@@ -138,7 +138,7 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
             }
         )
         {
-            Amendments = await amendments.Of(id),
+            Amendments = await amendments.GetAll(id),
         };
     }
 

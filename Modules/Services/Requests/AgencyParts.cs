@@ -43,7 +43,7 @@ public sealed class AgencyParts(HubDatabase database, CaseService cases, CaseSto
     /// </summary>
     private static readonly SemaphoreSlim Turn = new(1);
 
-    public async Task<AgencyPartsView> Of(LinkedContact contact, CancellationToken cancellation = default)
+    public async Task<AgencyPartsView> Get(LinkedContact contact, CancellationToken cancellation = default)
     {
         var ids = await database.Query<string>(
             $"""

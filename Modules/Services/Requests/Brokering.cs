@@ -85,7 +85,7 @@ public sealed class Brokering(
                 return CaseRefusals.Text;
             }
 
-            var limit = await limits.Of(CaseLimit.ServicePart, file.Row.FiledAt);
+            var limit = await limits.Get(CaseLimit.ServicePart, file.Row.FiledAt);
             foreach (var agency in agencies.Where(it => file.Party(it.Id)?.IsAwaited != true))
             {
                 file.Assign(new CaseParty(agency.Id, PartyRole.Consulted, agency.Name), limit, text);
@@ -177,7 +177,7 @@ public sealed class Brokering(
         string what,
         Func<CaseFile, string, Task<Refusal?>> take
     ) =>
-        cases.Act(CaseCaller.Of(actor), id, request, what, async file =>
+        cases.Act(CaseCaller.From(actor), id, request, what, async file =>
             (await Find(id) is { } found ? file.Handle() ?? await take(file, found.Node) : CommonRefusals.NotFound)
             ?? new Changes()
         );

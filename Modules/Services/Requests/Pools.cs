@@ -22,7 +22,7 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
     /// <summary>Counting ends here, however many requests there are. The client says 99+.</summary>
     private const int Max = 100;
 
-    public Task<IReadOnlyList<Pool>> Of(Actor officer, CancellationToken cancellation = default) =>
+    public Task<IReadOnlyList<Pool>> GetAll(Actor officer, CancellationToken cancellation = default) =>
         database.Query<Pool>(
             $"""
             select service, service_name, agency_name, node, people from (
@@ -39,7 +39,7 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
     /// <summary>The gathering is called, or is not wanted. It takes five new people to propose it again.</summary>
     public Task<Refusal?> Settle(Actor actor, string service, string? request) =>
         commands.Run(actor.Member, request, $"pool {service}", async now =>
-            (await Of(actor)).FirstOrDefault(it => it.Service == service) is not { } pool
+            (await GetAll(actor)).FirstOrDefault(it => it.Service == service) is not { } pool
                 ? CommonRefusals.NotFound
                 : new Changes()
                     .Must($"update agency_service set pooled_at = {now} where id = {service}")
@@ -50,7 +50,7 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
     async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         AgencyDirectory.KeptBy(officer) is []
             ? []
-            : (await Of(officer, cancellation)).Select(static it => new WorkItem(
+            : (await GetAll(officer, cancellation)).Select(static it => new WorkItem(
                 WorkItemKind.Pool,
                 it.Service,
                 it.AgencyName,

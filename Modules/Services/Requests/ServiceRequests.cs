@@ -107,7 +107,7 @@ public sealed class ServiceRequests(
             return author == actor.Member ? Changes.MadeBefore().Answer(known) : CommonRefusals.Conflict;
         }
 
-        return await cases.File(CaseCaller.Of(actor), filing!, now, file =>
+        return await cases.File(CaseCaller.From(actor), filing!, now, file =>
         {
             if (phone is not (null or ""))
             {
@@ -160,13 +160,13 @@ public sealed class ServiceRequests(
         );
         var filer = request.Visitor is { } visitor
             ? new CaseParty(CaseParty.Filer, PartyRole.Owner, PlainText.Clean(visitor.Name)) { Secret = visitor.Secret }
-            : CaseParty.Of(actor);
+            : CaseParty.From(actor);
         return (
             null,
             new NewCase(
                 CaseKind.Service,
                 node,
-                await limits.Of(CaseLimit.Service, now),
+                await limits.Get(CaseLimit.Service, now),
                 subject,
                 request.Text ?? "",
                 filer with

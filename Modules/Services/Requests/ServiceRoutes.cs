@@ -36,7 +36,7 @@ public sealed class ServiceRoutes : IRoutes
         api.MapLazyGet(
             "/service-requests/{id}",
             async (string id, Acting acting, Brokering brokering, CancellationToken cancellation) =>
-                Answers.Found(await brokering.Read(CaseCaller.Of(acting), id, cancellation))
+                Answers.Found(await brokering.Read(CaseCaller.From(acting), id, cancellation))
         );
         api.MapLazyPost(
             "/service-requests/{id}/parts",
@@ -56,7 +56,7 @@ public sealed class ServiceRoutes : IRoutes
         api.MapLazyPost(
             "/service-requests/{id}/name",
             async (string id, NameFiler request, Acting acting, Brokering brokering) =>
-                Answers.Done(await brokering.Name(CaseCaller.Of(acting), id, request))
+                Answers.Done(await brokering.Name(CaseCaller.From(acting), id, request))
         );
 
         api.MapLazyPost(
@@ -78,7 +78,7 @@ public sealed class ServiceRoutes : IRoutes
                 "/agency-link/parts",
                 (CaseCode request, HttpContext context, AgencyAccess access, AgencyParts parts) =>
                     access.Read<AgencyPartsView>(context, request.Code, async contact =>
-                        await parts.Of(contact, context.RequestAborted)
+                        await parts.Get(contact, context.RequestAborted)
                     )
             )
             .Shows(Shown.Request)
@@ -93,7 +93,7 @@ public sealed class ServiceRoutes : IRoutes
             .AllowAnonymous();
 
         api.MapLazyGet("/service-pools", async (Acting acting, Pools pools, CancellationToken cancellation) =>
-            Answers.Ok(new PoolsView(await pools.Of(acting, cancellation)))
+            Answers.Ok(new PoolsView(await pools.GetAll(acting, cancellation)))
         );
         api.MapLazyPost("/service-pools/{id}/settle", async (string id, SettlePool request, Acting acting, Pools pools) =>
             Answers.Done(await pools.Settle(acting, id, request.RequestId))

@@ -33,9 +33,9 @@ public sealed record DutyCaller(Actor? Officer, LinkedContact? Contact)
 {
     public string Id => Officer?.Member ?? Contact!.Id;
 
-    public static DutyCaller Of(Actor officer) => new(officer, null);
+    public static DutyCaller From(Actor officer) => new(officer, null);
 
-    public static DutyCaller Of(LinkedContact contact) => new(null, contact);
+    public static DutyCaller From(LinkedContact contact) => new(null, contact);
 
     /// <summary>The audit's line that says who issued the link, where one is used.</summary>
     internal Changes LinkUsed() =>

@@ -66,11 +66,11 @@ public sealed class RotaQueries(HubDatabase database, HubCalendar calendar, Time
                     await database.Query<string>(
                         $"select id from node where id in {Hosts.UnitsOf(actor)} order by length(path), id"
                     )
-                ).Select(node => Board(DutyCaller.Of(actor), node))
+                ).Select(node => Board(DutyCaller.From(actor), node))
             )
         );
 
-    public Task<DutyBoard> Board(LinkedContact by) => Board(DutyCaller.Of(by), by.Node);
+    public Task<DutyBoard> Board(LinkedContact by) => Board(DutyCaller.From(by), by.Node);
 
     internal Task<RotaRow?> RotaOf(string node) => database.First<RotaRow>($"select * from rota where node = {node}");
 

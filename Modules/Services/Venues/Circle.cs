@@ -160,7 +160,7 @@ public sealed class Circle(
                 registered_place where node = {node}
                     and (address <> {known ?? ""} or latitude <> {latitude} or longitude <> {longitude})
                 """;
-            return (Texts.Required(() => edit.Address), Position.Of(edit.Position)) is not ({ } address, { } at)
+            return (Texts.Required(() => edit.Address), Position.From(edit.Position)) is not ({ } address, { } at)
                 ? VenueRefusals.Place
                 : new Changes()
                     .Must($"update node set name = name where id = {node} and not {Sql.AnyRow(changed)}")

@@ -34,7 +34,7 @@ public readonly record struct Position(double Latitude, double Longitude)
     /// Null: it is not on Earth, as when latitude and longitude of a place in China have changed places. 0,0 is what
     /// tables say for "unknown".
     /// </summary>
-    public static Position? Of(Coordinates? given) =>
+    public static Position? From(Coordinates? given) =>
         given is not { Latitude: >= -90 and <= 90, Longitude: >= -180 and <= 180 } or { Latitude: 0, Longitude: 0 }
             ? null
             : given.System switch

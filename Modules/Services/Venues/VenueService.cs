@@ -122,7 +122,7 @@ public sealed class VenueService(
 
     public static Changes Insert(string id, string node, VenuePlan plan)
     {
-        var at = Position.Of(plan.Position)!.Value;
+        var at = Position.From(plan.Position)!.Value;
         return new Changes().Must(
             $"""
             insert into venue (id, node, kind, name, address, phone, seats, opens, closes, days_off, approves, latitude,
@@ -163,7 +163,7 @@ public sealed class VenueService(
 
     internal static Changes Update(VenueRow row, VenuePlan plan)
     {
-        var at = Position.Of(plan.Position)!.Value;
+        var at = Position.From(plan.Position)!.Value;
         return new Changes().Must(
             $"""
             update venue set kind = {plan.Kind}, name = {plan.Name}, address = {plan.Address}, phone = {plan.Phone},
@@ -179,7 +179,7 @@ public sealed class VenueService(
     internal static VenuePlan? Clean(VenuePlan? plan) =>
         plan is { Seats: >= 0 and <= MaxSeats, Opens: >= 0, Closes: <= DayMinutes }
         && plan.Opens < plan.Closes
-        && Position.Of(plan.Position) is not null
+        && Position.From(plan.Position) is not null
         && (Texts.Required(() => plan.Name), Texts.Required(() => plan.Address), Texts.Optional(() => plan.Phone))
             is ({ } name, { } address, { } phone)
             ? plan with

@@ -51,7 +51,7 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
     private DateOnly Today => calendar.DateOf(clock.Now());
 
     /// <summary>Null for a year in which nothing can have been.</summary>
-    public async Task<VolunteerYear?> Of(Actor actor, int? requested = null)
+    public async Task<VolunteerYear?> Find(Actor actor, int? requested = null)
     {
         var (member, year) = (actor.Member, requested ?? Today.Year);
         if (year < 2000 || year > Today.Year)

@@ -190,7 +190,7 @@ public sealed class Stints(
             select {id}, {member}, {host}, {facts.Day}, {facts.Minutes}, {facts.FrontLine}, {facts.Work}, {now},
                 {(confirmedBy is null ? StintState.Reported : StintState.Confirmed)},
                 nullif({confirmedBy ?? ""}, ''), nullif({(confirmedBy is null ? 0 : now.Ms())}, 0)
-            where not exists (select 1 from stint where member = {member} and {Same(host, facts)})
+            where not exists (select 1 from stint where member = {member} and {AreEqual(host, facts)})
             """
         );
 
@@ -218,11 +218,11 @@ public sealed class Stints(
             .Must($"update stint set state = {state} where id = {stint.Id} and state = {stint.State}")
             .NotifyWorklist(stint.Host);
 
-    private static Sql Same(string host, StintFacts facts) =>
+    private static Sql AreEqual(string host, StintFacts facts) =>
         $"host = {host} and day = {facts.Day} and work = {facts.Work} and state in ('Reported', 'Confirmed')";
 
     private Task<IReadOnlyList<string>> Entered(string[] members, string host, StintFacts facts) =>
-        database.Query<string>($"select member from stint where member in {members} and {Same(host, facts)}");
+        database.Query<string>($"select member from stint where member in {members} and {AreEqual(host, facts)}");
 
     private StintFacts? Checked(StintFacts? facts, DateTimeOffset now) =>
         facts is { Minutes: >= 1 and <= MaxMinutes }

@@ -15,7 +15,7 @@ public sealed class VolunteeringRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/volunteering", async (int? year, Acting acting, StintQueries stints) =>
-            Answers.Found(await stints.Of(acting, year))
+            Answers.Found(await stints.Find(acting, year))
         );
 
         var all = api.MapGroup("/volunteering");

@@ -61,7 +61,7 @@ public sealed class TopicTitles(CommandRunner commands, HubDatabase database, To
 
         return topic with
         {
-            Amendments = await amendments.Of(id),
+            Amendments = await amendments.GetAll(id),
             MayAmend = [AmendmentKind.TopicTitle],
         };
     }

@@ -30,7 +30,7 @@ public sealed class DocumentConverter(OfficeConverter office, Spool spools, ILog
             var file = new byte[spool.Length];
             spool.Position = 0;
             await spool.ReadExactlyAsync(file, cancellation);
-            return (file is [(byte)'P', (byte)'K', ..] ? default : SlideFormats.Of(spool)) switch
+            return (file is [(byte)'P', (byte)'K', ..] ? default : SlideFormats.Get(spool)) switch
             {
                 (_, var refusal) when refusal == StageRefusals.Locked => throw new ImportRefusedException(
                     UnreadableFile.Locked

@@ -32,7 +32,7 @@ public sealed class BestLessons(
     /// </summary>
     public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        var running = Month.Of(calendar.DateOf(now));
+        var running = Month.From(calendar.DateOf(now));
         var month = Month
             .Parse(await database.First<string>($"select max(month) from lesson_month", cancellation))
             ?.Add(1)

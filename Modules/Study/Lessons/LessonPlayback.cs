@@ -14,7 +14,7 @@ public sealed class LessonPlayback(HubDatabase database, LessonQueries lessons, 
 
     /// <summary>False if the member may not play this lesson.</summary>
     /// <param name="heard">It has been playing since the last beat.</param>
-    public async ValueTask<bool> Beat(Actor actor, string id, bool heard)
+    public async ValueTask<bool> RecordHeartbeat(Actor actor, string id, bool heard)
     {
         var now = clock.Now();
         if (!_playing.TryGetValue((actor.Member, id), out var progress))
@@ -79,7 +79,7 @@ public sealed class LessonPlayback(HubDatabase database, LessonQueries lessons, 
             {
                 if (now > Last)
                 {
-                    missing -= heard && now - Last <= ReadingBeats.MaxGap ? now - Last : TimeSpan.Zero;
+                    missing -= heard && now - Last <= ReadingHeartbeats.MaxGap ? now - Last : TimeSpan.Zero;
                     Last = now;
                 }
 

@@ -190,7 +190,7 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     internal async Task<string> BranchOf(Actor actor) => (await database.First<string>(Branches([PlaceOf(actor)])))!;
 
     /// <summary>Every organisation that publishes for the member.</summary>
-    internal async Task<string[]> Levels(Actor actor) => [.. (await readers.Of(actor, new OwnStudy([], [], []))).Nodes];
+    internal async Task<string[]> Levels(Actor actor) => [.. (await readers.Get(actor, new OwnStudy([], [], []))).Nodes];
 
     private static string PlaceOf(Actor actor) =>
         actor.Memberships.FirstOrDefault(static it => it.Kind == MembershipKind.Card)?.Node ?? actor.Branch.Id;

@@ -44,7 +44,7 @@ public sealed class FiledMonthRoutes : IRoutes
         }
 
         string[] nodes = [.. paths.Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1])];
-        var filed = Array.FindAll((await received.Of(nodes, clock.Now(), cancellation)).Months, it =>
+        var filed = Array.FindAll((await received.Get(nodes, clock.Now(), cancellation)).Months, it =>
             (month ?? it.Month) == it.Month
         );
         if (month is not null && filed.Length == 0)

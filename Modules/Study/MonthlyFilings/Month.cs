@@ -57,7 +57,7 @@ public readonly record struct Month(DateOnly First)
 
     public DateOnly Last => First.AddMonths(1).AddDays(-1);
 
-    public static Month Of(DateOnly day) => new(new DateOnly(day.Year, day.Month, 1));
+    public static Month From(DateOnly day) => new(new DateOnly(day.Year, day.Month, 1));
 
     public static Month? Parse(string? text) =>
         DateOnly.TryParseExact(text, Format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var first)

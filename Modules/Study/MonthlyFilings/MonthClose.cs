@@ -413,7 +413,7 @@ public sealed class MonthClose(
                 cancellation
             );
             var people = !options.Value.SumsOnly;
-            var sha256 = await Hashing.Of((stream, stop) => Write(stream, head, people, stop), cancellation);
+            var sha256 = await Hashing.Get((stream, stop) => Write(stream, head, people, stop), cancellation);
             var id = $"{month}/{to.Id}";
             await Must(
                 new Changes()
@@ -513,7 +513,7 @@ public sealed class MonthClose(
                         sum(coalesce(lessons, 0)) as lessons, sum(coalesce(suggestions, 0)) as suggestions,
                         sum(coalesce(articles, 0)) as articles, sum(coalesce(spoke, 0)) as spoke,
                             sum(coalesce(expected, 0)) as expected, sum(coalesce(attended, 0)) as attended
-                    from month_line where month = {month.Text} and {Of(to, addressee)} group by about, member) people
+                    from month_line where month = {month.Text} and {Get(to, addressee)} group by about, member) people
                 group by about order by about desc
                 """,
                 cancellation
@@ -521,7 +521,7 @@ public sealed class MonthClose(
         );
 
     // Each has an index in the order of the file.
-    private static Sql Of(FilingTo to, string addressee)
+    private static Sql Get(FilingTo to, string addressee)
     {
         if (to == FilingTo.Centre)
         {
@@ -543,7 +543,7 @@ public sealed class MonthClose(
         await foreach (
             var row in database.Stream<MonthRow>(
                 $"""
-                select * from month_line where month = {head.Month.Text} and {Of(head.To, head.Addressee)}
+                select * from month_line where month = {head.Month.Text} and {Get(head.To, head.Addressee)}
                 order by member, about, since
                 """,
                 cancellation
@@ -558,7 +558,7 @@ public sealed class MonthClose(
     private async Task<Month> Next(DateTimeOffset now)
     {
         // A clock that was once ahead may have left a later month here.
-        var running = Month.Of(calendar.DateOf(now));
+        var running = Month.From(calendar.DateOf(now));
         if (
             Month.Parse(
                 await database.First<string>($"select max(month) from month_close where month <= {running.Text}")

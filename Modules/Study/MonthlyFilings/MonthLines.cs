@@ -21,10 +21,10 @@ public sealed class MonthLines(
     public Month? Shown(string? requested)
     {
         var today = calendar.DateOf(clock.GetUtcNow());
-        return requested is null ? Month.Of(today.AddDays(-1))
+        return requested is null ? Month.From(today.AddDays(-1))
             : Month.Parse(requested) is { } month
             && month.First <= today
-            && month.First >= Month.Of(today).Add(-Month.Back).First
+            && month.First >= Month.From(today).Add(-Month.Back).First
                 ? month
             : null;
     }
@@ -37,7 +37,7 @@ public sealed class MonthLines(
             ? figure
             : null;
 
-    public async Task<MonthLine> Of(string member, Month month, CancellationToken cancellation = default)
+    public async Task<MonthLine> Get(string member, Month month, CancellationToken cancellation = default)
     {
         await grains.GetGrain<IReadingGrain>(member).StoreTotals();
         var filed = await database.Query<MonthRow>(

@@ -24,7 +24,7 @@ public sealed class MonthRoutes : IRoutes
                 CancellationToken cancellation
             ) =>
                 lines.Shown(month) is { } shown
-                    ? await lines.Of(context.User.Member(), shown, cancellation)
+                    ? await lines.Get(context.User.Member(), shown, cancellation)
                     : CommonRefusals.Invalid
         );
         api.MapLazyGet(
@@ -49,7 +49,7 @@ public sealed class MonthRoutes : IRoutes
                 CancellationToken cancellation
             ) =>
                 DataRights.Files(acting) is { Count: > 0 } paths
-                    ? await received.Of(
+                    ? await received.Get(
                         [.. paths.Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1])],
                         clock.Now(),
                         cancellation
@@ -69,7 +69,7 @@ public sealed class MonthRoutes : IRoutes
                     await corrections.Deciding(acting, id) is not { Field: CorrectionField.Figure } found
                         ? CommonRefusals.NotFound
                         : showing.WithAccessLog(
-                            await lines.Of(found.MemberId, Month.Parse(found.About.Split('/')[0])!.Value, cancellation),
+                            await lines.Get(found.MemberId, Month.Parse(found.About.Split('/')[0])!.Value, cancellation),
                             found.MemberId,
                             found.About.Split('/')[0]
                         )

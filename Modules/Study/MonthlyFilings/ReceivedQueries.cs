@@ -40,9 +40,9 @@ public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) 
     private const int MonthsShown = 13;
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web);
 
-    public async Task<ReceivedFilings> Of(string[] nodes, DateTimeOffset now, CancellationToken cancellation = default)
+    public async Task<ReceivedFilings> Get(string[] nodes, DateTimeOffset now, CancellationToken cancellation = default)
     {
-        var since = calendar.At(Month.Of(calendar.DateOf(now)).Add(1 - MonthsShown).First, TimeOnly.MinValue);
+        var since = calendar.At(Month.From(calendar.DateOf(now)).Add(1 - MonthsShown).First, TimeOnly.MinValue);
         var months = await database.Query<NoticeRow>(
             $"""
             select n.name as addressee, i.at, i.body from filing_inbox i join filing f on f.id = i.id
@@ -88,7 +88,7 @@ public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) 
                 )),
             ],
             [
-                .. days.GroupBy(static row => Month.Of(DateOnly.FromDateTime(DateTime.UnixEpoch.AddDays(row.Day))))
+                .. days.GroupBy(static row => Month.From(DateOnly.FromDateTime(DateTime.UnixEpoch.AddDays(row.Day))))
                     .OrderByDescending(static it => it.Key.First)
                     .Select(static it => new TransferSums(
                         $"{it.Key}",
@@ -125,19 +125,19 @@ public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) 
                 Month,
                 Members,
                 Disputed,
-                Of(MonthFigure.Days),
-                Of(MonthFigure.Columns),
-                Of(MonthFigure.Items),
-                Of(MonthFigure.Reflections),
-                Of(MonthFigure.Articles),
-                Of(MonthFigure.Lessons),
-                Of(MonthFigure.Suggestions),
-                Of(MonthFigure.Spoke),
-                Of(MonthFigure.Expected),
-                Of(MonthFigure.Attended)
+                Get(MonthFigure.Days),
+                Get(MonthFigure.Columns),
+                Get(MonthFigure.Items),
+                Get(MonthFigure.Reflections),
+                Get(MonthFigure.Articles),
+                Get(MonthFigure.Lessons),
+                Get(MonthFigure.Suggestions),
+                Get(MonthFigure.Spoke),
+                Get(MonthFigure.Expected),
+                Get(MonthFigure.Attended)
             );
 
-        private long Of(MonthFigure figure) =>
+        private long Get(MonthFigure figure) =>
             Figures.GetValueOrDefault(JsonNamingPolicy.CamelCase.ConvertName($"{figure}"));
     }
 }

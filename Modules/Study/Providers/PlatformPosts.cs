@@ -36,7 +36,7 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
     : IFeature,
         IWorklistSource
 {
-    public async Task<PlatformsView?> Of(Actor actor, string id, CancellationToken cancellation = default) =>
+    public async Task<PlatformsView?> Find(Actor actor, string id, CancellationToken cancellation = default) =>
         await study.Open(actor, id, cancellation) is not { } item
             ? null
             : new PlatformsView(

@@ -7,7 +7,7 @@ public static class ChosenOptions
 
     /// <summary>Null where the question cannot be answered so.</summary>
     /// <param name="choices">Where given, they count instead of <paramref name="choice"/>.</param>
-    public static int? Of(QuizQuestion question, int choice, int[]? choices)
+    public static int? Find(QuizQuestion question, int choice, int[]? choices)
     {
         int[] all = [.. (choices ?? [choice]).Distinct()];
         return

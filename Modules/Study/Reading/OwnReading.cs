@@ -42,7 +42,7 @@ public sealed class OwnReading(
     internal const string Goal = "Goal";
     private const int DaysShown = 28;
 
-    public async Task<ReadingView> Of(string member, CancellationToken cancellation = default)
+    public async Task<ReadingView> Get(string member, CancellationToken cancellation = default)
     {
         await grains.GetGrain<IReadingGrain>(member).StoreTotals();
         var today = calendar.DateOf(clock.GetUtcNow());

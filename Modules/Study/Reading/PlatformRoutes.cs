@@ -20,7 +20,7 @@ public sealed class PlatformRoutes : IRoutes
                 Acting acting,
                 PlatformPosts posts,
                 CancellationToken cancellation
-            ) => await posts.Of(acting, id, cancellation) is { } view ? view : CommonRefusals.NotFound
+            ) => await posts.Find(acting, id, cancellation) is { } view ? view : CommonRefusals.NotFound
         );
         api.MapLazyPost(Platforms, async (string id, OnPlatform request, Acting acting, PlatformPosts posts) =>
             Answers.Done(await posts.Post(acting, id, request))

@@ -81,7 +81,7 @@ public sealed class Quiz(
     )
     {
         var today = calendar.DateOf(clock.GetUtcNow());
-        var sheet = await sheets.Of(actor.Member, today);
+        var sheet = await sheets.Get(actor.Member, today);
         var before = sheet.Asked;
         var isOver = before.All(static row => row.Choice is not null || row.Body is null);
         var isNew =
@@ -98,7 +98,7 @@ public sealed class Quiz(
         CancellationToken cancellation = default
     )
     {
-        var sheet = await sheets.Of(actor.Member, request.Day);
+        var sheet = await sheets.Get(actor.Member, request.Day);
         var row = sheet.Asked.FirstOrDefault(it => it.Nth == request.Nth);
         if (
             row is not { Item: { } item, Body: { } body }
@@ -112,7 +112,7 @@ public sealed class Quiz(
         if (row.Choice is null)
         {
             var question = Read(body);
-            if (ChosenOptions.Of(question, request.Choice, request.Choices) is not { } chosen)
+            if (ChosenOptions.Find(question, request.Choice, request.Choices) is not { } chosen)
             {
                 return (CommonRefusals.Invalid, null);
             }
@@ -127,7 +127,7 @@ public sealed class Quiz(
 
             // Another device may have been first. If it has finished the round meanwhile, the clock settles that.
             sheet =
-                refusal is null && PointsOf(after.FirstRound) is null ? after : await sheets.Of(actor.Member, request.Day);
+                refusal is null && PointsOf(after.FirstRound) is null ? after : await sheets.Get(actor.Member, request.Day);
             if (PointsOf(sheet.FirstRound) is not null)
             {
                 await Award(actor.Member, request.Day, sheet);
@@ -146,7 +146,7 @@ public sealed class Quiz(
     /// <summary>What today's first round still earns if the remaining answers are right. This deals no round.</summary>
     internal async Task<int> PointsInReach(Actor actor, DateOnly today, CancellationToken cancellation)
     {
-        var sheet = await sheets.Of(actor.Member, today);
+        var sheet = await sheets.Get(actor.Member, today);
         var waiting = sheet.Asked is []
             ? (await Choose(actor, today, sheet, cancellation)).Length
             : sheet.FirstRound.Count(static row => row.Choice is null && row.Body is not null);
@@ -294,7 +294,7 @@ public sealed class Quiz(
 
     private async Task Settle(string member, DateOnly day)
     {
-        await Award(member, day, await sheets.Of(member, day));
+        await Award(member, day, await sheets.Get(member, day));
         await NoteSettled(member, day);
     }
 
@@ -335,7 +335,7 @@ public sealed class Quiz(
         CancellationToken cancellation
     )
     {
-        sheet ??= await sheets.Of(actor.Member, day);
+        sheet ??= await sheets.Get(actor.Member, day);
         var (rows, mistakes) = (sheet.Asked, sheet.Mistakes.Take(MistakesShown).ToList());
         var items = await readers.Readable(
             actor,

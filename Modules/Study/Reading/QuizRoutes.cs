@@ -26,7 +26,7 @@ public sealed class QuizRoutes : IRoutes
                 Quiz quiz,
                 CancellationToken cancellation
             ) =>
-                await actors.Of(context.User.Member()) is not { } actor
+                await actors.Find(context.User.Member()) is not { } actor
                     ? CommonRefusals.NotFound
                     : Shown(await quiz.Open(actor, request, cancellation))
         );
@@ -39,7 +39,7 @@ public sealed class QuizRoutes : IRoutes
                 Quiz quiz,
                 CancellationToken cancellation
             ) =>
-                await actors.Of(context.User.Member()) is not { } actor
+                await actors.Find(context.User.Member()) is not { } actor
                     ? CommonRefusals.NotFound
                     : Shown(await quiz.Answer(actor, request, cancellation))
         );

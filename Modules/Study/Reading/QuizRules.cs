@@ -118,7 +118,7 @@ public static class QuizRules
             ? new($"请填写选项 {empty + 1}", $"fill in option {empty + 1}")
         : it.Options.Distinct().Count() < it.Options.Length
             ? new("有两个选项相同，请修改", "two options are the same, so change one")
-        : ChosenOptions.Of(it, it.Right, it.RightOnes) is null ? new("请勾选正确答案", "mark the right answer")
+        : ChosenOptions.Find(it, it.Right, it.RightOnes) is null ? new("请勾选正确答案", "mark the right answer")
         : it.Why.Length == 0 ? new("请填写解释", "explain why the answer is right")
         : null;
 }

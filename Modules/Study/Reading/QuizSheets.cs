@@ -112,7 +112,7 @@ public sealed class QuizSheets(HubDatabase database, HubCalendar calendar, TimeP
         (members, day) => Read(database, members, day, calendar.DateOf(clock.GetUtcNow()))
     );
 
-    internal Task<QuizSheet> Of(string member, DateOnly day) => _reads.OfAsync(member, day);
+    internal Task<QuizSheet> Get(string member, DateOnly day) => _reads.OfAsync(member, day);
 
     private static async Task<Func<string, QuizSheet>> Read(
         HubDatabase database,

@@ -35,7 +35,7 @@ public sealed partial class Readership
         var own = actor.Memberships.Any(static m => m.Kind == MembershipKind.Card)
             ? await Own(actor, cancellation)
             : OwnStudy.None;
-        var (reading, now) = (await Of(actor, own), clock.GetUtcNow());
+        var (reading, now) = (await Get(actor, own), clock.GetUtcNow());
         var places = (await Task.WhenAll(ids.Distinct().Select(shelves.Open)).WaitAsync(cancellation)).SelectMany(
             static item => item is { WithdrawnAt: null } ? item.Places : []
         );
@@ -62,7 +62,7 @@ public sealed partial class Readership
     /// <summary>Whether it concerns a member, apart from what they follow.</summary>
     public async ValueTask<bool> Concerns(Actor actor, StudyNews news)
     {
-        var nodes = (await Of(actor, OwnStudy.None)).Nodes;
+        var nodes = (await Get(actor, OwnStudy.None)).Nodes;
         return news.Places.Any(place => nodes.Contains(place.Place));
     }
 
@@ -72,7 +72,7 @@ public sealed partial class Readership
     public async ValueTask<bool> Follows(Actor actor, StudyNews news) =>
         news.Followers.Contains(actor.Member) && news.Places.Any(await Door(actor));
 
-    internal async ValueTask<Reading> Of(Actor actor, OwnStudy own)
+    internal async ValueTask<Reading> Get(Actor actor, OwnStudy own)
     {
         if (actor.Memberships is [] && own.Follows is [])
         {
@@ -109,7 +109,7 @@ public sealed partial class Readership
     /// <summary>Whether an item may be read where it stands, also by who would have to follow a node first.</summary>
     private async ValueTask<Func<Placed, bool>> Door(Actor actor)
     {
-        var (reading, formal, now) = (await Of(actor, OwnStudy.None), await Formal(actor), clock.GetUtcNow());
+        var (reading, formal, now) = (await Get(actor, OwnStudy.None), await Formal(actor), clock.GetUtcNow());
         return place => place.At <= now && (place.Open || reading.Covers(place) || formal.Contains(place.Place));
     }
 

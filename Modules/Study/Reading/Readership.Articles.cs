@@ -22,7 +22,7 @@ public sealed partial class Readership
                 "",
                 Reprint: false
             );
-            var reading = await Of(actor, OwnStudy.None);
+            var reading = await Get(actor, OwnStudy.None);
             return !StudyService.IsId(request.Id)
                 || text.Column is StudyColumn.News or StudyColumn.Links
                 || !Enum.IsDefined(text.Column)

@@ -54,7 +54,7 @@ public sealed partial class Readership(
         );
         var answers = monday is null ? AnswersTo(actor, now, cancellation) : null;
         var own = await Own(actor, cancellation);
-        var (reading, brief) = (await Of(actor, own), Brief(own));
+        var (reading, brief) = (await Get(actor, own), Brief(own));
         var items = Merge(await shelves.Week(reading.All, first), reading, now);
         var bulletins = await news;
         if (answers is null)
@@ -92,7 +92,7 @@ public sealed partial class Readership(
     public async Task<StudyPage?> Item(Actor actor, string id, CancellationToken cancellation = default)
     {
         var own = await Own(actor, cancellation);
-        return await Find(actor, await Of(actor, own), id, clock.Now()) is not { } found
+        return await Find(actor, await Get(actor, own), id, clock.Now()) is not { } found
             ? null
             : new StudyPage(
                 Brief(own)(found.Place),
@@ -108,8 +108,8 @@ public sealed partial class Readership(
     {
         // What the member follows is read only for an item that is not theirs anyway.
         var now = clock.Now();
-        var found = await Find(actor, await Of(actor, OwnStudy.None), id, now)
-            ?? await Find(actor, await Of(actor, await Own(actor, default)), id, now);
+        var found = await Find(actor, await Get(actor, OwnStudy.None), id, now)
+            ?? await Find(actor, await Get(actor, await Own(actor, default)), id, now);
         return found is not { Item: { WithdrawnAt: null, Text: var text } } ? CommonRefusals.NotFound
             : request.Place is < 0 or > MaxPlace || request.Version < 1 || request.Version > text.Version ? CommonRefusals.Invalid
             : await commands.Run(
@@ -123,7 +123,7 @@ public sealed partial class Readership(
     public async Task<StudyChoices> Choices(Actor actor, CancellationToken cancellation = default)
     {
         var own = await Own(actor, cancellation);
-        var mine = await Of(actor, own with { Follows = [] });
+        var mine = await Get(actor, own with { Follows = [] });
         string[] offered = [.. (await Formal(actor)).Except(mine.Nodes).Concat(own.Follows)];
         var nodes = await database.Query<FollowedNode>(
             $"""
@@ -175,7 +175,7 @@ public sealed partial class Readership(
     public async Task<StudioPage?> Studio(Actor actor, StudioRow? studio, CancellationToken cancellation = default)
     {
         var own = await Own(actor, cancellation);
-        var reading = await Of(actor, own);
+        var reading = await Get(actor, own);
         if (studio is null)
         {
             return null;
@@ -198,7 +198,7 @@ public sealed partial class Readership(
     /// <param name="followed">Also what they follow, which takes a query.</param>
     internal async Task<string[]> Recent(Actor actor, bool followed, CancellationToken cancellation)
     {
-        var (now, reading) = (clock.Now(), await Of(actor, followed ? await Own(actor, cancellation) : OwnStudy.None));
+        var (now, reading) = (clock.Now(), await Get(actor, followed ? await Own(actor, cancellation) : OwnStudy.None));
         return
         [
             .. (await Recent(reading, StudyRules.MondayOf(calendar.DateOf(now)), now)).Select(static item => item.Id),
@@ -209,7 +209,7 @@ public sealed partial class Readership(
     internal async Task<List<Placed>> OnOffer(Actor actor, CancellationToken cancellation)
     {
         var (now, own) = (clock.Now(), await Own(actor, cancellation));
-        var (reading, monday) = (await Of(actor, own), StudyRules.MondayOf(calendar.DateOf(now)));
+        var (reading, monday) = (await Get(actor, own), StudyRules.MondayOf(calendar.DateOf(now)));
         var items = await Recent(reading, monday, now);
         if (await Pick(actor, reading, own, monday, now) is { } pick)
         {
@@ -334,12 +334,12 @@ public sealed partial class Readership(
     private static Func<Placed, StudyBrief> Brief(OwnStudy own) =>
         it =>
             own.Opened.GetValueOrDefault(it.Id) is { } opened
-                ? StudyBrief.Of(it) with
+                ? StudyBrief.From(it) with
                 {
                     Read = opened.Version,
                     Place = opened.Place,
                 }
-                : StudyBrief.Of(it);
+                : StudyBrief.From(it);
 
     private async Task<OwnStudy> Own(Actor actor, CancellationToken cancellation)
     {

@@ -70,7 +70,7 @@ public sealed class ReadingStorage(CommandRunner commands, ReadingRows stored, T
 public sealed class ReadingPauses(HubDatabase database) : IFeature, IJob
 {
     /// <summary>After this long without a report, every web node has sent what it had.</summary>
-    public static readonly TimeSpan Pause = ReadingBeats.ReportEvery * 2;
+    public static readonly TimeSpan Pause = ReadingHeartbeats.ReportEvery * 2;
     private const int ReadersPerRound = 200;
 
     public JobInfo Info { get; } = new("reading-progress", "记录阅读进度", "Record reading progress");

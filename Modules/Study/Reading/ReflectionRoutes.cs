@@ -28,7 +28,7 @@ public sealed class ReflectionRoutes : IRoutes
                     long? after,
                     CancellationToken cancellation
                 ) =>
-                    await actors.Of(context.User.Member()) is { } actor
+                    await actors.Find(context.User.Member()) is { } actor
                     && await reflections.Page(actor, id, before, root, after ?? 0, cancellation) is { } page
                         ? page
                         : CommonRefusals.NotFound

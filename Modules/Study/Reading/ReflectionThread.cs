@@ -76,7 +76,7 @@ internal sealed class ReflectionThread : ITalk
             return new RoomAnswer(refusal, ClientId: post.ClientId);
         }
 
-        var pairs = PairSet.Of(text);
+        var pairs = PairSet.Create(text);
         var worth = isTopic
             ? Worth.Nothing
             : ReflectionRules.Judge(post.Actor, post.Clip, pairs, article, _texts.Values.Concat(own.Texts));
@@ -138,7 +138,7 @@ internal sealed class ReflectionThread : ITalk
         {
             case { Kind: EntryKind.Message }:
                 _roots[entry.Seq] = entry.Target is { } to ? _roots[to] : entry.Seq;
-                _texts[entry.Seq] = PairSet.Of(entry.Text ?? "");
+                _texts[entry.Seq] = PairSet.Create(entry.Text ?? "");
                 break;
             // Who takes something back may say it again, better.
             case { Kind: EntryKind.Hidden, Target: { } target } when IsOwn(entry):

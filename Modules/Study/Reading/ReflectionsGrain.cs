@@ -43,7 +43,7 @@ internal sealed class ReflectionsGrain(
 
         if (item.Article is { } article && _article.Version != article.Version)
         {
-            _article = (article.Version, PairSet.Of($"{article.Title}\n{Prose.Plain(article.Body)}"));
+            _article = (article.Version, PairSet.Create($"{article.Title}\n{Prose.Plain(article.Body)}"));
         }
 
         // Only now: loading founds the thread, and the id may name nothing.
@@ -158,7 +158,7 @@ internal sealed class ReflectionsGrain(
                         and (r.gone is null or r.gone = {Gone.Hidden})
                     """
                 )
-        ).ToLookup(static row => row.Member, static row => PairSet.Of(EntryBody.Read(row.Body).Text ?? ""));
+        ).ToLookup(static row => row.Member, static row => PairSet.Create(EntryBody.Read(row.Body).Text ?? ""));
         return members.ToDictionary(
             static member => member,
             member => new OwnTexts(counts.GetValueOrDefault(member), texts[member])

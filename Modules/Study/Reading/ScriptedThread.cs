@@ -21,7 +21,7 @@ public static class ScriptedThread
         Worth[] worths =
         [
             .. said.Select(static it =>
-                PairSet.Of(it.Text).Letters < ReflectionRules.MinLetters ? Worth.Short : Worth.Point
+                PairSet.Create(it.Text).Letters < ReflectionRules.MinLetters ? Worth.Short : Worth.Point
             ),
         ];
         var writes = new GatheringWrites(item, 1, 0, said[^1].At)

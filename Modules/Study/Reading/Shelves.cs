@@ -56,14 +56,14 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     {
         var isHeld = Math.Abs(calendar.DateOf(clock.GetUtcNow()).DayNumber - monday.DayNumber) < 7 * WeeksHeld;
         return isHeld
-            ? await Of(nodes, monday.Text())
+            ? await GetAll(nodes, monday.Text())
             : (await Task.WhenAll(nodes.Select(node => _reads.OfAsync($"{monday.Text()}|{node}")))).SelectMany(
                 static published => published?.Items ?? []
             );
     }
 
     /// <summary>The latest stories of these nodes.</summary>
-    internal Task<IEnumerable<Placed>> Archive(IEnumerable<string> nodes) => Of(nodes, Stories);
+    internal Task<IEnumerable<Placed>> Archive(IEnumerable<string> nodes) => GetAll(nodes, Stories);
 
     /// <summary>An item with the text of now; null where nothing of it has been released.</summary>
     internal async Task<Opened?> Open(string id)
@@ -108,7 +108,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
         }
     }
 
-    private async Task<IEnumerable<Placed>> Of(IEnumerable<string> nodes, string which)
+    private async Task<IEnumerable<Placed>> GetAll(IEnumerable<string> nodes, string which)
     {
         await Fresh();
         var shelves = await Task.WhenAll(

@@ -8,7 +8,7 @@ namespace Modules.Study;
 /// </summary>
 internal static class StudyAudience
 {
-    public static Sql Of(string node, string path) =>
+    public static Sql Get(string node, string path) =>
         $"""
             with recursive sector (id) as (
                 select id from node where id = {node}
@@ -30,7 +30,7 @@ internal static class StudyAudience
             """;
 
     public static Sql Call(string item, string node, string path, DateTimeOffset now) =>
-        InboxLines.Add(Of(node, path), item, Urgency.Emergency, item, now);
+        InboxLines.Add(Get(node, path), item, Urgency.Emergency, item, now);
 }
 
 /// <summary>

@@ -173,8 +173,8 @@ public sealed class StudyDeskRoutes : IRoutes
         var monday = StudyRules.MondayOf(week ?? calendar.DateOf(clock.GetUtcNow()));
         DeskItemView[] items =
         [
-            .. (await study.Week(id, monday, cancellation)).Select(DeskItemView.Of),
-            .. (await study.Taken(id, monday)).Select(DeskItemView.Of),
+            .. (await study.Week(id, monday, cancellation)).Select(DeskItemView.Create),
+            .. (await study.Taken(id, monday)).Select(DeskItemView.Create),
         ];
         string[] ids = [.. items.Select(static item => item.Id)];
         var opened = await figures.OfItems(ids, cancellation);
@@ -261,7 +261,7 @@ public sealed record DeskItemView(
     string? From = null
 )
 {
-    internal static DeskItemView Of(WorkingItem item) =>
+    internal static DeskItemView Create(WorkingItem item) =>
         new(
             item.Id,
             item.Column,
@@ -274,7 +274,7 @@ public sealed record DeskItemView(
             item.MemberName is not null
         );
 
-    internal static DeskItemView Of(Placed taken) =>
+    internal static DeskItemView Create(Placed taken) =>
         new(
             taken.Id,
             taken.Column,

@@ -25,7 +25,7 @@ public sealed class StudyRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     StudyRules.ValidateWeek(week) is { } refusal ? refusal
-                    : await actors.Of(context.User.Member()) is { } actor ? await readers.Week(actor, week, cancellation)
+                    : await actors.Find(context.User.Member()) is { } actor ? await readers.Week(actor, week, cancellation)
                     : CommonRefusals.NotFound
             )
             .Shows(Shown.Published);
@@ -38,7 +38,7 @@ public sealed class StudyRoutes : IRoutes
                     Readership readers,
                     CancellationToken cancellation
                 ) =>
-                    await actors.Of(context.User.Member()) is { } actor
+                    await actors.Find(context.User.Member()) is { } actor
                     && await readers.Item(actor, id, cancellation) is { } page
                         ? page
                         : CommonRefusals.NotFound
@@ -53,7 +53,7 @@ public sealed class StudyRoutes : IRoutes
                 IRecentActors actors,
                 Readership readers
             ) =>
-                await actors.Of(context.User.Member()) is { } actor
+                await actors.Find(context.User.Member()) is { } actor
                     ? Answers.Done(await readers.Read(actor, id, request))
                     : CommonRefusals.NotFound
         );
@@ -71,7 +71,7 @@ public sealed class StudyRoutes : IRoutes
                     : CommonRefusals.NotFound
         );
         api.MapLazyGet("/me/reading", async (HttpContext context, OwnReading reading, CancellationToken cancellation) =>
-            Answers.Ok(await reading.Of(context.User.Member(), cancellation))
+            Answers.Ok(await reading.Get(context.User.Member(), cancellation))
         );
         api.MapLazyPost("/me/reading/goal", async (SetGoal request, HttpContext context, OwnReading reading) =>
             Answers.Done(await reading.Aim(context.User.Member(), request))

@@ -465,7 +465,7 @@ public sealed class StudyService(
 
     /// <summary>How many an emergency of this node would tell.</summary>
     public Task<long> Audience(string node, string path, CancellationToken cancellation = default) =>
-        database.First<long>($"select count(*) from ({StudyAudience.Of(node, path)}) whom", cancellation);
+        database.First<long>($"select count(*) from ({StudyAudience.Get(node, path)}) whom", cancellation);
 
     // What a node has published goes along with its members.
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>

@@ -22,7 +22,7 @@ public sealed record StudyBrief(
 )
 {
     /// <summary>As who has not opened it sees it.</summary>
-    public static StudyBrief Of(Placed item) =>
+    public static StudyBrief From(Placed item) =>
         new(
             item.Id,
             item.Column,

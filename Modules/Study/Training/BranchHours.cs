@@ -59,7 +59,7 @@ public sealed class BranchHours(
 
     public static bool ShowsNames(Actor actor, string node) => TrainingRights.HasPostAt(actor, node);
 
-    public async Task<BranchMonth?> Of(Actor actor, string node, Month month)
+    public async Task<BranchMonth?> Find(Actor actor, string node, Month month)
     {
         if (!ShowsNames(actor, node))
         {
@@ -78,7 +78,7 @@ public sealed class BranchHours(
             ).Chunk(BatchSize)
         )
         {
-            var years = await hours.Of([.. batch.Select(static it => it.Id)], month.First.Year);
+            var years = await hours.Get([.. batch.Select(static it => it.Id)], month.First.Year);
             people.AddRange(
                 batch.Select(it => new MemberHours(
                     it.Id,
@@ -179,7 +179,7 @@ public sealed class BranchHours(
             where g.opened_at >= {calendar.At(month.First, TimeOnly.MinValue)}
                 and g.opened_at < {calendar.At(month.Add(1).First, TimeOnly.MinValue)}
                 and g.trial = 0
-                and (g.node in ({Nodes(node)}) or (g.subtree = 1 and g.node in ({NodeLines.Of([node])})
+                and (g.node in ({Nodes(node)}) or (g.subtree = 1 and g.node in ({NodeLines.Get([node])})
                 and r.member in ({Members(node)})))
             group by g.id order by g.opened_at, g.id
             """

@@ -133,7 +133,7 @@ public sealed class ClassQueries(
                 (await certificates.OfMember(actor.Member)).FirstOrDefault(it => it.Class == id)
             )
             {
-                Amendments = await amendments.Of(id),
+                Amendments = await amendments.GetAll(id),
             };
 
     public async Task<ClassDesk?> Desk(Actor actor, string id)
@@ -185,7 +185,7 @@ public sealed class ClassQueries(
             [.. lines[false]]
         )
         {
-            Amendments = await amendments.Of(id),
+            Amendments = await amendments.GetAll(id),
             MayAmend = await restoring.Check(row, clock.Now()) is null ? [AmendmentKind.ClassRestored] : [],
         };
     }
@@ -209,7 +209,7 @@ public sealed class ClassQueries(
 
     /// <summary>What the members of a branch can join now.</summary>
     internal Task<IReadOnlyList<ClassBrief>> OpenTo(Actor actor, string node) =>
-        Briefs(actor, $"{IsOpen} and c.node in ({NodeLines.Of([node])})");
+        Briefs(actor, $"{IsOpen} and c.node in ({NodeLines.Get([node])})");
 
     private async Task<ClassTotals> Totals(Sql below, DateTimeOffset since) =>
         (

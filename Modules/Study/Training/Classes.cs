@@ -165,7 +165,7 @@ public sealed class Classes(
             && await database.First<string>(
                 $"""
                 select id from training_base where id = {plan.Base} and removed_at is null
-                    and node in ({NodeLines.Of([node])})
+                    and node in ({NodeLines.Get([node])})
                 """
             )
                 is null

@@ -187,7 +187,7 @@ public sealed class Exams(
     private static string? Stored(QuizQuestion[] questions, AnswerExam request) =>
         questions.ElementAtOrDefault(request.Question) is not { } question ? null
         : request.Choices is [] ? $"{Unanswered}"
-        : ChosenOptions.Of(question, request.Choice, request.Choices) is { } code ? $"{(char)('0' + code)}"
+        : ChosenOptions.Find(question, request.Choice, request.Choices) is { } code ? $"{(char)('0' + code)}"
         : null;
 
     private bool IsOver(ClassRow row, DateTimeOffset at) => row.EndsAt < calendar.FirstMoment(at, OpenDaysAfterClass);

@@ -60,11 +60,11 @@ public sealed class Hours(HubDatabase database, TrainingPolicies policies, HubCa
             : null;
 
     public async Task<HourFigure> Figure(string member, int year, HourKind kind) =>
-        (await Of(member, year)).Figures.First(it => it.Kind == kind);
+        (await Get(member, year)).Figures.First(it => it.Kind == kind);
 
-    public async Task<YearHours> Of(string member, int year) => (await Of([member], year))[member];
+    public async Task<YearHours> Get(string member, int year) => (await Get([member], year))[member];
 
-    public async Task<Dictionary<string, YearHours>> Of(string[] members, int year)
+    public async Task<Dictionary<string, YearHours>> Get(string[] members, int year)
     {
         var (from, to) = Span(year);
         var sessions = (await Gatherings(members, from, to))
@@ -134,7 +134,7 @@ public sealed class Hours(HubDatabase database, TrainingPolicies policies, HubCa
         );
         for (var year = Math.Clamp(calendar.DateOf(first.Moment()).Year, FirstYear, ThisYear); year <= ThisYear; year++)
         {
-            yield return await Of(member, year);
+            yield return await Get(member, year);
         }
     }
 
@@ -244,7 +244,7 @@ public sealed class Hours(HubDatabase database, TrainingPolicies policies, HubCa
             .Select(static marks =>
             {
                 var it = marks.First();
-                var stay = Stay.Of(
+                var stay = Stay.From(
                     marks.Select(static mark => new AttendanceMark(mark.Member, mark.Inside, mark.At)),
                     it.OpenedAt,
                     it.ClosedAt

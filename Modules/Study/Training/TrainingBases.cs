@@ -70,11 +70,11 @@ public sealed class TrainingBases(
 {
     private const int MaxHosts = 20;
 
-    public Task<IReadOnlyList<BaseBrief>> For(Actor actor) => List(NodeLines.Of(actor));
+    public Task<IReadOnlyList<BaseBrief>> For(Actor actor) => List(NodeLines.Get(actor));
 
     /// <summary>The bases where a node can hold classes: its own and those above it.</summary>
     public async Task<IReadOnlyList<BaseBrief>?> OfNode(Actor actor, string node) =>
-        await Organises(actor, node) ? await List(NodeLines.Of([node])) : null;
+        await Organises(actor, node) ? await List(NodeLines.Get([node])) : null;
 
     public async Task<BaseView?> View(Actor actor, string id)
     {
@@ -262,7 +262,7 @@ public sealed class TrainingBases(
         var row = await database.First<BaseRow>(
             $"""
             select b.node, n.name as node_name, n.path, b.name, b.address, b.about, b.hosts,
-                case when b.node in ({NodeLines.Of(actor)}) then 1 else 0 end as can_visit
+                case when b.node in ({NodeLines.Get(actor)}) then 1 else 0 end as can_visit
             from training_base b join node n on n.id = b.node where b.id = {id} and b.removed_at is null
             """
         );

@@ -11,7 +11,7 @@ public sealed class TrainingNoticeSource(TrainingNotices training) : IFeature, I
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
-        var news = await training.Of(request.Member, request.Since, cancellation);
+        var news = await training.GetAll(request.Member, request.Since, cancellation);
         return news.Select(static notice => new NoticeView(
             NoticeKind.Training,
             $"{notice.Subject}/{notice.Kind}",

@@ -17,7 +17,7 @@ public sealed class TrainingNotices(HubDatabase database) : IFeature
     internal const string Changed = "training";
     private const string DeskChanged = "class-desk";
 
-    public Task<IReadOnlyList<TrainingNotice>> Of(
+    public Task<IReadOnlyList<TrainingNotice>> GetAll(
         string member,
         DateTimeOffset since,
         CancellationToken cancellation = default

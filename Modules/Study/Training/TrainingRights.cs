@@ -24,6 +24,6 @@ internal static class TrainingRights
         var isInsider = actor.Category is not (Category.SeatHolder or Category.Guest);
         var isHead =
             actor.Category == Category.SeatHolder || actor.Memberships.Any(static it => it.Kind == MembershipKind.Seat);
-        return $"(c.node in ({NodeLines.Of(actor)}) and ({isInsider} = 1 or ({isHead} = 1 and c.open_to_heads = 1)))";
+        return $"(c.node in ({NodeLines.Get(actor)}) and ({isInsider} = 1 or ({isHead} = 1 and c.open_to_heads = 1)))";
     }
 }

@@ -39,7 +39,7 @@ public sealed class TrainingRoutes : IRoutes
                     year is { } requested && !hours.IsYear(requested)
                         ? CommonRefusals.Invalid
                         : new OwnTraining(
-                            await hours.Of(acting.Actor.Member, year ?? hours.ThisYear),
+                            await hours.Get(acting.Actor.Member, year ?? hours.ThisYear),
                             await certificates.OfMember(acting.Actor.Member)
                         )
             )
@@ -69,7 +69,7 @@ public sealed class TrainingRoutes : IRoutes
                     BranchHours branch
                 ) =>
                     months.Shown(month) is not { } shown ? CommonRefusals.Invalid
-                    : await branch.Of(acting, id, shown) is { } found ? found
+                    : await branch.Find(acting, id, shown) is { } found ? found
                     : CommonRefusals.NotFound
             )
             .Shows(Shown.Attendance, TrainingActions.Look);

@@ -79,7 +79,7 @@ public sealed class UnseenQueries(HubDatabase database) : IFeature, IWorklistSou
     /// <summary>So long the absentees of a gathering are brought to mind, unless there is another one.</summary>
     private static readonly TimeSpan Recent = TimeSpan.FromDays(7);
 
-    public Task<IReadOnlyList<UnseenMember>> Of(string branch, DateTimeOffset now) =>
+    public Task<IReadOnlyList<UnseenMember>> GetAll(string branch, DateTimeOffset now) =>
         Read($"u.node = {branch}", now, int.MaxValue);
 
     public async Task<UnseenMember?> One(string member, DateTimeOffset now) =>

@@ -134,7 +134,7 @@ public sealed class UnseenService(
                         $"""
                         insert into seen_policy (node, version, declines, source, since)
                         values ({branch.Id}, {request.Version + 1}, {request.Declines}, {source},
-                            {Period.Of(Cycle.Month, calendar.DateOf(now)).Ends(calendar)})
+                            {Period.From(Cycle.Month, calendar.DateOf(now)).Ends(calendar)})
                         """
                     );
         });

@@ -138,7 +138,7 @@ public sealed class AssessmentQueries(
             waiting.Count(static it => it.Rises)
         )
         {
-            Amendments = await amendments.Of(AssessmentReopening.Subject(id, period)),
+            Amendments = await amendments.GetAll(AssessmentReopening.Subject(id, period)),
             MayReopen =
                 isAbove && own!.ConfirmedAt is not null && period == last && AssessmentReopening.Validate(actor, node) is null,
         };
@@ -158,7 +158,7 @@ public sealed class AssessmentQueries(
         }
 
         var period = request ?? schemes.Running;
-        var scheme = await schemes.Of(sector, period);
+        var scheme = await schemes.Find(sector, period);
         var named = scheme is null ? [] : await Named(sector, scheme);
         var scores = new List<SectorScore>();
         foreach (var node in named.Skip(from).Take(Paging.Default))
@@ -254,8 +254,8 @@ public sealed class AssessmentQueries(
         CancellationToken cancellation = default
     )
     {
-        var scheme = (await schemes.Of(Schemes.Territorial, period))!;
-        var (asOf, live) = await scoring.Of(
+        var scheme = (await schemes.Find(Schemes.Territorial, period))!;
+        var (asOf, live) = await scoring.Get(
             [.. rows.Where(static it => it.Body is null).Select(static it => (it.Id, it.Path))],
             above.Path,
             scheme,
@@ -314,7 +314,7 @@ public sealed class AssessmentQueries(
             )
         )
         {
-            if (await schemes.Of(sector, period) is { } scheme && scheme.Version == version)
+            if (await schemes.Find(sector, period) is { } scheme && scheme.Version == version)
             {
                 scores.Add(await Score(sector, name, node, scheme, period, cancellation));
             }
@@ -337,7 +337,7 @@ public sealed class AssessmentQueries(
             node.Id,
             node.Name,
             (
-                await scoring.Of([(node.Id, node.Path)], node.Path, scheme, sector, period, cancellation: cancellation)
+                await scoring.Get([(node.Id, node.Path)], node.Path, scheme, sector, period, cancellation: cancellation)
             ).Scores[node.Id]
         );
 }

@@ -82,7 +82,7 @@ public sealed class AssessmentReopening(
         DateTimeOffset now
     )
     {
-        var stars = (await database.Query<StarRow>(StarRow.Of(node))).ToList();
+        var stars = (await database.Query<StarRow>(StarRow.Get(node))).ToList();
         var rise = stars.FindLastIndex(it => it.Finding is null && it.Period == period.Id && it.At == confirmed);
         var before = rise > 0 ? stars[rise - 1].Stars : 0;
         return rise < 0 || stars[rise].Stars <= before ? new Changes()

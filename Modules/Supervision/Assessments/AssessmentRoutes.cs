@@ -28,7 +28,7 @@ public sealed class AssessmentRoutes : IRoutes
                 && !OutsideTree.IsOutside(node.Path)
                 && (node.EndedAt is null || Oversight.Reads(reader, node.Path))
                     ? new StarsView(
-                        await stars.Of(id, cancellation),
+                        await stars.Get(id, cancellation),
                         Oversight.IsOrganisation(node) && Oversight.Reads(reader, node.Path)
                     )
                     : CommonRefusals.NotFound

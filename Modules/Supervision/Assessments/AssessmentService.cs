@@ -38,7 +38,7 @@ public sealed class AssessmentService(
         commands.Run(actor.Member, request.RequestId, $"judge {id} {request.Period} {request.Version}", async now =>
         {
             var (sector, period) = (request.Sector ?? Schemes.Territorial, Period.Parse(request.Period) ?? schemes.Running);
-            var scheme = await schemes.Of(sector, period);
+            var scheme = await schemes.Find(sector, period);
             if (await oversight.Node(id) is not { } node || scheme is null)
             {
                 return CommonRefusals.NotFound;

@@ -52,7 +52,7 @@ public sealed class AuditAmendments(
             var next = rules.Take(finding, FindingStep.Withdraw, null, now);
             return !BranchAuditQueries.IsAuditor(sides) ? AssessmentRefusals.AuditorOnly
                 : finding.State == FindingState.Closed ? AssessmentRefusals.FindingStage
-                : (await database.Query<StarRow>(StarRow.Of(finding.Node))).Any(it => it.Finding == id)
+                : (await database.Query<StarRow>(StarRow.Get(finding.Node))).Any(it => it.Finding == id)
                     ? AssessmentRefusals.StarStands
                 : new Changes()
                     .Must(BranchAuditService.Stored(next))
@@ -83,7 +83,7 @@ public sealed class AuditAmendments(
     public Task<Refusal?> ReturnStar(Actor actor, string id, TakeStepBack request) =>
         Run(actor, id, request, AmendmentKind.Star, AssessmentActions.StarReturned, async (finding, sides, now) =>
         {
-            var (node, stars) = (finding.Node, await database.Query<StarRow>(StarRow.Of(finding.Node)));
+            var (node, stars) = (finding.Node, await database.Query<StarRow>(StarRow.Get(finding.Node)));
             return !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
                 : stars.LastOrDefault(it => it.Finding == id) is not { } loss ? AmendmentRefusals.Nothing
                 : stars[^1].Stars != loss.Stars ? AssessmentRefusals.StarsSince

@@ -146,7 +146,7 @@ public sealed class BranchAuditQueries(
             )
         ).ToLookup(static it => it.Finding);
         var mayLoseStar = await ValidateLoss(audit.Node, now) is null;
-        var stars = await database.Query<StarRow>(StarRow.Of(audit.Node));
+        var stars = await database.Query<StarRow>(StarRow.Get(audit.Node));
         var findings = (await Findings($"audit = {id}", now)).Select(it => new FindingView(
             it,
             [.. history[it.Id]],
@@ -172,7 +172,7 @@ public sealed class BranchAuditQueries(
             Rights.AuthorizePersonnel(actor, audit.Path) is null || await Conducts(actor, audit.Node)
         )
         {
-            Amendments = await amendments.Of(id),
+            Amendments = await amendments.GetAll(id),
             MayReopen = audit.ReportedAt is not null && IsAuditor(sides),
         };
 
@@ -255,7 +255,7 @@ public sealed class BranchAuditQueries(
             $"""
             select count(*) from node n where n.id = {node} and {StarQueries.OfNode} > 1
                 and not exists (select 1 from star l where l.node = n.id and l.finding is not null
-                and l.period = {Period.Of(Cycle.HalfYear, calendar.DateOf(now)).Id})
+                and l.period = {Period.From(Cycle.HalfYear, calendar.DateOf(now)).Id})
             """
         ) == 0
             ? AssessmentRefusals.StarLoss

@@ -23,7 +23,7 @@ public sealed class BranchAuditRoutes : IRoutes
         api.MapLazyPost(
             "/nodes/{id}/branch-audits",
             async (string id, AnnounceAudit request, Acting acting, BranchAuditService audits) =>
-                Begun.Of(await audits.Announce(acting, id, request))
+                Begun.Get(await audits.Announce(acting, id, request))
         );
         api.MapLazyGet("/branch-audits/{id}", async (string id, Acting acting, BranchAuditQueries audits) =>
                 Answers.Found(await audits.Read(acting, id))
@@ -92,6 +92,6 @@ public sealed class BranchAuditRoutes : IRoutes
 /// <summary>The id of an audit or a task book that was begun.</summary>
 public sealed record Begun(string Id)
 {
-    public static Answer<Begun> Of(CommandOutcome outcome) =>
+    public static Answer<Begun> Get(CommandOutcome outcome) =>
         Answers.Either((outcome.Refusal, (Begun?)new Begun(outcome.Result)));
 }

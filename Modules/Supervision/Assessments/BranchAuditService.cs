@@ -250,7 +250,7 @@ public sealed class BranchAuditService(
                     finding.Node,
                     version + 1,
                     stars - 1,
-                    Period.Of(Cycle.HalfYear, calendar.DateOf(now)),
+                    Period.From(Cycle.HalfYear, calendar.DateOf(now)),
                     finding.Id,
                     actor.Member,
                     now

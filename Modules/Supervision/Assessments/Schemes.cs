@@ -38,10 +38,10 @@ public sealed class Schemes(
     public const string Territorial = "";
     private const int MaxAttached = 2_000;
 
-    public Period Running => Period.Of(Cycle.HalfYear, calendar.DateOf(clock.Now()));
+    public Period Running => Period.From(Cycle.HalfYear, calendar.DateOf(clock.Now()));
 
     /// <summary>Null where an office on the sector line had no criteria then.</summary>
-    public async Task<Scheme?> Of(string sector, Period period) =>
+    public async Task<Scheme?> Find(string sector, Period period) =>
         (await Versions(sector)).FirstOrDefault(it => string.CompareOrdinal(it.Since, period.Id) <= 0);
 
     public async Task<SchemesView?> Read(Actor actor, string sector)

@@ -8,7 +8,7 @@ public sealed class Scoring(HubDatabase database, FigureShares figures) : IFeatu
 {
     /// <summary>The scores of some nodes at or below a path. Each figure is read once for all of them.</summary>
     /// <param name="exact">Counts a very large subtree from its facts too, as is needed to confirm a score.</param>
-    public async Task<(DateTimeOffset AsOf, Dictionary<string, Score> Scores)> Of(
+    public async Task<(DateTimeOffset AsOf, Dictionary<string, Score> Scores)> Get(
         (string Id, string Path)[] wanted,
         string path,
         Scheme scheme,

@@ -12,6 +12,6 @@ public sealed class StarQueries(HubDatabase database) : IFeature
         $"coalesce((select s.stars from star s where s.node = n.id order by s.version desc limit 1), 0)";
 
     /// <summary>0 before the first assessment.</summary>
-    public Task<int> Of(string node, CancellationToken cancellation = default) =>
+    public Task<int> Get(string node, CancellationToken cancellation = default) =>
         database.First<int>($"select stars from star where node = {node} order by version desc limit 1", cancellation);
 }

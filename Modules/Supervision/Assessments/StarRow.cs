@@ -8,6 +8,6 @@ namespace Modules.Supervision;
 internal sealed record StarRow(long Version, int Stars, string Period, string? Finding, DateTimeOffset At)
 {
     /// <summary>The earliest first.</summary>
-    public static Sql Of(string node) =>
+    public static Sql Get(string node) =>
         $"select version, stars, period, finding, at from star where node = {node} order by version";
 }

@@ -44,7 +44,7 @@ public sealed class AttestationQueries(
     }
 
     /// <summary>Those of the organisations whose files the officer keeps, or of one of their enterprises.</summary>
-    public async Task<AttestationLine[]> Of(Actor actor, string? enterprise, int skip)
+    public async Task<AttestationLine[]> GetAll(Actor actor, string? enterprise, int skip)
     {
         Sql which = enterprise is null ? (Sql)$"1 = 1" : $"a.enterprise = {enterprise}";
         return await Lines(await Where($"{which} and ({Parties.Kept(actor)})", Paging.Default, skip), secretaries =>
@@ -53,7 +53,7 @@ public sealed class AttestationQueries(
     }
 
     /// <summary>The enterprise's: a new contact has to be able to revoke what the last one consented to.</summary>
-    public async Task<AttestationLine[]> Of(EnterpriseContact contact) =>
+    public async Task<AttestationLine[]> GetAll(EnterpriseContact contact) =>
         await Lines(await Where($"a.enterprise = {contact.Enterprise}", Paging.Default), static _ =>
             AttestationParty.Contact
         );

@@ -38,7 +38,7 @@ public sealed class AttestationService(
                 ? CommonRefusals.NotFound
             : await AuthorizeSecretary(actor, enterprise.NodePath, now) is { } refusal ? refusal
             : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
-            : !(await contacts.Of(actor, enterprise.Id))!.Any(static it => it.IsValid) ? AttestationRefusals.Contact
+            : !(await contacts.GetAll(actor, enterprise.Id))!.Any(static it => it.IsValid) ? AttestationRefusals.Contact
             : await Request(request, enterprise.Id, enterprise.Node, enterprise.NodePath, null, actor.Member, now));
 
     /// <param name="actor">Null for the contact, who is known by the link.</param>

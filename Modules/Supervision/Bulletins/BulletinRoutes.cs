@@ -22,7 +22,7 @@ public sealed class BulletinRoutes : IRoutes
         api.MapLazyPost(
             "/nodes/{id}/bulletins",
             async (string id, DraftBulletin request, Acting acting, BulletinService bulletins) =>
-                RecordId.Of(await bulletins.Draft(acting, id, request))
+                RecordId.Get(await bulletins.Draft(acting, id, request))
         );
         api.MapLazyGet(
             "/bulletins",

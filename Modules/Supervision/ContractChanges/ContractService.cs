@@ -114,7 +114,7 @@ public sealed class ContractService(
             .MaxBy(static it => it.Path.Length);
 
     /// <summary>The reader's own, and those of the organisations below. What waits comes first.</summary>
-    public async Task<ContractLine[]> Of(Actor actor, int skip, CancellationToken cancellation = default)
+    public async Task<ContractLine[]> GetAll(Actor actor, int skip, CancellationToken cancellation = default)
     {
         string[] own = [.. actor.Offices.Where(it => !Parties.IsAbove(actor, it.Path)).Select(static it => it.Node)];
         var rows = await Read(
@@ -145,7 +145,7 @@ public sealed class ContractService(
     }
 
     /// <summary>What this person has filed for the enterprise, also with an earlier link.</summary>
-    public async Task<ContractFiling[]> Of(EnterpriseContact contact, CancellationToken cancellation = default) =>
+    public async Task<ContractFiling[]> GetAll(EnterpriseContact contact, CancellationToken cancellation = default) =>
         [
             .. (
                 await Read(

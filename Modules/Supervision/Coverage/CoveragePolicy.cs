@@ -89,7 +89,7 @@ public sealed class CoveragePolicies(CommandRunner commands, HubDatabase databas
 
             // Neither a quarter nor a round of visits, by the old rule or by the new one, is cut in two.
             var starts = Period
-                .Of(new[] { Cycle.Quarter, every, (await On(path, today)).VisitEvery }.Max(), today)
+                .From(new[] { Cycle.Quarter, every, (await On(path, today)).VisitEvery }.Max(), today)
                 .Next.First;
             var (root, latest) = (Subtree.RootOf(path), (await Versions(path))[0]);
             return latest.Version != request.Version

@@ -489,7 +489,7 @@ public sealed class CoverageService(
         }
 
         var ratios = Composition
-            .Of(counts.Cells, counts.Kinds)
+            .From(counts.Cells, counts.Kinds)
             .Ratios()
             .Concat((await statistics.Enterprises(node.Path, default))?.Ratios() ?? []);
         return (counts.Position.AsOf, [.. ratios.Where(static ratio => ratio.Denominator > 0)]);

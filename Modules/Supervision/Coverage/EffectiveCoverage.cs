@@ -80,7 +80,7 @@ public sealed class EffectiveCoverage(
     IReadOnlyList<Definition> IFigures.Defines =>
         [CoverageFigures.Effective, CoverageFigures.GatheringsOnly, CoverageFigures.Work];
 
-    public Period LastQuarter(DateTimeOffset at) => Period.Of(Cycle.Quarter, calendar.DateOf(at)).Previous;
+    public Period LastQuarter(DateTimeOffset at) => Period.From(Cycle.Quarter, calendar.DateOf(at)).Previous;
 
     /// <summary>Whether a running enterprise was effectively covered in the last whole quarter.</summary>
     public async Task<bool> WasEffective(

@@ -54,7 +54,7 @@ public sealed class BranchTable(
     {
         var now = clock.Now();
         var (year, (missed, unsigned, leaderless, idle, needsHelp)) = (
-            ofYear ?? Period.Of(Cycle.Year, calendar.DateOf(now)),
+            ofYear ?? Period.From(Cycle.Year, calendar.DateOf(now)),
             await Terms(now, cancellation)
         );
         if (year.Ends(calendar) <= now)
@@ -102,7 +102,7 @@ public sealed class BranchTable(
                 )
             : await Branches(node.Path, from, $"1 = 1", cancellation);
         string[] shown = [.. page.Take(Page)];
-        var lines = (await list.Of(shown, year)).ToLookup(static it => it.Node);
+        var lines = (await list.GetAll(shown, year)).ToLookup(static it => it.Node);
         var rows = await database.Query<(
             string Id,
             string Name,
@@ -178,7 +178,7 @@ public sealed class BranchTable(
     )
     {
         var today = calendar.DateOf(now);
-        var quarter = Period.Of(Cycle.Quarter, today).Previous.Begins(calendar);
+        var quarter = Period.From(Cycle.Quarter, today).Previous.Begins(calendar);
         Sql missed =
             $"from duty d where d.node = n.id and d.state in ('Missed', 'ToSign') and d.state = 'Missed' and d.ends_at > {now.AddMonths(-3)}";
         Sql unsigned =

@@ -48,7 +48,7 @@ public sealed class DutyList(
             """;
 
     /// <summary>Of the periods that have begun, the earliest end first. A duty without a line is not owed.</summary>
-    public async Task<List<DutyLine>> Of(string[] nodes, Period year)
+    public async Task<List<DutyLine>> GetAll(string[] nodes, Period year)
     {
         await books.Settle(nodes);
         var versions = await policies.Versions();

@@ -8,7 +8,7 @@ public sealed class DutyPlans(HubDatabase database, HubCalendar calendar) : IFea
     /// <summary>
     /// Those of these organisations, of their groups, and of the levels above that call their people.
     /// </summary>
-    internal async Task<List<HeldGathering>> Of(
+    internal async Task<List<HeldGathering>> GetAll(
         IEnumerable<(string Id, string Path)> nodes,
         DutyVersions versions,
         DateTimeOffset now

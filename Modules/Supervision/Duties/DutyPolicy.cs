@@ -103,7 +103,7 @@ public sealed record DutyVersions(DutyPolicy[] All)
     /// <summary>The duties whose running period holds this day.</summary>
     public DutyRule[] Running(DateOnly day) =>
         [
-            .. Schedule(Period.Of(Cycle.Year, day))
+            .. Schedule(Period.From(Cycle.Year, day))
                 .Where(it => it.Period.Holds(day))
                 .Select(static it => it.Rule)
                 .DistinctBy(static it => it.Id),
@@ -117,7 +117,7 @@ public sealed record DutyVersions(DutyPolicy[] All)
         var running = All.Length > 1 ? Running(day) : [];
         var starts = running
             .IntersectBy(serves(running), static it => it.Id)
-            .Select(it => Period.Of(it.Cycle, day).First);
+            .Select(it => Period.From(it.Cycle, day).First);
         return On(starts.Append(day).Min()).ShortestMinutes;
     }
 
@@ -127,6 +127,6 @@ public sealed record DutyVersions(DutyPolicy[] All)
         && Enum.GetValues<Cycle>()
             .Any(longer =>
                 longer > rule.Cycle
-                && On(Period.Of(longer, period.First).First).Duties.Any(it => it.Id == rule.Id && it.Cycle == longer)
+                && On(Period.From(longer, period.First).First).Duties.Any(it => it.Id == rule.Id && it.Cycle == longer)
             );
 }

@@ -19,7 +19,7 @@ public sealed class DutyProofs(
     HubCalendar calendar
 ) : IFeature, IMeetingDuties
 {
-    public async Task<DutyProof> Of(Actor actor, GatheringInfo info)
+    public async Task<DutyProof> Get(Actor actor, GatheringInfo info)
     {
         var (gathering, versions) = (await AsRecorded(info.Id), await policies.Versions());
         var day = calendar.DateOf(gathering.OpensAt);

@@ -110,7 +110,7 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
             """
         );
 
-    public Task<IReadOnlyList<HeldGathering>> Of(string gathering) =>
+    public Task<IReadOnlyList<HeldGathering>> GetAll(string gathering) =>
         database.Query<HeldGathering>($"select * from held where gathering = {gathering}");
 
     public async Task<IReadOnlyList<NodeShare>> Shares(

@@ -50,7 +50,7 @@ public sealed class DutyReckoner(
         );
         var (changed, next) = (new List<(DutyLine? Was, DutyLine? Is)>(), new List<DutyLine>());
         for (
-            var year = Period.Of(Cycle.Year, new DateOnly(first.Values.Append(today.Year).Min(), 1, 1));
+            var year = Period.From(Cycle.Year, new DateOnly(first.Values.Append(today.Year).Min(), 1, 1));
             year.First <= today;
             year = year.Next
         )
@@ -90,7 +90,7 @@ public sealed class DutyReckoner(
             changes.Push(officer, Notice, node).Push(officer, NoticeKinds.Desk, node);
         }
 
-        return changes.Then(MissedNotices.Of(nodes, changed, leaders, calendar, now));
+        return changes.Then(MissedNotices.Get(nodes, changed, leaders, calendar, now));
     }
 
     private static List<DutyLine> ToStore(BranchYear year) =>
@@ -112,7 +112,7 @@ public sealed class DutyReckoner(
         DateTimeOffset now
     )
     {
-        var month = Period.Of(Cycle.Month, calendar.DateOf(now));
+        var month = Period.From(Cycle.Month, calendar.DateOf(now));
         // A gathering that ran over midnight may yet be called off, which touches nothing.
         var ends = lines
             .Select(it =>

@@ -29,7 +29,7 @@ public sealed class DutyRoutes : IRoutes
                 CancellationToken cancellation
             ) =>
                 await access.OpenAsync(id, acting.Actor, cancellation) is { } place && !OutsideTree.IsOutside(place.Node.Path)
-                    ? await month.Of(place.Node)
+                    ? await month.Get(place.Node)
                     : CommonRefusals.NotFound
         );
         api.MapLazyGet("/nodes/{id}/duties", Year).Shows(Shown.Office);
@@ -136,7 +136,7 @@ public sealed class DutyRoutes : IRoutes
                 return refusal;
             }
 
-            var people = await duties.Of(node, duty ?? DutyIds.Talks, on.By.Actor.Member);
+            var people = await duties.GetAll(node, duty ?? DutyIds.Talks, on.By.Actor.Member);
             return showing.WithAccessLog(
                 people.OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal).ToArray(),
                 node.Id,

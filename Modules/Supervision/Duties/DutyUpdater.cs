@@ -237,7 +237,7 @@ public sealed class DutyUpdater(
             var rows = gathering is null ? [] : await judge.Judge(gathering, versions);
             nodes.UnionWith(await Awaiting(gathering));
             nodes.UnionWith(
-                rows.Concat(await duties.Of(id))
+                rows.Concat(await duties.GetAll(id))
                     .Select(it => (it.Node, (int?)(it.ForYear ?? calendar.DateOf(it.OpenedAt).Year)))
             );
             changes

@@ -46,7 +46,7 @@ public sealed class DutyWorklist(HubDatabase database, DutyPolicies policies, Du
             cancellation
         );
         var versions = await policies.Versions(cancellation);
-        var planned = open.Count == 0 ? [] : await plans.Of(nodes.Select(static it => (it.Id, it.Path)), versions, now);
+        var planned = open.Count == 0 ? [] : await plans.GetAll(nodes.Select(static it => (it.Id, it.Path)), versions, now);
         var rules = versions.Running(calendar.DateOf(now));
         return open.Where(it => plans.WithPlan(it, planned).State == DutyState.Open)
             .Join(

@@ -110,7 +110,7 @@ public sealed class DutyYears(
             return null;
         }
 
-        var (lines, planned) = (await list.Of([node.Id], year), await plans.Of([(node.Id, node.Path)], versions, now));
+        var (lines, planned) = (await list.GetAll([node.Id], year), await plans.GetAll([(node.Id, node.Path)], versions, now));
         var (held, figuresOnly) = (await duties.InOrFor([node.Id], year), !Rights.IsOfficerOf(actor, node.Path));
         var reasons = (
             figuresOnly
@@ -122,7 +122,7 @@ public sealed class DutyYears(
                     """
                 )
         ).ToDictionary(static it => (it.Duty, it.Period), static it => ((MissedReason?)it.Reason, it.By));
-        var notes = await backfills.Of(figuresOnly ? [] : [.. held.Select(static it => it.Gathering)]);
+        var notes = await backfills.Get(figuresOnly ? [] : [.. held.Select(static it => it.Gathering)]);
         var rows = versions
             .Schedule(year)
             .Where(it =>
@@ -232,7 +232,7 @@ select min(at) from (select created_at as at from node where id = {node.Id}
             return null;
         }
 
-        var period = Period.Of(rule.Cycle, today);
+        var period = Period.From(rule.Cycle, today);
         var (host, name) =
             duty != DutyIds.GroupMeeting ? (node.Id, node.Name) : await GroupToMeet(node, period, versions, now);
         if (host is null)
@@ -259,7 +259,7 @@ select min(at) from (select created_at as at from node where id = {node.Id}
             (int)kind.LongestLength().TotalMinutes
         );
         // Where the hour is taken, this one follows.
-        var opens = (await plans.Of([(node.Id, node.Path)], versions, now)).Aggregate(
+        var opens = (await plans.GetAll([(node.Id, node.Path)], versions, now)).Aggregate(
             AsBefore.Propose(last?.OpensAt, period, now, workingDays),
             (at, other) => at < other.ClosedAt && at?.AddMinutes(minutes) > other.OpenedAt ? other.ClosedAt : at
         );
@@ -310,7 +310,7 @@ select min(at) from (select created_at as at from node where id = {node.Id}
     )
     {
         var met = (await duties.Gatherings([branch.Id], period))
-            .Concat(await plans.Of([(branch.Id, branch.Path)], versions, now))
+            .Concat(await plans.GetAll([(branch.Id, branch.Path)], versions, now))
             .Where(it => it.Serves(DutyIds.GroupMeeting) && period.Holds(calendar.DateOf(it.OpenedAt)))
             .Select(static it => it.Host)
             .ToHashSet();

@@ -236,13 +236,13 @@ public sealed class GatheringJudge(
     }
 
     private static MeetingTurnout TurnoutOf(IEnumerable<Expected> roster, HashSet<string> came) =>
-        MeetingTurnout.Of([.. roster.Select(it => (it.Relation == Relation.Registered, came.Contains(it.Member)))]);
+        MeetingTurnout.From([.. roster.Select(it => (it.Relation == Relation.Registered, came.Contains(it.Member)))]);
 
     /// <summary>Null unless a 台账 gave figures instead of names. They don't tell the registered from the others.</summary>
     private async Task<MeetingTurnout?> Counted(DutyGathering gathering) =>
         gathering.AlsoKinds is not null
         && await gatherings.One(gathering.Id) is { IsCounted: true, Terms.Voided: false }
-        && await figures.Of(gathering.Id) is var it
+        && await figures.Get(gathering.Id) is var it
             ? new MeetingTurnout(it.Expected, it.Present, it.Expected, it.Present)
             : null;
 

@@ -15,7 +15,7 @@ internal static class MissedNotices
 
     private const string Event = "missed/";
 
-    public static Changes Of(
+    public static Changes Get(
         IReadOnlyList<DutyNode> nodes,
         List<(DutyLine? Was, DutyLine? Is)> changed,
         Leaders leaders,
@@ -65,7 +65,7 @@ internal static class MissedNotices
 
         return changes;
 
-        Period MonthOf(DutyLine line) => Period.Of(Cycle.Month, calendar.DateOf(line.EndsAt.AddMilliseconds(-1)));
+        Period MonthOf(DutyLine line) => Period.From(Cycle.Month, calendar.DateOf(line.EndsAt.AddMilliseconds(-1)));
     }
 
     // An officer keeps the line as long as it is true of any of their branches.

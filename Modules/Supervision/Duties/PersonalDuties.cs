@@ -88,10 +88,10 @@ public sealed class PersonalDuties(
     public const string Notice = NoticeKinds.Life;
 
     /// <summary>Of the running period, those who still wait first.</summary>
-    public async Task<DutyPerson[]> Of(NodeRow branch, string duty, string officer = "")
+    public async Task<DutyPerson[]> GetAll(NodeRow branch, string duty, string officer = "")
     {
         var (now, isTalk) = (clock.Now(), duty == DutyIds.Talks);
-        var period = Period.Of(
+        var period = Period.From(
             (await policies.Versions()).Running(calendar.DateOf(now)).FirstOrDefault(it => it.Id == duty)?.Cycle
                 ?? Cycle.Year,
             calendar.DateOf(now)
@@ -224,7 +224,7 @@ public sealed class PersonalDuties(
     // The year's talks go with the people.
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>
         changes.May(
-            $"update talk set node = {into} where node = {node} and for_year is null and day >= {Period.Of(Cycle.Year, calendar.DateOf(change.At)).First}"
+            $"update talk set node = {into} where node = {node} and for_year is null and day >= {Period.From(Cycle.Year, calendar.DateOf(change.At)).First}"
         );
 
     internal static Changes Changed(string branch, string member, int? year = null) =>

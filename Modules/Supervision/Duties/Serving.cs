@@ -13,7 +13,7 @@ public sealed record MeetingTurnout(int Expected, int Present, int RegisteredExp
 
     public bool HasHalf => IsHalf(Present, Expected);
 
-    internal static MeetingTurnout Of(IReadOnlyCollection<(bool Registered, bool Came)> people) =>
+    internal static MeetingTurnout From(IReadOnlyCollection<(bool Registered, bool Came)> people) =>
         new(
             people.Count,
             people.Count(static it => it.Came),

@@ -13,7 +13,7 @@ public sealed record CorrectTalkNote(
 public sealed class TalkNotes(CommandRunner commands, HubDatabase database) : IFeature
 {
     /// <summary>By talk, for those in which the reader took part.</summary>
-    public async Task<Dictionary<string, (string Note, DateTimeOffset At)>> Of(Actor reader, string[] talks) =>
+    public async Task<Dictionary<string, (string Note, DateTimeOffset At)>> Get(Actor reader, string[] talks) =>
         (
             await database.Query<(string Id, string Note, DateTimeOffset At)>(
                 $"select id, note, at from talk where id in {talks} and {reader.Member} in (officer, member) and note <> ''"

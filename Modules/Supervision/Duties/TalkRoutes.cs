@@ -52,7 +52,7 @@ public sealed class TalkSheetReader(
             return refusal;
         }
 
-        var found = await talks.Of(branch, period.First.Year);
+        var found = await talks.Get(branch, period.First.Year);
         var people = found
             .People.Union(await talks.MembersDuring(branch, period))
             .Union(found.Talks.Select(static it => new TalkPerson(it.Member, it.MemberName)))
@@ -61,7 +61,7 @@ public sealed class TalkSheetReader(
             new NodeOnRecord(branch, actor).AsReader(),
             people.Select(static it => it.Member)
         );
-        var ownNotes = await notes.Of(actor, [.. found.Talks.Select(static it => it.Id)]);
+        var ownNotes = await notes.Get(actor, [.. found.Talks.Select(static it => it.Id)]);
         var lines = found.Talks.ToLookup(
             static it => it.Member,
             it => new TalkSheetLine(

@@ -32,14 +32,14 @@ public sealed class ThisMonth(
     TimeProvider clock
 ) : IFeature
 {
-    public async Task<BranchThisMonth> Of(NodeRow node)
+    public async Task<BranchThisMonth> Get(NodeRow node)
     {
         var (branch, path) =
             node.Kind == NodeKind.Group ? (node.Parent!, node.Path[..^(node.Id.Length + 1)]) : (node.Id, node.Path);
         await books.Settle(branch);
         var (now, versions) = (clock.Now(), await policies.Versions());
-        var month = Period.Of(Cycle.Month, calendar.DateOf(now));
-        var planned = await plans.Of([(branch, path)], versions, now);
+        var month = Period.From(Cycle.Month, calendar.DateOf(now));
+        var planned = await plans.GetAll([(branch, path)], versions, now);
         var held = await duties.Gatherings([branch], month);
         var all = held.Where(it => it.Expected > 0 || it.Host == branch)
             .Concat(planned.Where(it => month.Holds(calendar.DateOf(it.OpenedAt))))

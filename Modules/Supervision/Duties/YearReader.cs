@@ -25,9 +25,9 @@ public sealed class YearReader(
     {
         string[] ids = [.. nodes.Select(static it => it.Id)];
         var begins = year.Begins(calendar);
-        var planned = await plans.Of(nodes.Select(static it => (it.Id, it.Path)), versions, now);
+        var planned = await plans.GetAll(nodes.Select(static it => (it.Id, it.Path)), versions, now);
         var awaited = planned.Where(it => it.ForYear == year.First.Year).ToLookup(static it => it.Node);
-        var running = planned.Where(it => it.OpenedAt < Period.Of(Cycle.Month, calendar.DateOf(now)).Begins(calendar));
+        var running = planned.Where(it => it.OpenedAt < Period.From(Cycle.Month, calendar.DateOf(now)).Begins(calendar));
         var held = (await duties.InOrFor(ids, year)).Concat(running).ToLookup(static it => it.Node);
         var kinds = ByNode(
             await database.Query<Spell>(
@@ -167,7 +167,7 @@ public sealed class YearReader(
         DateTimeOffset now
     )
     {
-        var (today, month) = (calendar.DateOf(now), Period.Of(Cycle.Month, calendar.DateOf(now)));
+        var (today, month) = (calendar.DateOf(now), Period.From(Cycle.Month, calendar.DateOf(now)));
         string[] months =
         [
             .. year.Parts(Cycle.Month).Where(it => it.First <= today).Select(static it => it.First.Text()),

@@ -36,9 +36,9 @@ public sealed class YearTalks(
     TimeProvider clock
 ) : IFeature
 {
-    public async Task<TalksOfYear> Of(NodeRow branch, int year)
+    public async Task<TalksOfYear> Get(NodeRow branch, int year)
     {
-        var (whole, now) = (Period.Of(Cycle.Year, new DateOnly(year, 1, 1)), clock.Now());
+        var (whole, now) = (Period.From(Cycle.Year, new DateOnly(year, 1, 1)), clock.Now());
         var talks = await In([branch.Id], whole);
         var days = ByPerson(talks);
         var (all, lacking) = (new List<TalkPerson>(), new List<TalkPerson>());

@@ -38,7 +38,7 @@ public sealed class AttestationRoutes : IRoutes
             ) =>
                 OfficerScope.PathsOf(acting).Length == 0
                     ? RightRefusals.PersonnelOnly
-                    : await attestations.Of(acting, enterprise, skip ?? 0)
+                    : await attestations.GetAll(acting, enterprise, skip ?? 0)
         );
         api.MapLazyPost("/attestations", async (RequestAttestation request, Acting acting, AttestationService attestations) =>
             Answers.Done(await attestations.Request(acting, request))

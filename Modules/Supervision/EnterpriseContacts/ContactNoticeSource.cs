@@ -16,7 +16,7 @@ public sealed class ContactNoticeSource(ContactNotices contacts) : IFeature, INo
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
-        var news = await contacts.Of(request.Member, request.Since, cancellation);
+        var news = await contacts.GetAll(request.Member, request.Since, cancellation);
         return news.Where(notice => request.Parts.IsOn(OptionalPart.Recruitment) || !IsOfSelection(notice.News))
             .Select(static notice => new NoticeView(NoticeKind.Contact, $"{notice.Id}/{notice.News}", "", "", notice.At)
             {

@@ -82,7 +82,7 @@ public sealed class ContactService(
             );
 
     /// <summary>The latest first; null for whoever does not keep the files there.</summary>
-    public async Task<IReadOnlyList<GivenLink>?> Of(Actor actor, string enterprise) =>
+    public async Task<IReadOnlyList<GivenLink>?> GetAll(Actor actor, string enterprise) =>
         await Kept(actor, enterprise) is null ? null : await Lines(enterprise);
 
     public Task<Refusal?> Give(Actor actor, string id, GiveContactLink request) =>

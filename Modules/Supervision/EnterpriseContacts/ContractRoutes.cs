@@ -42,7 +42,7 @@ public sealed class ContractRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var lines = await contracts.Of(acting, skip ?? 0, cancellation);
+        var lines = await contracts.GetAll(acting, skip ?? 0, cancellation);
         showing.LogAccessTo(lines.Where(static it => !it.IsOwn).Select(static it => it.Member ?? it.Filing.Id));
         return new ContractsView(lines, ContractService.OwnPost(acting) is not null);
     }

@@ -53,7 +53,7 @@ public sealed class EnterpriseContactRoutes : IRoutes
         TimeProvider clock
     )
     {
-        if (await contacts.Of(acting, id) is not { } links || await registry.One(id) is not { } enterprise)
+        if (await contacts.GetAll(acting, id) is not { } links || await registry.One(id) is not { } enterprise)
         {
             return CommonRefusals.NotFound;
         }
@@ -85,9 +85,9 @@ public sealed class EnterpriseContactRoutes : IRoutes
                 it.EnterpriseName,
                 it.NodeName,
                 it.Until,
-                await contracts.Of(it, cancellation),
-                await selections.Of(it),
-                await attestations.Of(it)
+                await contracts.GetAll(it, cancellation),
+                await selections.GetAll(it),
+                await attestations.GetAll(it)
             );
 }
 

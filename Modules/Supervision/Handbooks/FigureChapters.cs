@@ -43,7 +43,7 @@ internal sealed class FigureChapters(WordWriter word, Handbook book)
     }
 
     // The branch's page names the hours only of those who are below their target.
-    private static string Of(YearHours year, bool isUnseen) =>
+    private static string Get(YearHours year, bool isUnseen) =>
         year.Target is not { } target ? "不设目标"
         : year.Hours >= target ? "已达到"
         : isUnseen && year.Hours == 0 ? "未记录"
@@ -103,7 +103,7 @@ internal sealed class FigureChapters(WordWriter word, Handbook book)
                             $"{year.Year}",
                             NameOf(it.Member, it.Name),
                             $"{year.People[it.Member].Target}",
-                            Of(year.People[it.Member], book.SeenFrom?.Year >= year.Year),
+                            Get(year.People[it.Member], book.SeenFrom?.Year >= year.Year),
                         }
                     )
             ),
@@ -124,7 +124,7 @@ internal sealed class FigureChapters(WordWriter word, Handbook book)
             [
                 .. book
                     .Ledgers.SelectMany(static it => it.Development)
-                    .Select(it => new[] { it.Day.InFigures(), NameOf(it.Member, it.Name), LedgerWords.Of(it.Step) }),
+                    .Select(it => new[] { it.Day.InFigures(), NameOf(it.Member, it.Name), LedgerWords.Get(it.Step) }),
             ]
         );
 
@@ -191,7 +191,7 @@ internal sealed class FigureChapters(WordWriter word, Handbook book)
             '；',
             periods
                 .Where(static it => it.State != DutyState.Done)
-                .GroupBy(static it => LedgerWords.Of(it), PeriodOf)
+                .GroupBy(static it => LedgerWords.Get(it), PeriodOf)
                 .Select(static alike => $"{alike.Key}：{string.Join('、', alike)}")
         );
 

@@ -62,7 +62,7 @@ public sealed record HandbookChange(
 /// <summary>Who came to a branch and left it without a transfer in Hub, and who joined or was confirmed there. It checks no right.</summary>
 public sealed class HandbookChanges(HubDatabase database, HubCalendar calendar) : IFeature
 {
-    public async Task<HandbookChange[]> Of(NodeRow branch, HandbookSpan span)
+    public async Task<HandbookChange[]> GetAll(NodeRow branch, HandbookSpan span)
     {
         var people = await People(branch);
         HandbookChange[] all =

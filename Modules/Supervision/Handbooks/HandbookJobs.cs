@@ -58,7 +58,7 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
 
     private DateTimeOffset Oldest => clock.Now() - CleanUp.Age;
 
-    public async Task<HandbookJob?> Of(Actor actor, string node)
+    public async Task<HandbookJob?> Find(Actor actor, string node)
     {
         var job = await database.First<HandbookJob>(
             $"""

@@ -33,14 +33,14 @@ public sealed class HandbookPacker(
 
     /// <summary>A job of another process that has said nothing for so long has lost that process.</summary>
     private static readonly TimeSpan MaxSilence = TimeSpan.FromMinutes(3);
-    private static readonly TimeSpan Beat = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(30);
 
     private readonly SemaphoreSlim _turn = new(1);
 
     public JobInfo Info { get; } =
         new("handbook-zips", "重新打包中断的工作手册", "Restart interrupted zips of handbooks")
         {
-            Every = UnfinishedWork.Beat,
+            Every = UnfinishedWork.HeartbeatInterval,
             IsHeavy = true,
         };
 
@@ -59,7 +59,7 @@ public sealed class HandbookPacker(
     {
         var branches = await jobs.BranchesBelow(node, span);
         var outcome = await jobs.Start(actor, node, request, span, branches.Count);
-        if (outcome.Refusal is not null || await jobs.Of(actor, node.Id) is not { } job)
+        if (outcome.Refusal is not null || await jobs.Find(actor, node.Id) is not { } job)
         {
             return (outcome.Refusal ?? CommonRefusals.NotFound, null);
         }
@@ -74,7 +74,7 @@ public sealed class HandbookPacker(
     }
 
     public async Task<HandbookJob?> Read(Actor actor, string node) =>
-        await jobs.Of(actor, node) is var job
+        await jobs.Find(actor, node) is var job
         && job is { State: HandbookJobState.Running }
         && !work.IsRunningHere(job.Id)
         && job.AliveAt < clock.Now() - MaxSilence
@@ -103,7 +103,7 @@ public sealed class HandbookPacker(
             await jobs.Unfinished(id) is ({ } requester, { } node)
             && await organisation.Actor(requester, cancellation) is { } actor
             && await reader.Open(actor, node, cancellation) is { } place
-            && await jobs.Of(actor, node) is { } job
+            && await jobs.Find(actor, node) is { } job
             && job.Id == id
             && await jobs.BranchesBelow(place.Node, new HandbookSpan(job.From, job.To)) is var branches
             && branches.Count == job.Total
@@ -123,7 +123,7 @@ public sealed class HandbookPacker(
         var stopping = lifetime.ApplicationStopping;
         try
         {
-            while (!await _turn.WaitAsync(Beat, stopping))
+            while (!await _turn.WaitAsync(HeartbeatInterval, stopping))
             {
                 await jobs.Report(job.Id, HandbookJobState.Running, 0);
             }

@@ -51,7 +51,7 @@ public sealed class HandbookReader(
     {
         var (branch, actor) = place;
         var (at, parts) = (people.MomentOf(branch, span), await switches.Recent(cancellation));
-        var (roster, changes) = (await people.Roster(branch, at), await peopleChanges.Of(branch, span));
+        var (roster, changes) = (await people.Roster(branch, at), await peopleChanges.GetAll(branch, span));
         var posts = await people.Posts(branch, span, at);
         HandbookPerson[] inOrder =
         [
@@ -148,7 +148,7 @@ public sealed class HandbookReader(
 
             doubtful += await gaps.OfRecord(meeting.Entrance!.Gathering) is null ? 0 : 1;
             var record = new PrintedRecord(meeting.Entrance!.Gathering, view, calendar);
-            meetings.Add(meeting with { Record = record, Photos = await photos.Of(record.Photos, left, cancellation) });
+            meetings.Add(meeting with { Record = record, Photos = await photos.GetAll(record.Photos, left, cancellation) });
             left -= meetings[^1].Photos.Count(static it => it.Picture is not null);
         }
 
@@ -162,7 +162,7 @@ public sealed class HandbookReader(
                 .. book.Roster.Where(static it => it.Path.Length > 0).Select(static it => it.Member),
             ]),
             PaidUntil = book.HasDues
-                ? await paidUntil.Of(caller, book.Branch.Id, [.. book.Roster.Select(static it => it.Member)], span.To)
+                ? await paidUntil.Find(caller, book.Branch.Id, [.. book.Roster.Select(static it => it.Member)], span.To)
                 : null,
             Attendance = await Attendance(book, cancellation),
             Hours =
@@ -255,7 +255,7 @@ public sealed class HandbookReader(
         var years = new List<(int, Dictionary<string, YearHours>)>();
         foreach (var year in book.Span.Years.Select(static it => it.First.Year).Where(hours.IsYear))
         {
-            years.Add((year, await hours.Of(members, year)));
+            years.Add((year, await hours.Get(members, year)));
         }
 
         return [.. years];

@@ -41,7 +41,7 @@ public sealed class HandbookRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await reader.Open(acting, id, cancellation) is not { } place ? CommonRefusals.NotFound
-        : HandbookSpan.Of(from, to, calendar.DateOf(clock.Now())) is not { } span ? HandbookRefusals.Span
+        : HandbookSpan.Create(from, to, calendar.DateOf(clock.Now())) is not { } span ? HandbookRefusals.Span
         : await check.Read(acting, place, span, cancellation);
 
     private static async Task<IResult> Export(
@@ -62,7 +62,7 @@ public sealed class HandbookRoutes : IRoutes
             return Answers.Refused(CommonRefusals.NotFound);
         }
 
-        if (HandbookSpan.Of(from, to, calendar.DateOf(clock.Now())) is not { } span)
+        if (HandbookSpan.Create(from, to, calendar.DateOf(clock.Now())) is not { } span)
         {
             return Answers.Refused(HandbookRefusals.Span);
         }
@@ -107,7 +107,7 @@ public sealed class HandbookRoutes : IRoutes
         TimeProvider clock
     ) =>
         await reader.Open(acting, id, default) is not { } place ? CommonRefusals.NotFound
-        : HandbookSpan.Of(request.From, request.To, calendar.DateOf(clock.Now())) is not { } span ? HandbookRefusals.Span
+        : HandbookSpan.Create(request.From, request.To, calendar.DateOf(clock.Now())) is not { } span ? HandbookRefusals.Span
         : Answers.Either(await packer.Start(acting, place.Node, request.RequestId, span));
 
     private static async Task<Answer> Cancel(string id, Acting acting, HandbookReader reader, HandbookJobs jobs) =>
@@ -129,7 +129,7 @@ public sealed class HandbookRoutes : IRoutes
             return Answers.Refused(CommonRefusals.NotFound);
         }
 
-        if (await jobs.Of(acting, id) is not { State: HandbookJobState.Done } job)
+        if (await jobs.Find(acting, id) is not { State: HandbookJobState.Done } job)
         {
             return Answers.Refused(HandbookRefusals.NoZip);
         }

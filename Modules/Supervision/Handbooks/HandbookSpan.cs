@@ -9,12 +9,12 @@ public readonly record struct HandbookSpan(DateOnly From, DateOnly To)
     public IEnumerable<Period> Years =>
         Enumerable
             .Range(From.Year, To.Year - From.Year + 1)
-            .Select(static year => Period.Of(Cycle.Year, new DateOnly(year, 1, 1)));
+            .Select(static year => Period.From(Cycle.Year, new DateOnly(year, 1, 1)));
 
     public bool IsYear => From is { Month: 1, Day: 1 } && To == From.AddYears(1).AddDays(-1);
 
     /// <summary>A day that is left out is that of the other one's year, or of the running year. Null for an impossible span.</summary>
-    public static HandbookSpan? Of(DateOnly? from, DateOnly? to, DateOnly today)
+    public static HandbookSpan? Create(DateOnly? from, DateOnly? to, DateOnly today)
     {
         var first = from ?? new DateOnly((to ?? today).Year, 1, 1);
         if (first.Year < FirstYear || first > today)

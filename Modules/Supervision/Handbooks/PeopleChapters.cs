@@ -100,7 +100,7 @@ internal sealed class PeopleChapters(WordWriter word, Handbook book, HubCalendar
                     : $"截至{WordText.Date(book.RosterDay)}"
             )
                 + $"，共{book.Roster.Length}人"
-                + string.Concat(counts.Select(static it => $"，{RosterWords.Of(it.Key)}{it.Value}人"))
+                + string.Concat(counts.Select(static it => $"，{RosterWords.Get(it.Key)}{it.Value}人"))
                 + "。"
         );
         word.Table(
@@ -111,7 +111,7 @@ internal sealed class PeopleChapters(WordWriter word, Handbook book, HubCalendar
                     {
                         $"{at + 1}",
                         NameOf(book, it.Member, it.Name),
-                        RosterWords.Of(it.Category) + (it.Relation == Relation.Registered ? "" : "（非在册）"),
+                        RosterWords.Get(it.Category) + (it.Relation == Relation.Registered ? "" : "（非在册）"),
                         it.JoinedOn?.InFigures() ?? "",
                         it.Group,
                         it.Department ?? "",

@@ -53,7 +53,7 @@ public sealed class EnterprisePageRoutes : IRoutes
             named,
             tied,
             await ties.Visits(id, cancellation),
-            await masses.Of(id, cancellation)
+            await masses.GetAll(id, cancellation)
         )
         {
             MayReopen =

@@ -61,7 +61,7 @@ public sealed class TieQueries(
     public async Task<Period> Round(string path, CancellationToken cancellation = default)
     {
         var today = calendar.DateOf(clock.Now());
-        return Period.Of((await policies.On(path, today, cancellation)).VisitEvery, today);
+        return Period.From((await policies.On(path, today, cancellation)).VisitEvery, today);
     }
 
     /// <summary>The enterprise that has gone longest without a visit comes first.</summary>
@@ -246,7 +246,7 @@ public sealed class TieQueries(
 
     // No round is shorter than a month.
     internal Tally<TieTally> Tally =>
-        new($"ties {Period.Of(Cycle.Month, calendar.DateOf(clock.Now())).Id}", async (stretch, now) =>
+        new($"ties {Period.From(Cycle.Month, calendar.DateOf(clock.Now())).Id}", async (stretch, now) =>
         {
             var policy = await policies.On(stretch.From, calendar.DateOf(now));
             var (visited, assigned) = NodeShare.Sum(
@@ -368,7 +368,7 @@ public sealed class TieQueries(
     )
     {
         var policy = await policies.On(path, calendar.DateOf(clock.Now()), cancellation);
-        var round = Period.Of(policy.VisitEvery, calendar.DateOf(clock.Now()));
+        var round = Period.From(policy.VisitEvery, calendar.DateOf(clock.Now()));
         Sql member = $"h.member";
         Sql visited =
             $"exists (select 1 from enterprise_visit v where v.enterprise = e.id and v.day >= {round.First} and v.member = h.member)";

@@ -34,7 +34,7 @@ public sealed class LedgerQueries(
     /// <param name="withDecisions">Reading them takes several statements a meeting.</param>
     public async Task<YearLedger> Read(Actor actor, NodeRow node, Period year, bool withDecisions = true)
     {
-        var lines = await list.Of([node.Id], year);
+        var lines = await list.GetAll([node.Id], year);
         var versions = await policies.Versions();
         // A meeting for last year stands here too if it does a duty of this year, which would otherwise have no record.
         var held = (await duties.InOrFor([node.Id], year))
@@ -118,7 +118,7 @@ public sealed class LedgerQueries(
     }
 
     IEnumerable<Tally> ITallies.Ready(DateOnly today) =>
-        Period.Of(Cycle.Year, today).AndBefore().Take(YearsOffered).Select(ResultsOf);
+        Period.From(Cycle.Year, today).AndBefore().Take(YearsOffered).Select(ResultsOf);
 
     private Tally<IReadOnlyList<ResultCount>> ResultsOf(Period year) =>
         new($"results {year.Id}", (stretch, _) => database.Query<ResultCount>(
@@ -152,7 +152,7 @@ public sealed class LedgerQueries(
                 """
             )
         ).ToDictionary(static it => it.Id);
-        var notes = await backfills.Of([.. facts.Values.Where(static it => it.Late).Select(static it => it.Id)]);
+        var notes = await backfills.Get([.. facts.Values.Where(static it => it.Late).Select(static it => it.Id)]);
         var lines = new List<LedgerGathering>();
         foreach (var one in held)
         {

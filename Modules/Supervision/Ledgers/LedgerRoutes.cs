@@ -40,7 +40,7 @@ public sealed class LedgerRoutes : IRoutes
 
         context.Response.Headers.CacheControl = "private, no-store";
         return new Download(
-            TypedResults.File(new LedgerWorkbook(await showing.Of(ledger), calendar).Write(), Workbook.ContentType),
+            TypedResults.File(new LedgerWorkbook(await showing.Get(ledger), calendar).Write(), Workbook.ContentType),
             $"{Workbook.Name}-{ledger.Year}-{id}.{Workbook.Ending}",
             ledger.Name,
             $"{ledger.Year}年台账"
@@ -65,7 +65,7 @@ public sealed class LedgerReader(
         }
 
         if (
-            (year is null ? Period.Of(Cycle.Year, calendar.DateOf(clock.Now())) : Period.Parse(year))
+            (year is null ? Period.From(Cycle.Year, calendar.DateOf(clock.Now())) : Period.Parse(year))
             is not { Cycle: Cycle.Year } period
         )
         {

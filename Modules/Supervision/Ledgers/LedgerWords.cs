@@ -7,7 +7,7 @@ internal static class LedgerWords
 {
     public static string Late(LedgerGathering gathering) => gathering.Backfill is null ? "事后录入" : "补录";
 
-    public static string Of(DevelopmentStep step) =>
+    public static string Get(DevelopmentStep step) =>
         step switch
         {
             DevelopmentStep.Applied => "递交入党申请书",
@@ -21,10 +21,10 @@ internal static class LedgerWords
         };
 
     /// <summary>An evaluation has no record to sign. It runs until its grades are released.</summary>
-    public static string Of(LedgerDuty duty) =>
-        duty is { Duty: DutyIds.Evaluation, State: DutyState.ToSign } ? "进行中" : Of(duty.State);
+    public static string Get(LedgerDuty duty) =>
+        duty is { Duty: DutyIds.Evaluation, State: DutyState.ToSign } ? "进行中" : Get(duty.State);
 
-    public static string Of(DutyState state) =>
+    public static string Get(DutyState state) =>
         state switch
         {
             DutyState.Done => "已完成",

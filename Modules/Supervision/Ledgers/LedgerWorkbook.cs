@@ -38,7 +38,7 @@ internal sealed class LedgerWorkbook(YearLedger ledger, HubCalendar calendar)
                     {
                         it.Zh,
                         it.Period,
-                        LedgerWords.Of(it),
+                        LedgerWords.Get(it),
                         it.Needs > 0 ? it.Have : "",
                         it.Needs > 0 ? it.Needs : "",
                         it.At is { } at ? Day(at) : "",
@@ -65,7 +65,7 @@ internal sealed class LedgerWorkbook(YearLedger ledger, HubCalendar calendar)
             Sheet(
                 "发展党员",
                 ["日期", "姓名", "环节"],
-                ledger.Development.Select(static it => new object[] { Day(it.Day), it.Name, LedgerWords.Of(it.Step) })
+                ledger.Development.Select(static it => new object[] { Day(it.Day), it.Name, LedgerWords.Get(it.Step) })
             );
             Sheet(
                 "关系转接",
@@ -126,7 +126,7 @@ internal sealed class LedgerWorkbook(YearLedger ledger, HubCalendar calendar)
             !it.Signed ? "待签署"
             : it.Valid ? "有效"
             : "已签署",
-            it.Backfill is { } note ? BackfillText.Of(note, calendar)
+            it.Backfill is { } note ? BackfillText.Get(note, calendar)
             : it.EnteredLate ? "是"
             : "",
             string.Join('；', it.Decisions),

@@ -18,7 +18,7 @@ public sealed class ResultRoutes : IRoutes
             )
             .Shows(Shown.YearEnd | Shown.Office);
         api.MapLazyPost("/results", async (EnterResult request, Acting acting, ResultService results) =>
-            RecordId.Of(await results.Enter(acting, request))
+            RecordId.Get(await results.Enter(acting, request))
         );
         api.MapLazyGet("/results/people", People).Shows(Shown.Roster, ResultActions.Look);
         api.MapLazyPost(

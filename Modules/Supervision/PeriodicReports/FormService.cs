@@ -213,7 +213,7 @@ public sealed class FormService(
             offset + branches.Count < all,
             [
                 .. questions.Select(question =>
-                    AnswerTotal.Of(
+                    AnswerTotal.From(
                         question.Kind,
                         [.. answers.Where(it => it.Key.Gist == question.Gist).Select(static it => it.Value)]
                     )

@@ -86,7 +86,7 @@ internal static class KnownFigures
     /// </summary>
     public static (string Zh, string En)? AskedFor(string text, QuestionKind kind, Definition[] catalogue)
     {
-        var gist = Folded.Of(text);
+        var gist = Folded.Get(text);
         if (Array.Find(catalogue, it => Names(it, gist)) is { } named)
         {
             return ($"指标“{named.Zh}”", $"“{named.En}”");
@@ -105,10 +105,10 @@ internal static class KnownFigures
     }
 
     private static bool Names(Definition figure, string gist) =>
-        gist == Folded.Of(figure.NumeratorZh)
-        || gist == Folded.Of(figure.NumeratorEn)
+        gist == Folded.Get(figure.NumeratorZh)
+        || gist == Folded.Get(figure.NumeratorEn)
         || new[] { figure.Zh, figure.En }
-            .Select(Folded.Of)
+            .Select(Folded.Get)
             .Any(name =>
                 gist.Contains(name, StringComparison.Ordinal)
                 && SaysNothing(gist.Replace(name, "", StringComparison.Ordinal))

@@ -14,7 +14,7 @@ public static class QuestionRules
     public const int MaxText = 500;
 
     /// <summary>Questions with the same gist are one question.</summary>
-    public static string GistOf(string text) => Folded.Of(text);
+    public static string GistOf(string text) => Folded.Get(text);
 
     public static Refusal? Validate(string text, QuestionKind kind, IEnumerable<Definition> catalogue)
     {

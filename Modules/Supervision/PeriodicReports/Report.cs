@@ -124,7 +124,7 @@ public sealed record FormView(
 /// <param name="Sum">Only of a question for a number.</param>
 public sealed record AnswerTotal(int Answered, int? Yes, double? Sum)
 {
-    internal static AnswerTotal Of(QuestionKind kind, string[] answers) =>
+    internal static AnswerTotal From(QuestionKind kind, string[] answers) =>
         new(
             answers.Length,
             kind == QuestionKind.YesNo ? answers.Count(static it => it == "yes") : null,

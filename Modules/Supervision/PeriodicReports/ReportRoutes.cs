@@ -25,7 +25,7 @@ public sealed class ReportRoutes : IRoutes
             ) => offset < 0 ? CommonRefusals.Invalid : Answers.Found(await forms.List(acting, id, offset ?? 0, cancellation))
         );
         api.MapLazyPost("/nodes/{id}/forms", async (string id, IssueForm request, Acting acting, FormService forms) =>
-            RecordId.Of(await forms.Issue(acting, id, request))
+            RecordId.Get(await forms.Issue(acting, id, request))
         );
         api.MapLazyGet(
             "/forms/{id}",
@@ -79,6 +79,6 @@ public sealed class ReportRoutes : IRoutes
 /// <summary>The form, bulletin or result that a command made.</summary>
 public sealed record RecordId(string Id)
 {
-    internal static Answer<RecordId> Of(CommandOutcome outcome) =>
+    internal static Answer<RecordId> Get(CommandOutcome outcome) =>
         outcome.Refusal ?? Answers.Ok(new RecordId(outcome.Result));
 }

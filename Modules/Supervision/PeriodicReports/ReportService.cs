@@ -56,7 +56,7 @@ public sealed class ReportService(
             filling.Stamp
         )
         {
-            Amendments = await amendments.Of([.. questions.Select(it => AnswerKey(form, branch, it))]),
+            Amendments = await amendments.GetAll([.. questions.Select(it => AnswerKey(form, branch, it))]),
             MayCorrect = sentAt is not null && form.WithdrawnAt is null && await Speaks(actor, branch),
         };
     }

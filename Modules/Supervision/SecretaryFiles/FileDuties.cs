@@ -43,7 +43,7 @@ public sealed class FileDuties(HubDatabase database, DutyQueries duties, HubCale
         ));
 
     /// <summary>A duty that is done belongs to the day of its fact, any other to the last day of its period.</summary>
-    internal async Task<Counted> Of(FileTerm[] terms, Period year, CancellationToken cancellation)
+    internal async Task<Counted> Get(FileTerm[] terms, Period year, CancellationToken cancellation)
     {
         DutyLine[] owed =
         [

@@ -39,7 +39,7 @@ public sealed record FileTerm(
 public sealed class FileTerms(HubDatabase database, TimeProvider clock) : IFeature
 {
     /// <summary>None where the file is not there for the reader.</summary>
-    public async Task<FileTerm[]> Of(Actor actor, string member) =>
+    public async Task<FileTerm[]> GetAll(Actor actor, string member) =>
         [
             .. (await database.Query<FileTerm>($"{Select} and o.member = {member} order by o.since, n.name")).Where(
                 it => member == actor.Member || it.IsUnder(actor)

@@ -111,7 +111,7 @@ public sealed class Goals(
         commands.Run(actor.Member, request.RequestId, $"goal {member} {request.Year}", async now =>
         {
             Sql count = $"select count(*) from goal where member = {member} and year = {request.Year}";
-            if ((await terms.Of(actor, member)).LastOrDefault(it => it.Node == request.Node) is not { } term)
+            if ((await terms.GetAll(actor, member)).LastOrDefault(it => it.Node == request.Node) is not { } term)
             {
                 return CommonRefusals.NotFound;
             }
@@ -131,7 +131,7 @@ public sealed class Goals(
         {
             if (
                 await Where($"g.id = {id}") is not [var goal]
-                || TermOf(goal, await terms.Of(actor, goal.Member)) is not { } term
+                || TermOf(goal, await terms.GetAll(actor, goal.Member)) is not { } term
             )
             {
                 return CommonRefusals.NotFound;
@@ -213,7 +213,7 @@ public sealed class Goals(
             where (select count(*) from goal where member = {term.Member} and year = {year}) < {Max}
             """;
 
-    internal async Task<GoalView[]> Of(Actor actor, FileTerm[] visible, int year, CancellationToken cancellation)
+    internal async Task<GoalView[]> GetAll(Actor actor, FileTerm[] visible, int year, CancellationToken cancellation)
     {
         var goals = (await Where($"g.member = {visible[0].Member} and g.year = {year}"))
             .Select(it => (Goal: it, Term: TermOf(it, visible)))

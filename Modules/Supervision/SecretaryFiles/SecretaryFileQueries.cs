@@ -27,7 +27,7 @@ public sealed class SecretaryFileQueries(
         CancellationToken cancellation = default
     )
     {
-        var all = await terms.Of(actor, member);
+        var all = await terms.GetAll(actor, member);
         var years = Years(all);
         var year = requested ?? years.FirstOrDefault(it => it <= Today.Year);
         if (!years.Contains(year))
@@ -35,11 +35,11 @@ public sealed class SecretaryFileQueries(
             return null;
         }
 
-        var (held, period) = (In(all, year), Period.Of(Cycle.Year, new DateOnly(year, 1, 1)));
+        var (held, period) = (In(all, year), Period.From(Cycle.Year, new DateOnly(year, 1, 1)));
         FileTerm[] led = [.. held.Where(static it => it.Role == Role.Secretary)];
         string[] nodes = [.. led.Select(static it => it.Node).Distinct()];
         bool Led(string node, DateOnly day) => led.Any(it => it.Node == node && it.Holds(day, calendar));
-        var studied = led.Length == 0 ? null : await hours.Of(member, year);
+        var studied = led.Length == 0 ? null : await hours.Get(member, year);
         var visits = await database.Query<FileVisit>(
             $"""
             select e.name as enterprise, v.day from enterprise_visit v join enterprise e on e.id = v.enterprise
@@ -63,13 +63,13 @@ public sealed class SecretaryFileQueries(
             led.Length > 0,
             all,
             [.. (await duties.Gatherings(nodes, period, cancellation)).Where(it => Led(it.Node, it.Day))],
-            await duties.Of(led, period, cancellation),
+            await duties.Get(led, period, cancellation),
             studied?.Hours ?? 0,
             studied?.Target,
             [.. visits.Where(it => held.Any(term => term.Holds(it.Day, calendar)))],
             [.. audits.Where(it => Led(it.Node, it.Day))],
             await Ratings(member, year, led),
-            await goals.Of(actor, all, year, cancellation),
+            await goals.GetAll(actor, all, year, cancellation),
             [.. all.Where(it => goals.IsAgreeing(it, year))],
             led.Length > 0 && IsDrafted(year) ? await Words(member, year) : null,
             [

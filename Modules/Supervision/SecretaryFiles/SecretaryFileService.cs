@@ -86,7 +86,7 @@ public sealed class SecretaryFileService(
     public Task<Refusal?> Answer(Actor actor, string id, AnswerObjection request) =>
         commands.Run(actor.Member, request.RequestId, $"answer {id}", async now => await files.Objections($"j.id = {id}")
                 is not [var it]
-            || (await terms.Of(actor, it.Member)).FirstOrDefault(held => held.Node == it.Node) is not { } term
+            || (await terms.GetAll(actor, it.Member)).FirstOrDefault(held => held.Node == it.Node) is not { } term
                 ? CommonRefusals.NotFound
             : Approval.Bars(actor, it.Member) ? RightRefusals.SuperiorOnly
             : it.Answer is not null ? AssessmentRefusals.Second
@@ -232,7 +232,7 @@ public sealed class SecretaryFileService(
 
     private async Task<(Refusal? Refusal, FileTerm[] Held)> Own(Actor actor, string member, int year)
     {
-        var all = await terms.Of(actor, member);
+        var all = await terms.GetAll(actor, member);
         return all.Length == 0 ? (CommonRefusals.NotFound, [])
             : member != actor.Member ? (SecretaryFileRefusals.FileOwnOnly, [])
             : files.Years(all).Contains(year) ? (null, files.In(all, year))

@@ -83,7 +83,7 @@ public sealed class Candidates(
                             ScorePart.Test,
                             test.Where(
                                     (question, nth) =>
-                                        ChosenOptions.Of(
+                                        ChosenOptions.Find(
                                             question,
                                             request.Answers[nth],
                                             request.Choices?.ElementAtOrDefault(nth)

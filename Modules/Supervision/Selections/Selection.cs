@@ -135,20 +135,20 @@ internal sealed record Application(
 
     /// <summary>Both examiners' scores, or with the third all three, are in.</summary>
     public bool IsExamined =>
-        Of(ScorePart.First) is { } first
-        && Of(ScorePart.Second) is { } second
-        && (Math.Abs(first - second) <= MaxApart || Of(ScorePart.Third) is not null);
+        Find(ScorePart.First) is { } first
+        && Find(ScorePart.Second) is { } second
+        && (Math.Abs(first - second) <= MaxApart || Find(ScorePart.Third) is not null);
 
-    public int? Of(ScorePart part) => Array.Find(Scores, it => it.Part == part)?.Score;
+    public int? Find(ScorePart part) => Array.Find(Scores, it => it.Part == part)?.Score;
 
     public CandidateStage StageIn(Selection selection) =>
         WithdrawnAt is not null ? CandidateStage.Withdrawn
         : selection.Chosen == Id ? CandidateStage.Chosen
         : selection.State != SelectionState.Open ? CandidateStage.NotChosen
         : AgreedAt is null ? CandidateStage.Recommended
-        : Of(ScorePart.Test) is not { } test ? CandidateStage.Test
+        : Find(ScorePart.Test) is not { } test ? CandidateStage.Test
         : test < selection.PassMark ? CandidateStage.Failed
-        : Of(ScorePart.First) is null || Of(ScorePart.Second) is null ? CandidateStage.Examination
+        : Find(ScorePart.First) is null || Find(ScorePart.Second) is null ? CandidateStage.Examination
         : !IsExamined ? CandidateStage.ThirdExaminer
         : EnterpriseYes == false || CommitteeYes == false ? CandidateStage.Declined
         : EnterpriseYes == true && CommitteeYes == true ? CandidateStage.Agreed
@@ -157,7 +157,7 @@ internal sealed record Application(
     /// <summary>Whether this examiner's score is the one that is missing. Nobody gives two.</summary>
     public bool Awaits(Selection selection, string examiner) =>
         selection.PartOf(examiner) is { } part
-        && Of(part) is null
+        && Find(part) is null
         && !Scores.Any(it => it.Part != ScorePart.Test && it.GivenBy == examiner)
         && StageIn(selection) == (part == ScorePart.Third ? CandidateStage.ThirdExaminer : CandidateStage.Examination);
 
@@ -169,8 +169,8 @@ internal sealed record Application(
     public IEnumerable<GivenScore> ScoresFor(Selection selection, string? reader)
     {
         var isBlind =
-            Of(ScorePart.First) is null
-            || Of(ScorePart.Second) is null
+            Find(ScorePart.First) is null
+            || Find(ScorePart.Second) is null
             || (reader is not null && Awaits(selection, reader));
         return Scores.Where(it =>
             it.Part == ScorePart.Test || it.GivenBy == reader || !isBlind || selection.State != SelectionState.Open

@@ -34,7 +34,7 @@ public sealed class SelectionQueries(
     public async Task<SelectionPost?> Post(string id) => await store.One(id) is { } it ? PostOf(it) : null;
 
     /// <summary>Those of the organisations whose files the officer keeps. They name nobody.</summary>
-    public async Task<SelectionPost[]> Of(Actor actor, int skip) =>
+    public async Task<SelectionPost[]> GetAll(Actor actor, int skip) =>
         [.. (await store.Where($"({Parties.Kept(actor)})", Paging.Default, skip)).Select(PostOf)];
 
     public async Task<OwnSelections> Own(string member) =>
@@ -117,12 +117,12 @@ public sealed class SelectionQueries(
             it.Result
         )
         {
-            Amendments = runs ? await amendments.Of(id) : null,
+            Amendments = runs ? await amendments.GetAll(id) : null,
             MayAmend = runs && await reopening.Check(it, clock.Now()) is null ? [AmendmentKind.SelectionReopened] : [],
         };
     }
 
-    public async Task<Shortlisted[]> Of(EnterpriseContact contact) =>
+    public async Task<Shortlisted[]> GetAll(EnterpriseContact contact) =>
         await store.Where($"s.enterprise = {contact.Enterprise} and s.state = 'Open'", 1) is not [var it]
             ? []
             :
@@ -223,7 +223,7 @@ public sealed class SelectionQueries(
                         : (one.WithdrawnAt ?? it.EndedAt)?.AddMonths(SelectionStore.NotChosen.Count)
                 )
                 {
-                    Amendments = await amendments.Of(one.Id, one.Selection),
+                    Amendments = await amendments.GetAll(one.Id, one.Selection),
                 }
             );
         }

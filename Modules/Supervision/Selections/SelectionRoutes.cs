@@ -56,7 +56,7 @@ public sealed class SelectionRoutes : IRoutes
         api.MapLazyGet(
             "/selections",
             async Task<Answer<SelectionPost[]>> (int? skip, Acting acting, SelectionQueries selections) =>
-                OfficerScope.PathsOf(acting).Length == 0 ? RightRefusals.PersonnelOnly : await selections.Of(acting, skip ?? 0)
+                OfficerScope.PathsOf(acting).Length == 0 ? RightRefusals.PersonnelOnly : await selections.GetAll(acting, skip ?? 0)
         );
         api.MapLazyPost(
             "/selections",

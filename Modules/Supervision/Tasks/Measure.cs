@@ -156,7 +156,7 @@ public sealed record TaskProgress(double Reached, int Base, int Dropped, int? Te
 {
     public const int Whole = 1_000;
 
-    public static TaskProgress Of(IReadOnlyCollection<(MeasureState State, int Share)> measures)
+    public static TaskProgress From(IReadOnlyCollection<(MeasureState State, int Share)> measures)
     {
         int[] shares = [.. measures.Where(static it => it.State != MeasureState.Dropped).Select(static it => it.Share)];
         return new TaskProgress(

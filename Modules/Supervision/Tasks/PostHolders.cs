@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// </summary>
 public sealed class PostHolders(HubDatabase database, Responsible responsible, TimeProvider clock) : IFeature
 {
-    internal async Task<Holders> Of(IEnumerable<string> paths)
+    internal async Task<Holders> Get(IEnumerable<string> paths)
     {
         var (now, distinct) = (clock.Now(), paths.Distinct().ToArray());
         var posts = await database.Query<(string Node, Role Role, string Member, string Name)>(

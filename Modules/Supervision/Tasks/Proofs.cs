@@ -149,7 +149,7 @@ public sealed class Proofs(
     {
         if (shares.Find(id) is { } figure)
         {
-            var year = Period.Of(
+            var year = Period.From(
                 Cycle.Year,
                 new DateOnly(Math.Min(scope.Year, calendar.DateOf(clock.Now()).Year), 1, 1)
             );
@@ -163,7 +163,7 @@ public sealed class Proofs(
         var ratio = (
             counts is null
                 ? null
-                : Composition.Of(counts.Cells, counts.Kinds).Ratios().FirstOrDefault(it => it.Id == id)
+                : Composition.From(counts.Cells, counts.Kinds).Ratios().FirstOrDefault(it => it.Id == id)
         ) ?? (await statistics.Enterprises(scope.Path, cancellation))?.Ratios().FirstOrDefault(it => it.Id == id);
         return new Counted(id, ratio?.Numerator ?? 0, ratio?.Denominator ?? 0);
     }

@@ -11,7 +11,7 @@ public sealed class TaskNoticeSource(TaskReminders tasks) : IFeature, INoticeSou
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
-        var reminders = await tasks.Of(request.Member, request.Since, cancellation);
+        var reminders = await tasks.GetAll(request.Member, request.Since, cancellation);
         return reminders.Select(static reminder => new NoticeView(
             reminder.Kind == TaskReminder.Soon ? NoticeKind.TaskSoon
                 : reminder.Kind == TaskReminder.Overdue ? NoticeKind.TaskOverdue

@@ -68,7 +68,7 @@ public sealed class TaskQueries(
             return null;
         }
 
-        var held = await holders.Of([
+        var held = await holders.Get([
             book.Path,
             .. measures.Select(static it => it.Path),
             .. support.SelectMany(static it => it).Select(static it => it.Path),
@@ -189,7 +189,7 @@ public sealed class TaskQueries(
         }
 
         var (held, above) = (
-            await holders.Of(measures.SelectMany(static it => new[] { it.Path, it.BookPath })),
+            await holders.Get(measures.SelectMany(static it => new[] { it.Path, it.BookPath })),
             await database.Query<string>(told, cancellation)
         );
         var lines = measures
@@ -262,5 +262,5 @@ public sealed class TaskQueries(
     private static string[] PostsOf(Actor actor) => [.. actor.Offices.Select(static it => it.Node + it.Role)];
 
     private static TaskProgress Progress(IEnumerable<MeasureView> measures) =>
-        TaskProgress.Of([.. measures.Select(static it => (it.State, it.Share))]);
+        TaskProgress.From([.. measures.Select(static it => (it.State, it.Share))]);
 }

@@ -43,7 +43,7 @@ public sealed class TaskReminders(
             _ => null,
         };
 
-    public Task<IReadOnlyList<TaskNotice>> Of(
+    public Task<IReadOnlyList<TaskNotice>> GetAll(
         string member,
         DateTimeOffset since,
         CancellationToken cancellation = default
@@ -81,7 +81,7 @@ public sealed class TaskReminders(
         var due = await tasks.Measures($"m.id in ({first})");
         if (due.Length > 0)
         {
-            var held = await holders.Of(due.SelectMany(static it => new[] { it.Path, it.BookPath }));
+            var held = await holders.Get(due.SelectMany(static it => new[] { it.Path, it.BookPath }));
             await JobTurn.All(due.Zip(await tasks.Evidence(due)), it =>
                 commands.Run(Remind(it.First, it.Second.Share == TaskProgress.Whole, held, now))
             );

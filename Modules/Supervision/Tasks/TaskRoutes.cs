@@ -22,7 +22,7 @@ public sealed class TaskRoutes : IRoutes
         api.MapLazyGet("/task-books/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
         api.MapLazyGet("/task-books/ratios", (Proofs proofs) => Answers.Ok<Definition[]>([.. proofs.Ratios]));
         api.MapLazyPost("/nodes/{id}/task-books", async (string id, OpenTaskBook request, Acting acting, TaskService tasks) =>
-            Begun.Of(await tasks.Open(acting, id, request))
+            Begun.Get(await tasks.Open(acting, id, request))
         );
         api.MapLazyGet("/task-books/{id}", Read).Shows(Shown.Office, TaskActions.Look);
         api.MapLazyGet(

@@ -119,7 +119,7 @@ public sealed class TaskService(
                     );
             }
 
-            var held = await holders.Of(nodes.Values);
+            var held = await holders.Get(nodes.Values);
             var owners = plans.SelectMany(PostsOf).SelectMany(post => held.At(nodes[post!.Node], post.Role));
             return changes.Then(
                 new FlowNotice(Flow.Task, FlowEvent.Asked, book.Title, PageOf(id)).Send(owners, actor.Member, now)
@@ -135,7 +135,7 @@ public sealed class TaskService(
             }
 
             var (text, moves) = (Texts.Required(() => request.Text), request.Step == MeasureStep.Move);
-            var held = await holders.Of([it.Path, it.BookPath]);
+            var held = await holders.Get([it.Path, it.BookPath]);
             var refusal =
                 request.Step is not { } step ? CommonRefusals.Invalid
                 : it.Version != request.Version ? AssessmentRefusals.Second
@@ -199,7 +199,7 @@ public sealed class TaskService(
         || !Oversight.Reads(actor, book.Path)
         || await oversight.Node(book.Node) is null
             ? (CommonRefusals.NotFound, null)
-        : (await holders.Of([book.Path])).Holds(actor, book.Path, book.Role) ? (null, book)
+        : (await holders.Get([book.Path])).Holds(actor, book.Path, book.Role) ? (null, book)
         : (TaskRefusals.IssuerOnly, null);
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) =>

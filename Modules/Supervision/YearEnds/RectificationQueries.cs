@@ -52,9 +52,9 @@ public sealed class RectificationQueries(
     TimeProvider clock
 ) : IFeature, IWorklistSource
 {
-    public Task<Rectification[]> Of(OpenYear year) => Where($"r.node = {year.Node.Id} and r.year = {year.Year}");
+    public Task<Rectification[]> GetAll(OpenYear year) => Where($"r.node = {year.Node.Id} and r.year = {year.Year}");
 
-    public Task<Rectification[]> Of(Actor actor) => Where($"r.member = {actor.Member}");
+    public Task<Rectification[]> GetAll(Actor actor) => Where($"r.member = {actor.Member}");
 
     /// <summary>Who can be put in charge.</summary>
     public async Task<NamedPerson[]> People(string node) =>

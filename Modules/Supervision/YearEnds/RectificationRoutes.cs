@@ -29,10 +29,10 @@ public sealed class RectificationRoutes : IRoutes
         api.MapLazyPost(
             "/nodes/{id}/rectifications",
             async (string id, AddRectification request, Acting acting, RectificationService service) =>
-                RecordId.Of(await service.Add(acting, id, request))
+                RecordId.Get(await service.Add(acting, id, request))
         );
         api.MapLazyGet("/me/rectifications", async (Acting acting, RectificationQueries queries) =>
-                Answers.Ok(new OwnRectificationsView(await queries.Of(acting.Actor)))
+                Answers.Ok(new OwnRectificationsView(await queries.GetAll(acting.Actor)))
             )
             .Shows(Shown.YearEnd);
         api.MapLazyPost(
@@ -72,12 +72,12 @@ public sealed class RectificationRoutes : IRoutes
             return refusal!;
         }
 
-        var people = await showing.Of(await queries.People(id));
+        var people = await showing.Get(await queries.People(id));
         return new RectificationsView(
             id,
             open.Node.Name,
             open.Year,
-            await queries.Of(open),
+            await queries.GetAll(open),
             Array.FindAll(people, static it => it.Name.Length > 0)
         );
     }

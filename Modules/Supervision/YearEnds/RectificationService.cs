@@ -51,7 +51,7 @@ public sealed class RectificationService(
             return refusal
                 ?? ValidateLine(request.Year, problem, measure, request.Due)
                 ?? await ValidateOwner(node, request.Member)
-                ?? ((await rectifications.Of(year!)).Length >= MaxLines ? YearEndRefusals.TooMany : null)
+                ?? ((await rectifications.GetAll(year!)).Length >= MaxLines ? YearEndRefusals.TooMany : null)
                 ?? Changed(node, id, request.Member!)
                     .Then(Assigned(actor, request.Member!, now))
                     .Must(

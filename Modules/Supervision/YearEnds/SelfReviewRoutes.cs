@@ -77,7 +77,7 @@ public sealed class SelfReviewRoutes : IRoutes
         Showing showing
     ) =>
         await reviews.Open(acting, id) is not { Media: not null } review ? Answers.Refused(CommonRefusals.NotFound)
-        : (await showing.Of(review)).Media is not { } file ? Answers.Refused(AccountRefusals.Unconfirmed)
+        : (await showing.Get(review)).Media is not { } file ? Answers.Refused(AccountRefusals.Unconfirmed)
         : await media.FindAsync(file) is not { } row ? Answers.Refused(CommonRefusals.NotFound)
         : await MediaRoutes.Serve(
             showing.WithAccessLog(row, review.Member == acting.Actor.Member ? null : review.Member),

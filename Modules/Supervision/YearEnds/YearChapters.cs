@@ -29,14 +29,14 @@ public sealed class YearChapterReader(
     /// <param name="outline">Of exactly that year.</param>
     internal async Task<YearChapters> Read(OpenYear year, Handbook outline)
     {
-        var list = Array.FindAll(await rectifications.Of(year), static it => it.State != RectificationState.Withdrawn);
+        var list = Array.FindAll(await rectifications.GetAll(year), static it => it.State != RectificationState.Withdrawn);
         var paid = await dues.CountPaid([.. outline.Roster.Select(static it => it.Member)], year.Period.Last);
         var chapters = new YearChapters(
             year.Year,
             new YearFacts(outline, list, paid, calendar).All(),
             await texts.Read(year),
-            await plans.Of(year.Node, year.Year),
-            await plans.Of(year.Node, year.Year + 1)
+            await plans.Get(year.Node, year.Year),
+            await plans.Get(year.Node, year.Year + 1)
         )
         {
             PaidUp = paid,
@@ -44,7 +44,7 @@ public sealed class YearChapterReader(
         return year.KeepsFiles
             ? chapters with
             {
-                Talks = await talks.Of(year.Node, year.Year),
+                Talks = await talks.Get(year.Node, year.Year),
                 Reviews = await reviews.Lines(year),
                 Rectifications = list,
             }

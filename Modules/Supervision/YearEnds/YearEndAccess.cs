@@ -9,7 +9,7 @@ public sealed record OpenYear(NodeOnRecord Place, int Year)
 {
     public NodeRow Node => Place.Node;
 
-    public Period Period => Period.Of(Cycle.Year, new DateOnly(Year, 1, 1));
+    public Period Period => Period.From(Cycle.Year, new DateOnly(Year, 1, 1));
 
     public HandbookSpan Span => new(Period.First, Period.Last);
 

@@ -17,7 +17,7 @@ public sealed class YearEndNoticeSource(HubDatabase database, RectificationQueri
             $"select a.year, a.at from {Reminders(request)}",
             cancellation
         );
-        return (await rectifications.Of(request.Actor))
+        return (await rectifications.GetAll(request.Actor))
             .Where(static it => it is { State: RectificationState.Open, HasLeft: false })
             .Select(it => new NoticeView(NoticeKind.Rectification, it.Id, "", "", it.AssignedAt)
             {

@@ -59,14 +59,14 @@ public sealed class YearEndProgress(
         DutyIds.Election,
     ];
 
-    public async Task<Dictionary<string, YearEndLine[]>> Of(IReadOnlyList<NodeRow> branches, Period year)
+    public async Task<Dictionary<string, YearEndLine[]>> Get(IReadOnlyList<NodeRow> branches, Period year)
     {
         string[] ids = [.. branches.Select(static it => it.Id)];
-        var owed = (await list.Of(ids, year)).Where(static it => it.IsOwed).ToLookup(static it => it.Node);
+        var owed = (await list.GetAll(ids, year)).Where(static it => it.IsOwed).ToLookup(static it => it.Node);
         var held = (await duties.Gatherings(ids, year)).ToLookup(static it => it.Node);
         var (lives, evaluations) = (await Lives(ids, year), await Evaluations(ids, year));
         var (rectified, written) = (await Rectifications(ids, year), await WrittenParts(ids, year));
-        var planned = await plans.Of(branches, year.Next.First.Year);
+        var planned = await plans.Get(branches, year.Next.First.Year);
         var found = new Dictionary<string, YearEndLine[]>();
         foreach (var branch in branches)
         {

@@ -79,7 +79,7 @@ public sealed class YearEndReader(
             branches.Add((await archive.Open(year.Place.Reader, it.Id))!.Node);
         }
 
-        var steps = await progress.Of(branches, year.Period);
+        var steps = await progress.Get(branches, year.Period);
         var rows = new List<YearEndRow>();
         foreach (var it in page.Items)
         {
@@ -105,7 +105,7 @@ public sealed class YearEndReader(
     {
         var (at, lines) = (people.MomentOf(year.Node, year.Span), await reviews.Lines(year));
         var posts = await people.Posts(year.Node, year.Span, at);
-        var steps = (await progress.Of([year.Node], year.Period))[year.Node.Id];
+        var steps = (await progress.Get([year.Node], year.Period))[year.Node.Id];
         return new BranchYearEnd(
             steps,
             HandbookPost.SecretaryOn(posts, calendar.DateOf(at), calendar)?.Name,
@@ -119,7 +119,7 @@ public sealed class YearEndReader(
     /// <summary>A branch that owes no record in a year need not say who was in it.</summary>
     private async Task<YearEndLine> People(string branch, int year, YearEndLine[] steps)
     {
-        if (await confirmed.Of(branch, year) is { } confirmation)
+        if (await confirmed.Find(branch, year) is { } confirmation)
         {
             return new YearEndLine(YearEndStep.People, YearEndState.Done, 0, 0) { At = confirmation.At };
         }

@@ -91,7 +91,7 @@ internal sealed class YearFacts(Handbook book, Rectification[] rectifications, i
                         '，',
                         Ledger
                             .Development.DistinctBy(static it => (it.Member, it.Step))
-                            .CountBy(static it => LedgerWords.Of(it.Step))
+                            .CountBy(static it => LedgerWords.Get(it.Step))
                             .Select(static it => $"{it.Key}{it.Value}人")
                     ),
                     $"{Ledger.Development.Length} steps recorded"
@@ -229,7 +229,7 @@ internal sealed class YearFacts(Handbook book, Rectification[] rectifications, i
     {
         var owed = Array.FindAll(Ledger.Duties, static it => it.State != DutyState.Unmeasured);
         var states = owed.OrderBy(static it => it.State != DutyState.Done)
-            .CountBy(static it => LedgerWords.Of(it))
+            .CountBy(static it => LedgerWords.Get(it))
             .Select(static it => $"，{it.Key}{it.Value}项");
         var (done, unknown) = (
             owed.Count(static it => it.State == DutyState.Done),

@@ -71,7 +71,7 @@ public sealed class YearPeople(
         {
             Place = it.Came ? it.From : it.To,
         });
-        HandbookChange[] all = [.. await changes.Of(branch, year.Span), .. transfers, .. posts.SelectMany(ChangesOf)];
+        HandbookChange[] all = [.. await changes.GetAll(branch, year.Span), .. transfers, .. posts.SelectMany(ChangesOf)];
         return new YearTimeline(
             await access.PartyMembers(branch.Id, year.Span.Begins(calendar)),
             await access.PartyMembers(branch.Id, end),
@@ -99,7 +99,7 @@ public sealed class YearPeople(
         );
         if (refusal is null && request.Confirmed)
         {
-            await NameDrafts(actor, node, Period.Of(Cycle.Year, new DateOnly(request.Year, 1, 1)));
+            await NameDrafts(actor, node, Period.From(Cycle.Year, new DateOnly(request.Year, 1, 1)));
         }
 
         return refusal;

@@ -52,11 +52,11 @@ public sealed class YearNeeds(
             .SelectMany(static together => together.Chunk(Serving.Max));
 
     /// <summary>Of the periods that have a day left after today.</summary>
-    internal async Task<List<MeetingNeed>> Of(NodeRow branch, Period year) =>
-        [.. (await Of([branch], year))[branch.Id]];
+    internal async Task<List<MeetingNeed>> GetAll(NodeRow branch, Period year) =>
+        [.. (await GetAll([branch], year))[branch.Id]];
 
     /// <summary>The same by branch.</summary>
-    internal async Task<ILookup<string, MeetingNeed>> Of(IEnumerable<NodeRow> branches, Period year)
+    internal async Task<ILookup<string, MeetingNeed>> GetAll(IEnumerable<NodeRow> branches, Period year)
     {
         var now = clock.Now();
         var today = calendar.DateOf(now);
@@ -81,7 +81,7 @@ public sealed class YearNeeds(
             """
         );
         var known = (await duties.InOrFor(ids, year))
-            .Concat(await plans.Of(running.Select(static it => (it.Id, it.Path)), versions, now))
+            .Concat(await plans.GetAll(running.Select(static it => (it.Id, it.Path)), versions, now))
             .ToLookup(static it => it.Node);
         var due = versions
             .Schedule(year)
@@ -118,7 +118,7 @@ public sealed class YearNeeds(
     // A lesson comes a month before the members' meeting, so that one afternoon doesn't hold everything.
     private static Period MonthFor(DutyRule rule, Period period, DateOnly today)
     {
-        var last = Period.Of(Cycle.Month, period.Last);
+        var last = Period.From(Cycle.Month, period.Last);
         return rule is { Id: DutyIds.Lesson, Cycle: not Cycle.Month } && last.Previous.First > today
             ? last.Previous
             : last;

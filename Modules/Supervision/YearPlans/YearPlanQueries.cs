@@ -27,12 +27,12 @@ public sealed record YearPlan(PlannedMeeting[] Meetings, int Unplanned, bool Hol
 public sealed class YearPlanQueries(HubDatabase database, YearNeeds needs, WorkingDays days, HubCalendar calendar)
     : IFeature
 {
-    public async Task<YearPlan> Of(NodeRow branch, int year) => (await Of([branch], year))[branch.Id];
+    public async Task<YearPlan> Get(NodeRow branch, int year) => (await Get([branch], year))[branch.Id];
 
     /// <summary>By branch.</summary>
-    public async Task<Dictionary<string, YearPlan>> Of(IReadOnlyList<NodeRow> branches, int year)
+    public async Task<Dictionary<string, YearPlan>> Get(IReadOnlyList<NodeRow> branches, int year)
     {
-        var period = Period.Of(Cycle.Year, new DateOnly(year, 1, 1));
+        var period = Period.From(Cycle.Year, new DateOnly(year, 1, 1));
         var meetings = (
             await database.Query<Row>(
                 $"""
@@ -50,7 +50,7 @@ public sealed class YearPlanQueries(HubDatabase database, YearNeeds needs, Worki
             static it => it.Branch,
             static it => new PlannedMeeting(it.Id, it.Kind, it.Topic, it.At, it.Host, it.State, it.InYearPlan)
         );
-        var open = await needs.Of(branches, period);
+        var open = await needs.GetAll(branches, period);
         return branches.ToDictionary(
             static it => it.Id,
             it => new YearPlan(

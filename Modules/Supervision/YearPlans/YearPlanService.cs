@@ -58,7 +58,7 @@ public sealed class YearPlanService(
                 return YearPlanRefusals.Year;
             }
 
-            var planned = await Withdrawable(actor, await queries.Of(branch, request.Year));
+            var planned = await Withdrawable(actor, await queries.Get(branch, request.Year));
             return planned is []
                 ? YearPlanRefusals.NothingToWithdraw
                 : await meetings.Cancel(actor, planned, request.Reason ?? "");
@@ -102,7 +102,7 @@ public sealed class YearPlanService(
         }
 
         var changes = await meetings.Guard(branch);
-        var open = await needs.Of(branch, Period.Of(Cycle.Year, new DateOnly(request.Year, 1, 1)));
+        var open = await needs.GetAll(branch, Period.From(Cycle.Year, new DateOnly(request.Year, 1, 1)));
         var (versions, drafts) = (await policies.Versions(), new List<MeetingDraft>());
         foreach (var meeting in request.Meetings!)
         {

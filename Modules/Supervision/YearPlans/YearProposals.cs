@@ -67,13 +67,13 @@ public sealed class YearProposals(
         }
 
         var versions = await policies.Versions();
-        var taken = (await plans.Of([(branch.Id, branch.Path)], versions, now)).ConvertAll(static it => new Slot(
+        var taken = (await plans.GetAll([(branch.Id, branch.Path)], versions, now)).ConvertAll(static it => new Slot(
             it.Kind,
             it.OpenedAt,
             it.ClosedAt
         ));
         var (proposed, refusals) = (new List<ProposedMeeting>(), new Dictionary<(string, GatheringType), Refusal?>());
-        foreach (var duties in YearNeeds.AsMeetings(await needs.Of(branch, period), combine))
+        foreach (var duties in YearNeeds.AsMeetings(await needs.GetAll(branch, period), combine))
         {
             var meeting = Propose(duties, rule, hour, today.AddDays(1), versions);
             var slot = new Slot(meeting.Kind, meeting.OpensAt, meeting.OpensAt.AddMinutes(meeting.Minutes)).After(
@@ -88,7 +88,7 @@ public sealed class YearProposals(
             proposed.Add(meeting with { OpensAt = slot.From, Refusal = barred });
         }
 
-        var plan = await queries.Of(branch, period.First.Year);
+        var plan = await queries.Get(branch, period.First.Year);
         var holidays = Enumerable
             .Range(0, ClosingYear.LastDay(period.First.Year).DayNumber - period.First.DayNumber + 1)
             .Select(period.First.AddDays)

@@ -27,7 +27,7 @@ public abstract class PollSeals(HubDatabase database)
     protected ConcurrentDictionary<(string Gathering, string Poll), byte[]> Pending { get; } = new();
 
     /// <summary>Those of an open database: it has one set of keys, whoever asks.</summary>
-    public static PollSeals Of(HubDatabase database) =>
+    public static PollSeals From(HubDatabase database) =>
         All.GetValue(database, static one =>
             one.Product == "sqlite" ? new FilePollSeals(one) : new TablePollSeals(one)
         );

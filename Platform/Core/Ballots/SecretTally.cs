@@ -42,7 +42,7 @@ public sealed class SecretTally(string poll, int size)
     /// </summary>
     public static async Task<SecretTally?> Read(HubDatabase database, string owner, string seal, SecretTally empty)
     {
-        if (!(await PollSeals.Of(database).Read(owner, default)).TryGetValue(seal, out var plain))
+        if (!(await PollSeals.From(database).Read(owner, default)).TryGetValue(seal, out var plain))
         {
             return empty;
         }
@@ -103,8 +103,8 @@ public sealed record SealedTally(string Owner, string Seal, SecretTally? Tally) 
     public override IEnumerable<RowWrite> Rows() => [];
 
     public override void Write(RowWriter writer) =>
-        PollSeals.Of(writer.Database).Write(writer, Owner, new BallotCount(Seal, Tally?.Seal().Counts));
+        PollSeals.From(writer.Database).Write(writer, Owner, new BallotCount(Seal, Tally?.Seal().Counts));
 
     public override void Committed(HubDatabase database) =>
-        PollSeals.Of(database).Committed(Owner, Seal, ended: Tally is null);
+        PollSeals.From(database).Committed(Owner, Seal, ended: Tally is null);
 }

@@ -8,7 +8,7 @@ namespace Platform.Core;
 /// </summary>
 public sealed class SpareKeys(HubDatabase database)
 {
-    private readonly TablePollSeals? _seals = PollSeals.Of(database) as TablePollSeals;
+    private readonly TablePollSeals? _seals = PollSeals.From(database) as TablePollSeals;
 
     /// <summary>
     /// Names how the other processes are asked to <see cref="PutBack"/> a key. It has to throw unless all have answered,

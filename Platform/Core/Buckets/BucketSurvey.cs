@@ -52,7 +52,7 @@ public sealed record BucketSurvey(long Needed, IReadOnlyList<MissingMedia> Missi
             }
         }
 
-        var (own, missing) = (IMediaBlobs.Of(database), new List<MissingMedia>());
+        var (own, missing) = (IMediaBlobs.From(database), new List<MissingMedia>());
         var needed = rows.Where(static it => it.IsNeeded).DistinctBy(static it => it.Sha256).ToList();
         foreach (var (name, sha256, _, _) in needed.Where(it => !found.Contains(it.Sha256)))
         {

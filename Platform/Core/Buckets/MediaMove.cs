@@ -17,7 +17,7 @@ public sealed class MediaMove(HubDatabase database, BucketBlobs objects, TimePro
     private const int Page = 500;
     private const long ReserveBytes = 1L << 30;
 
-    private readonly IMediaBlobs _own = IMediaBlobs.Of(database);
+    private readonly IMediaBlobs _own = IMediaBlobs.From(database);
     private readonly Spool _spool = new(database.Folder);
 
     /// <exception cref="BucketException">The bucket is away, or this hub may not write to it.</exception>

@@ -131,7 +131,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
                 JobTurn.CommitFailed(writes.FaultId);
             }
 
-            return CommonRefusals.Of(outcome) with
+            return CommonRefusals.Get(outcome) with
             {
                 FaultId = writes.FaultId,
             };

@@ -36,13 +36,13 @@ public static class Edits
         var clashes = new JsonObject();
         foreach (var name in theirs.Concat(starts).Select(static it => it.Key).Distinct())
         {
-            if (Same(theirs[name], starts[name]) || Same(theirs[name], mine[name]))
+            if (AreEqual(theirs[name], starts[name]) || AreEqual(theirs[name], mine[name]))
             {
                 continue;
             }
 
             // A sender who does not say what they read may not have seen the stored value at all.
-            var target = starts.ContainsKey(name) && Same(mine[name], starts[name]) ? mine : clashes;
+            var target = starts.ContainsKey(name) && AreEqual(mine[name], starts[name]) ? mine : clashes;
             target[name] = theirs[name]?.DeepClone();
         }
 
@@ -60,7 +60,7 @@ public static class Edits
 
     private static JsonObject FieldsOf<T>(T request) => JsonSerializer.SerializeToNode(request, Options)!.AsObject();
 
-    private static bool Same(JsonNode? one, JsonNode? other) => JsonNode.DeepEquals(Plain(one), Plain(other));
+    private static bool AreEqual(JsonNode? one, JsonNode? other) => JsonNode.DeepEquals(Plain(one), Plain(other));
 
     /// <summary>A value as it would be stored: texts are cleaned, and what is empty or false is absent.</summary>
     private static JsonNode? Plain(JsonNode? value)

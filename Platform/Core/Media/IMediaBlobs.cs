@@ -9,7 +9,7 @@ public interface IMediaBlobs
 {
     /// <summary>Where the hub keeps media itself.</summary>
     /// <param name="bucket">Where bytes may be moved while they are read.</param>
-    static IMediaBlobs Of(HubDatabase database, BucketBlobs? bucket = null) =>
+    static IMediaBlobs From(HubDatabase database, BucketBlobs? bucket = null) =>
         database.Product == "sqlite" ? new FileBlobs(database) : new PostgresBlobs(database, bucket);
 
     Task SaveAsync(string sha256, Stream content, CancellationToken cancellation);

@@ -148,7 +148,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time, BucketBl
             and purpose not in ('Lesson', 'Part', 'Sound', 'Screen')
         """;
 
-    private readonly IMediaBlobs _blobs = IMediaBlobs.Of(database, bucket);
+    private readonly IMediaBlobs _blobs = IMediaBlobs.From(database, bucket);
 
     /// <summary>
     /// Saves what the stream holds from its start on and answers its row. Its <see cref="Geotags"/> are erased first, in
@@ -196,7 +196,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time, BucketBl
         );
         await SaveBytesAsync(row, content, cancellation);
         var parameters = new DynamicParameters(row);
-        parameters.Add("PurposeName", Names.Of(row.Purpose));
+        parameters.Add("PurposeName", Names.Get(row.Purpose));
         var saved = await database.WriteAsync(
             async (connection, transaction) =>
             {

@@ -24,7 +24,7 @@ public sealed record WithdrawConsent(string? RequestId, Sensitive? Field);
 public sealed class Consents(HubDatabase database, CommandRunner commands, IEnumerable<ISensitiveData> holders)
     : IFeature
 {
-    public async Task<ConsentLine[]> Of(string member)
+    public async Task<ConsentLine[]> GetAll(string member)
     {
         var lines = Array.ConvertAll(Enum.GetValues<Sensitive>(), static field => new ConsentLine(field, 0, null));
         foreach (var holder in holders)

@@ -24,7 +24,7 @@ public sealed class ErasedData(HubDatabase database) : IFeature
 
     public async Task Purge(CancellationToken cancellation)
     {
-        if (IMediaBlobs.Of(database) is FileBlobs files)
+        if (IMediaBlobs.From(database) is FileBlobs files)
         {
             await files.RemoveDeletedAsync(cancellation);
         }

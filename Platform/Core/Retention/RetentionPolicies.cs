@@ -34,11 +34,11 @@ public sealed class RetentionPolicies(HubDatabase database, CommandRunner comman
     public Task<IReadOnlyList<RetentionPolicy>> Changed() =>
         database.Query<RetentionPolicy>($"select kind, days, reason, at from retention_policy");
 
-    public Task<Kept> Of(DataKind kind) => Of(database, kind);
+    public Task<Kept> Get(DataKind kind) => Get(database, kind);
 
     public static Kept UsualOf(DataKind kind) => Kinds[kind].Usual;
 
-    public static async Task<Kept> Of(HubDatabase database, DataKind kind) =>
+    public static async Task<Kept> Get(HubDatabase database, DataKind kind) =>
         await database.First<int?>($"select days from retention_policy where kind = {kind}") is { } days
             ? new(days, KeptUnit.Days)
             : UsualOf(kind);

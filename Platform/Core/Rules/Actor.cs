@@ -26,7 +26,7 @@ public sealed record Actor(
     public bool IsInGroup { get; init; }
 
     /// <summary>Where the member's relation is, and whose committee answers for them.</summary>
-    public HomeBranch Branch => HomeBranch.Of(Node, Path, IsInGroup);
+    public HomeBranch Branch => HomeBranch.From(Node, Path, IsInGroup);
 
     /// <summary>An officer who has left the company, and whom nobody has cleared since. The posts run on.</summary>
     [Id(9)]

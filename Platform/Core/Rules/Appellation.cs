@@ -53,16 +53,16 @@ public sealed partial record Appellation(string Text, Role[] Posts)
 
     /// <summary>Empty for a name that is not written in Chinese.</summary>
     public static string SurnameOf(string name) =>
-        Folded.Of(name) is [>= '\u3400', _, ..] folded
+        Folded.Get(name) is [>= '\u3400', _, ..] folded
             ? folded[
                 ..(char.IsSurrogate(folded[0]) || (folded.Length > 2 && LongSurnames.Contains(folded[..2])) ? 2 : 1)
             ]
             : "";
 
     /// <summary>All that somebody of this name may be called, beginning with the name itself.</summary>
-    public static IEnumerable<Appellation> Of(string name)
+    public static IEnumerable<Appellation> GetAll(string name)
     {
-        var (full, surname) = (Folded.Of(name), SurnameOf(name));
+        var (full, surname) = (Folded.Get(name), SurnameOf(name));
         Appellation[] familiar = surname is ""
             ? []
             :
@@ -80,7 +80,7 @@ public sealed partial record Appellation(string Text, Role[] Posts)
 
     /// <summary>The texts of those that fit somebody who holds or has held these posts.</summary>
     public static string[] Fitting(string name, IEnumerable<Role> posts) =>
-        [.. Of(name).Where(it => it.Posts is [] || it.Posts.Intersect(posts).Any()).Select(static it => it.Text)];
+        [.. GetAll(name).Where(it => it.Posts is [] || it.Posts.Intersect(posts).Any()).Select(static it => it.Text)];
 
     /// <summary>
     /// Whether what was typed for a name is this post: 人事处书记 at the node of that name, or 支部书记 alone at the unit in
@@ -94,11 +94,11 @@ public sealed partial record Appellation(string Text, Role[] Posts)
                 unit is ""
                     ? inQuestion
                     : unit.Length > 1
-                        && Body().Replace(Folded.Of(nodeName), "").Contains(unit, StringComparison.Ordinal)
+                        && Body().Replace(Folded.Get(nodeName), "").Contains(unit, StringComparison.Ordinal)
             );
 
     /// <summary>The folded parts of a field into which people may have typed several names.</summary>
-    public static IEnumerable<string> Apart(string typed) => Between().Split(typed).Append(typed).Select(Folded.Of);
+    public static IEnumerable<string> Apart(string typed) => Between().Split(typed).Append(typed).Select(Folded.Get);
 
     public static bool AnyIn(string folded, string[] appellations) =>
         Array.Exists(appellations, it => folded.Contains(it, StringComparison.Ordinal));
@@ -107,7 +107,7 @@ public sealed partial record Appellation(string Text, Role[] Posts)
     /// Folds a text, without the titles by which it greets or thanks somebody: 「赵书记您好」 is written to her, not about
     /// her.
     /// </summary>
-    public static string Naming(string text) => Greeting().Replace(Folded.Of(text), " ");
+    public static string Naming(string text) => Greeting().Replace(Folded.Get(text), " ");
 
     [GeneratedRegex(
         "(书记|委员|主任|老师|同志)(?=[您你]好(?!意思))|(?<=(谢谢|感谢|请问|尊敬的).)(书记|委员|主任|老师|同志)"

@@ -151,7 +151,7 @@ public static class CommonRefusals
         };
 
     /// <summary>What is said where a commit is not known to be done.</summary>
-    public static Refusal Of(Commit outcome) =>
+    public static Refusal Get(Commit outcome) =>
         outcome switch
         {
             Commit.Unavailable => Unavailable,

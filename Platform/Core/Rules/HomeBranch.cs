@@ -11,6 +11,6 @@ public sealed record HomeBranch
 
     public string Path { get; }
 
-    public static HomeBranch Of(string node, string path, bool isGroup) =>
+    public static HomeBranch From(string node, string path, bool isGroup) =>
         isGroup && NodePaths.Above(path) is { } above ? new(NodePaths.Upwards(above)[0], above) : new(node, path);
 }

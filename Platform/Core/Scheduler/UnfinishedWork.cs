@@ -15,7 +15,7 @@ public sealed class UnfinishedWork(
     ILogger<UnfinishedWork> log
 ) : IFeature
 {
-    public static readonly TimeSpan Beat = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(10);
 
     /// <summary>Work that brings its process down must not do so all day.</summary>
     private const int MaxAttempts = 3;
@@ -89,7 +89,7 @@ public sealed class UnfinishedWork(
         try
         {
             var working = HeavyWork.Run(work);
-            while (await Task.WhenAny(working, Task.Delay(Beat, clock)) != working)
+            while (await Task.WhenAny(working, Task.Delay(HeartbeatInterval, clock)) != working)
             {
                 await Logged(KeepAlive(id), "Recording that work goes on");
             }

@@ -55,7 +55,7 @@ public abstract class Section
     {
         var mark = options.GetCustomAttribute<SectionAttribute>()!;
         Name = mark.Name;
-        Settings = [.. Setting.Of(options, mark.Name, mark.Applies)];
+        Settings = [.. Setting.GetAll(options, mark.Name, mark.Applies)];
     }
 
     public string Name { get; }

@@ -148,7 +148,7 @@ public sealed partial class Setting(string key, string standard, Applies applies
     internal void Write(object options, string text) =>
         Property!.SetValue(options, text.Length == 0 && Type != typeof(string) && Item is null ? null : Read(text));
 
-    internal static IEnumerable<Setting> Of(Type options, string section, Applies applies)
+    internal static IEnumerable<Setting> GetAll(Type options, string section, Applies applies)
     {
         var defaults = Activator.CreateInstance(options);
         foreach (
@@ -160,7 +160,7 @@ public sealed partial class Setting(string key, string standard, Applies applies
             var key = $"{section}:{property.Name}";
             if (ItemOf(property.PropertyType) is { IsClass: true } item && item != typeof(string))
             {
-                foreach (var setting in Of(item, $"{key}:{AnyIndex}", Applies.OnServer))
+                foreach (var setting in GetAll(item, $"{key}:{AnyIndex}", Applies.OnServer))
                 {
                     yield return setting;
                 }

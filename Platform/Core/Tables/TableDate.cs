@@ -37,7 +37,7 @@ public readonly record struct TableDate(DateOnly First, DateOnly Last)
             && month.Year is >= 1900 and < 2100
         )
         {
-            return Of(month.Year, month.Month, null);
+            return From(month.Year, month.Month, null);
         }
 
         if (tidy.Length > 40)
@@ -48,7 +48,7 @@ public readonly record struct TableDate(DateOnly First, DateOnly Last)
         var text = TableText.Digits(WithoutNoise(TimeOfDay.Replace(tidy, "")));
         if (YearFirst.Match(LastCentury.Replace(text, "19")) is { Success: true } parts)
         {
-            return Of(Number(parts, "y"), Number(parts, "m"), parts.Groups["d"].Success ? Number(parts, "d") : null);
+            return From(Number(parts, "y"), Number(parts, "m"), parts.Groups["d"].Success ? Number(parts, "d") : null);
         }
 
         if (Serial.Match(text) is { Success: true } serial)
@@ -62,8 +62,8 @@ public readonly record struct TableDate(DateOnly First, DateOnly Last)
             && (Number(either, "a"), Number(either, "b")) is var (a, b)
         )
         {
-            return a > 12 || a == b ? Of(Number(either, "y"), b, a)
-                : b > 12 ? Of(Number(either, "y"), a, b)
+            return a > 12 || a == b ? From(Number(either, "y"), b, a)
+                : b > 12 ? From(Number(either, "y"), a, b)
                 : null;
         }
 
@@ -89,7 +89,7 @@ public readonly record struct TableDate(DateOnly First, DateOnly Last)
             _ => null,
         };
 
-    private static TableDate? Of(int year, int month, int? day)
+    private static TableDate? From(int year, int month, int? day)
     {
         if (year < 1 || month is < 1 or > 12 || day < 1 || day > DateTime.DaysInMonth(year, month))
         {
@@ -118,8 +118,8 @@ public readonly record struct TableDate(DateOnly First, DateOnly Last)
                 _ => (1, 12),
             };
         return new TableDate(
-            Of(Number(part, "y"), first, null)!.Value.First,
-            Of(Number(part, "y"), last, null)!.Value.Last
+            From(Number(part, "y"), first, null)!.Value.First,
+            From(Number(part, "y"), last, null)!.Value.Last
         );
     }
 
@@ -140,7 +140,7 @@ public readonly record struct TableDate(DateOnly First, DateOnly Last)
             DateTimeStyles.None,
             out day
         )
-            ? Of(day.Year, day.Month, null)
+            ? From(day.Year, day.Month, null)
         : null;
 
     // 1998.07 comes out of some programs as 1998.0699999999999.

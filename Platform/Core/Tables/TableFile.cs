@@ -20,7 +20,7 @@ public sealed class TableFile(string form, IReadOnlyList<Table> tables, IDisposa
     public IReadOnlyList<Table> Tables => tables;
 
     /// <summary>Delimited text.</summary>
-    public static TableFile Of(string text, string encoding = "UTF-8") => new(encoding, [DelimitedText.Table([text])]);
+    public static TableFile From(string text, string encoding = "UTF-8") => new(encoding, [DelimitedText.Table([text])]);
 
     /// <param name="stream">Seekable; stays the caller's, and open as long as this.</param>
     /// <exception cref="TableException">It holds no table that can be read.</exception>
@@ -47,7 +47,7 @@ public sealed class TableFile(string form, IReadOnlyList<Table> tables, IDisposa
             return new TableFile("XLS", BinaryWorkbook.Read(Bytes(stream)));
         }
 
-        var source = DisguisedFile.IsNoise(head) ? throw TableException.Disguised() : DecodedText.Of(stream, head);
+        var source = DisguisedFile.IsNoise(head) ? throw TableException.Disguised() : DecodedText.From(stream, head);
         var beginning = source.Pieces().First();
         if (HtmlTables.IsArchive(beginning))
         {

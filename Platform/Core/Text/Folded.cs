@@ -16,7 +16,7 @@ public static class Folded
     private static readonly FrozenDictionary<char, string> Folds = Read();
 
     /// <summary>Its letters and digits alone: small, half-width and simplified.</summary>
-    public static string Of(string text)
+    public static string Get(string text)
     {
         var folded = new StringBuilder(text.Length);
         foreach (var letter in text)
@@ -55,7 +55,7 @@ public static class Folded
 
     /// <summary>Whether a name stands in a text, also padded with spaces or in traditional characters.</summary>
     public static bool Names(string text, string name) =>
-        Of(name) is { Length: > 0 } folded && Of(text).Contains(folded, StringComparison.Ordinal);
+        Get(name) is { Length: > 0 } folded && Get(text).Contains(folded, StringComparison.Ordinal);
 
     /// <summary>
     /// All of it, with its signs, and a space for each gap; and which letter of the text each one comes from.

@@ -13,9 +13,9 @@ public sealed class PairSet
     /// <summary>How many different characters it has.</summary>
     public int Letters { get; }
 
-    public static PairSet Of(string text)
+    public static PairSet Create(string text)
     {
-        var folded = Folded.Of(text);
+        var folded = Folded.Get(text);
         var pairs = new HashSet<int>(folded.Length);
         for (var i = 1; i < folded.Length; i++)
         {

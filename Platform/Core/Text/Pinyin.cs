@@ -16,7 +16,7 @@ public static class Pinyin
     /// <summary>
     /// The syllables of a text, in each way that it can be read; signs without a reading are left out.
     /// </summary>
-    public static IEnumerable<string[]> Of(string text)
+    public static IEnumerable<string[]> GetAll(string text)
     {
         IEnumerable<string[]> ways =
         [
@@ -53,7 +53,7 @@ public static class Pinyin
     }
 
     /// <summary>Puts names in the order of their syllables, when compared ordinally.</summary>
-    public static string SortKey(string text) => string.Join(' ', Of(text).First());
+    public static string SortKey(string text) => string.Join(' ', GetAll(text).First());
 
     /// <summary>The characters with a reading that begins with this letter.</summary>
     public static string[] BeginningWith(char letter) =>

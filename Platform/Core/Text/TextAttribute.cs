@@ -19,7 +19,7 @@ public sealed class TextAttribute(int maxLength) : Attribute
     public bool Lines { get; init; }
 
     /// <summary>The declaration on the record's parameter of that property, if it has one.</summary>
-    public static TextAttribute? Of(MemberInfo property) =>
+    public static TextAttribute? From(MemberInfo property) =>
         Declared.GetOrAdd(property, static property =>
             property
                 .DeclaringType!.GetConstructors()

@@ -33,7 +33,7 @@ public static class Texts
     }
 
     private static TextAttribute DeclarationOf(LambdaExpression field) =>
-        field.Body is MemberExpression { Member: PropertyInfo property } && TextAttribute.Of(property) is { } declared
+        field.Body is MemberExpression { Member: PropertyInfo property } && TextAttribute.From(property) is { } declared
             ? declared
             : throw new ArgumentException($"{field.Body} is not declared with [Text].", nameof(field));
 

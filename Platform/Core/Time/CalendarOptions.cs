@@ -53,7 +53,7 @@ public static class OfficialCalendar
     public static WorkingDays With(HubCalendar calendar, DateOnly[] holidays, DateOnly[] worked)
     {
         int[] later = [.. Enumerable.Range(Holidays[^1].Year + 1, StatutoryHolidays.LastYear - Holidays[^1].Year)];
-        DateOnly[] off = [.. holidays, .. Holidays, .. later.SelectMany(StatutoryHolidays.Of)];
+        DateOnly[] off = [.. holidays, .. Holidays, .. later.SelectMany(StatutoryHolidays.GetAll)];
         return new WorkingDays(calendar, off, worked.Concat(Worked.Except(holidays)))
         {
             ProvisionalYears = [.. later.Where(year => !IsEntered(year, holidays))],

@@ -37,7 +37,7 @@ public readonly partial record struct Period
             _ => $"{First.Year}",
         };
 
-    public static Period Of(Cycle cycle, DateOnly day) =>
+    public static Period From(Cycle cycle, DateOnly day) =>
         new(cycle, new DateOnly(day.Year, day.Month - ((day.Month - 1) % (int)cycle), 1));
 
     /// <summary>Null where the text is no <see cref="Id"/>.</summary>
@@ -71,7 +71,7 @@ public readonly partial record struct Period
     /// <summary>The periods of a cycle that end within this one.</summary>
     public IEnumerable<Period> Parts(Cycle cycle)
     {
-        for (var part = Of(cycle, First); part.Last <= Last; part = part.Next)
+        for (var part = From(cycle, First); part.Last <= Last; part = part.Next)
         {
             yield return part;
         }

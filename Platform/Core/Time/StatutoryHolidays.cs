@@ -14,7 +14,7 @@ public static class StatutoryHolidays
     private static readonly ChineseLunisolarCalendar Moon = new();
 
     /// <summary>One that falls on a weekend, or on another, is made up for on the next working day (Art. 6).</summary>
-    public static IEnumerable<DateOnly> Of(int year)
+    public static IEnumerable<DateOnly> GetAll(int year)
     {
         var (spring, nth) = (Lunar(year, 1, 1), year % 100);
         DateOnly[] days =

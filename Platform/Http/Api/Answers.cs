@@ -93,7 +93,7 @@ public static class Answers
         }
 
         return context.Response.WriteAsJsonAsync(
-            RefusalView.Of(refusal, fields),
+            RefusalView.From(refusal, fields),
             ApiJson.Options,
             context.RequestAborted
         );

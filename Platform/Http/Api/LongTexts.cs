@@ -48,5 +48,5 @@ public static class LongTexts
         };
 
     public static TextAttribute? DeclarationOf(JsonPropertyInfo field) =>
-        field.AttributeProvider is MemberInfo property ? TextAttribute.Of(property) : null;
+        field.AttributeProvider is MemberInfo property ? TextAttribute.From(property) : null;
 }

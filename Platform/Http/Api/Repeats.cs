@@ -13,7 +13,7 @@ public static class Repeats
     private static async ValueTask<object?> Compare(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
         var context = call.HttpContext;
-        using var sent = SentContent.Begin(() => RequestContent.Of(call));
+        using var sent = SentContent.Begin(() => RequestContent.Get(call));
         // An import begins its answer before it returns.
         context.Response.OnStarting(() =>
         {

@@ -20,11 +20,11 @@ internal static class RequestContent
         TypeInfoResolver = new DefaultJsonTypeInfoResolver().WithAddedModifier(DropComputed),
     };
 
-    public static byte[] Of(EndpointFilterInvocationContext call)
+    public static byte[] Get(EndpointFilterInvocationContext call)
     {
         var request = call.HttpContext.Request;
 
-        return Of(
+        return Get(
             new
             {
                 Path = request.Path.Value,
@@ -39,7 +39,7 @@ internal static class RequestContent
             ? call.Arguments.FirstOrDefault(type.IsInstanceOfType)
             : null;
 
-    public static byte[] Of(object value) =>
+    public static byte[] Get(object value) =>
         JsonSerializer.SerializeToUtf8Bytes(Sorted(JsonSerializer.SerializeToNode(value, Options)));
 
     private static JsonNode? Sorted(JsonNode? node) =>

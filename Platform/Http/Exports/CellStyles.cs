@@ -26,7 +26,7 @@ internal enum CellStyle : uint
 
 internal static class CellStyles
 {
-    public static CellStyle Of(object cell) =>
+    public static CellStyle Get(object cell) =>
         cell switch
         {
             int or long => CellStyle.Whole,

@@ -127,7 +127,7 @@ public sealed class WorkbookWriter : IDisposable
                     InlineString = new InlineString { Text = TextOf(text) },
                 }
                 : new Cell { DataType = CellValues.Number, CellValue = new CellValue(Shown(value)) };
-            cell.StyleIndex = (uint)CellStyles.Of(value);
+            cell.StyleIndex = (uint)CellStyles.Get(value);
             _sheet.WriteElement(cell);
         }
 

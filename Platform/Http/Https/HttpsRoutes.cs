@@ -25,7 +25,7 @@ public enum WhoSpeaks
 /// <param name="SharedOrigin">Where links for other people lead.</param>
 public sealed record HttpsView(WhoSpeaks Speakers, string? SecureOrigin, string SharedOrigin)
 {
-    public static HttpsView Of(HttpRequest request, OwnHttps https, OwnAddress address, TimeProvider clock) =>
+    public static HttpsView From(HttpRequest request, OwnHttps https, OwnAddress address, TimeProvider clock) =>
         new(https.Speakers(request, clock.Now()), https.SecureOrigin(request), address.For(request).Origin);
 }
 
@@ -35,7 +35,7 @@ public sealed class HttpsRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
         api.MapLazyGet("/https", static (HttpRequest request, OwnHttps https, OwnAddress address, TimeProvider clock) =>
-                Answers.Ok(HttpsView.Of(request, https, address, clock))
+                Answers.Ok(HttpsView.From(request, https, address, clock))
             )
             .AllowAnonymous();
 }

@@ -90,7 +90,7 @@ public static class TableUpload
             }
 
             await SentContent.IncludeAsync(file, cancellation);
-            SentContent.Include(RequestContent.Of(choices ?? TableChoices.None));
+            SentContent.Include(RequestContent.Get(choices ?? TableChoices.None));
             return (
                 file.Length > bytesMost ? tooLarge
                 : IsWhole(choices) ? null

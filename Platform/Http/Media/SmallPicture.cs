@@ -58,7 +58,7 @@ public sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
         return Shrink(image, upright ? SKEncodedOrigin.TopLeft : codec.EncodedOrigin, max);
     }
 
-    public static SmallPicture Of(SKBitmap picture, PictureSize max)
+    public static SmallPicture Create(SKBitmap picture, PictureSize max)
     {
         using var image = SKImage.FromBitmap(picture);
         return Shrink(image, SKEncodedOrigin.TopLeft, max);

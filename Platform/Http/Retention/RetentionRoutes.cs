@@ -24,7 +24,7 @@ public sealed class RetentionRoutes : IRoutes
         );
 
         api.MapLazyGet("/me/consents", static async (Acting acting, Consents consents) =>
-            Answers.Ok(await consents.Of(acting.Actor.Member))
+            Answers.Ok(await consents.GetAll(acting.Actor.Member))
         );
         api.MapLazyPost("/me/consents/withdraw", static async (WithdrawConsent request, Acting acting, Consents consents) =>
             Answers.Done(await consents.Withdraw(acting, request))

@@ -4,7 +4,7 @@ namespace Platform.Http;
 public interface IRecentActors
 {
     /// <summary>Null if there is no such member.</summary>
-    ValueTask<Actor?> Of(string member);
+    ValueTask<Actor?> Find(string member);
 
     /// <summary>As it is now, read together with those of others who ask at the same moment.</summary>
     Task<Actor?> Now(string member, CancellationToken cancellation);

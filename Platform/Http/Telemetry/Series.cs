@@ -161,7 +161,7 @@ public sealed class Recorded
 
     public void Take(double figure, ReadOnlySpan<KeyValuePair<string, object?>> tags)
     {
-        var series = Of(tags);
+        var series = Get(tags);
         if (Keeping == Keeping.Histogram)
         {
             series.Observe(figure);
@@ -205,7 +205,7 @@ public sealed class Recorded
         return Overflow;
     }
 
-    private Series Of(ReadOnlySpan<KeyValuePair<string, object?>> tags)
+    private Series Get(ReadOnlySpan<KeyValuePair<string, object?>> tags)
     {
         if (tags.IsEmpty)
         {

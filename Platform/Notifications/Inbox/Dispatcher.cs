@@ -184,7 +184,7 @@ public sealed class Dispatcher(
                         ? [.. ways.SkipWhile(contact => contact.Channel != tried)]
                         : [];
                     // The way that may have reached them can be gone by now: then they are told once more rather than never.
-                    var card = cards.Of(person, isNamed: !Array.Exists(ways, static way => way.Silent)) with
+                    var card = cards.Get(person, isNamed: !Array.Exists(ways, static way => way.Silent)) with
                     {
                         Again = left.Length > 0,
                     };
@@ -231,7 +231,7 @@ public sealed class Dispatcher(
                 .Where(static it => !it.outcomes.Any(static outcome => outcome is Outcome.Sent or Outcome.Refused))
                 .GroupBy(static it => (it.way, Again: it.outcomes.Contains(Outcome.Unknown)), static it => it.line)
                 .Select(it => new DueMessage(
-                    cards.Of(it, isNamed: false) with
+                    cards.Get(it, isNamed: false) with
                     {
                         Again = it.Key.Again,
                     },
@@ -308,11 +308,11 @@ public sealed class Dispatcher(
         await health.Note(
             way,
             some.Length,
-            some.Count(letter => delivery.Of(letter.Ways[0].Address) is Miss.Away or Miss.Unsure),
+            some.Count(letter => delivery.Find(letter.Ways[0].Address) is Miss.Away or Miss.Unsure),
             delivery.Why
         );
         var fates = some.ToLookup(letter =>
-            (delivery.Of(letter.Ways[0].Address), letter.Card.Again) switch
+            (delivery.Find(letter.Ways[0].Address), letter.Card.Again) switch
             {
                 (Miss.Refused, _) or (Miss.Dropped, false) => Fate.Refused,
                 // Who may have got it waits for this way, though not for long where there is another.

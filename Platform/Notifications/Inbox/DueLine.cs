@@ -36,7 +36,7 @@ internal sealed record DueLine(
 
     public string? About => Named && Type is { } type ? $"{type.Word()}：{Topic}" : null;
 
-    public QuietHours Quiet => Starts is { } starts ? QuietHours.Of(starts, Ends!.Value) : QuietHours.Usual;
+    public QuietHours Quiet => Starts is { } starts ? QuietHours.Create(starts, Ends!.Value) : QuietHours.Usual;
 
     public Unread Unread(HashSet<string> online) =>
         new(Urgency, At)

@@ -8,7 +8,7 @@ public readonly record struct QuietHours(TimeOnly From, TimeOnly Until)
     public static readonly QuietHours Usual = new(new TimeOnly(22, 0), new TimeOnly(7, 0));
 
     /// <summary>As they are stored: minutes of the day.</summary>
-    public static QuietHours Of(int starts, int ends) =>
+    public static QuietHours Create(int starts, int ends) =>
         new(TimeOnly.MinValue.AddMinutes(starts), TimeOnly.MinValue.AddMinutes(ends));
 
     /// <summary>When the quiet hours end in which this moment lies; null: it lies outside.</summary>

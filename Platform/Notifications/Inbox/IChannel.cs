@@ -92,7 +92,7 @@ public sealed record Delivery(IReadOnlyDictionary<string, Miss> Missed, DateTime
     public static Delivery Held(IEnumerable<string> addresses) =>
         new(null, (Miss.Away, addresses)) { Why = RestoreHold.Why };
 
-    public Miss? Of(string address) => Missed.TryGetValue(address, out var why) ? why : null;
+    public Miss? Find(string address) => Missed.TryGetValue(address, out var why) ? why : null;
 }
 
 /// <summary>

@@ -5,7 +5,7 @@ public sealed class MessageCards(IEnumerable<INoticeTarget> targets, HubCalendar
     : IFeature
 {
     // The time is that of the event: sent again, it is the same card, and a new summons is another.
-    internal MessageCard Of(IEnumerable<DueLine> person, bool isNamed)
+    internal MessageCard Get(IEnumerable<DueLine> person, bool isNamed)
     {
         var lines = person.OrderBy(static line => line.Urgency).ThenByDescending(static line => line.At).ToList();
         var count = lines.Count == 1 ? "一" : $" {lines.Count} ";

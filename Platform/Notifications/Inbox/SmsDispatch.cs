@@ -62,7 +62,7 @@ public sealed class SmsDispatch(
                 .ToLookup(
                     alike => had.Contains(alike.Key),
                     alike => new DueMessage(
-                        cards.Of(alike.First(), isNamed: false),
+                        cards.Get(alike.First(), isNamed: false),
                         [.. alike.SelectMany(static person => person)],
                         []
                     )

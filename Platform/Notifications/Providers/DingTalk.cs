@@ -122,9 +122,9 @@ public sealed class DingTalk(
             }
 
             var result = Checked(reply).Body["send_result"];
-            refused = [.. Of(result, "invalid_user_id_list"), .. Of(result, "failed_user_id_list")];
-            dropped = Of(result, "forbidden_user_id_list");
-            string[] shown = [.. Of(result, "read_user_id_list"), .. Of(result, "unread_user_id_list")];
+            refused = [.. GetAll(result, "invalid_user_id_list"), .. GetAll(result, "failed_user_id_list")];
+            dropped = GetAll(result, "forbidden_user_id_list");
+            string[] shown = [.. GetAll(result, "read_user_id_list"), .. GetAll(result, "unread_user_id_list")];
             undecided = [.. addresses.Except([.. refused, .. dropped, .. shown], StringComparer.OrdinalIgnoreCase)];
         }
 
@@ -232,6 +232,6 @@ public sealed class DingTalk(
     private Task<MessengerReply> Post(string call, object body) =>
         Call(token => Http.PostAsJsonAsync(new Uri(_app.Base, $"/topapi/{call}?access_token={token}"), body));
 
-    private static string[] Of(JsonNode? result, string list) =>
+    private static string[] GetAll(JsonNode? result, string list) =>
         [.. (result?[list] as JsonArray ?? []).Select(static user => $"{user}")];
 }

@@ -208,7 +208,7 @@ public sealed class Feishu(
             redirect_uri = Back,
         };
         var signed = await Patiently(() =>
-            MessengerReply.Read(Http.PostAsJsonAsync(Of("authen/v2/oauth/token"), grant))
+            MessengerReply.Read(Http.PostAsJsonAsync(Load("authen/v2/oauth/token"), grant))
         );
         var theirs = $"{signed.Field("access_token")}";
         var who = (
@@ -291,7 +291,7 @@ public sealed class Feishu(
     {
         var app = new { app_id = _app.App, app_secret = _app.Secret };
         var reply = Checked(
-            await MessengerReply.Read(Http.PostAsJsonAsync(Of("auth/v3/tenant_access_token/internal"), app))
+            await MessengerReply.Read(Http.PostAsJsonAsync(Load("auth/v3/tenant_access_token/internal"), app))
         );
         return ($"{reply.Field("tenant_access_token")}", TimeSpan.FromSeconds((int)reply.Field("expire")));
     }
@@ -308,7 +308,7 @@ public sealed class Feishu(
 
     private async Task<HttpResponseMessage> Send(HttpMethod method, string call, string token, object? body = null)
     {
-        using var request = new HttpRequestMessage(method, Of(call))
+        using var request = new HttpRequestMessage(method, Load(call))
         {
             Headers = { Authorization = new AuthenticationHeaderValue("Bearer", token) },
         };
@@ -316,5 +316,5 @@ public sealed class Feishu(
         return await Http.SendAsync(request);
     }
 
-    private Uri Of(string call) => new(_app.Base, $"/open-apis/{call}");
+    private Uri Load(string call) => new(_app.Base, $"/open-apis/{call}");
 }

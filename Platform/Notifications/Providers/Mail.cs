@@ -141,7 +141,7 @@ public sealed class Mail(
         }
         catch (Exception fault) when (IsAway(fault))
         {
-            var error = MailErrors.Of(fault, certificates);
+            var error = MailErrors.Get(fault, certificates);
             await errors.Note(Use, error);
             _until = clock.Now() + Again;
             // What a server has refused by its answer it has not taken.
@@ -168,7 +168,7 @@ public sealed class Mail(
         catch (Exception fault) when (IsAway(fault))
         {
             var place = $"{options.Value.Host}:{options.Value.Port}";
-            var error = MailErrors.Of(fault, certificates).Line();
+            var error = MailErrors.Get(fault, certificates).Line();
             return new ProbeResult(new Bilingual($"{place}：{error.Zh}", $"{place}: {error.En}"));
         }
     }
@@ -189,7 +189,7 @@ public sealed class Mail(
                     }
             )
         {
-            var error = MailErrors.Of(refused);
+            var error = MailErrors.Get(refused);
             await errors.Note(Use, error);
             var isFinal = error.Kind == ProviderErrorKind.Individual;
             return new Delivery(isFinal ? null : clock.Now() + Again, (isFinal ? Miss.Refused : Miss.Away, [address]))

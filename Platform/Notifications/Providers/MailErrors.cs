@@ -8,10 +8,10 @@ namespace Platform.Notifications;
 /// <summary>What a mail server's refusals mean (RFC 5321, section 4.2, and RFC 3463).</summary>
 internal static partial class MailErrors
 {
-    public static ProviderError Of(Exception fault, MailCertificates certificates) =>
+    public static ProviderError Get(Exception fault, MailCertificates certificates) =>
         fault switch
         {
-            SmtpCommandException refused => Of(refused),
+            SmtpCommandException refused => Get(refused),
             AuthenticationException => new(
                 Lasting,
                 "AUTH",
@@ -39,7 +39,7 @@ internal static partial class MailErrors
             _ => ProviderError.Outage(fault is OperationCanceledException ? "Timeout" : "ConnectionError"),
         };
 
-    public static ProviderError Of(SmtpCommandException refused)
+    public static ProviderError Get(SmtpCommandException refused)
     {
         var enhanced = EnhancedCode().Match(refused.Message).Value;
         var code = $"{refused.StatusCode:D} {enhanced}".Trim();

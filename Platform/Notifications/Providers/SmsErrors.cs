@@ -5,55 +5,55 @@ namespace Platform.Notifications;
 /// <summary>What the SMS providers' error codes mean. Null: Hub does not know the code.</summary>
 internal static class SmsErrors
 {
-    public static readonly ProviderError Unpermitted = Of(
+    public static readonly ProviderError Unpermitted = Get(
         Lasting,
         "这个密钥没有所需的短信权限，或不允许从本系统的地址使用。",
         "The key lacks the permission for this SMS call, or may not be used from the hub's address."
     );
 
-    public static readonly ProviderError NoReceipt = Of(
+    public static readonly ProviderError NoReceipt = Get(
         Passing,
         "运营商还没有回执。如果没有收到，请到对方后台查看发送记录。",
         "The carrier has sent no receipt yet. If nothing arrives, look it up in the provider's console."
     );
 
-    private static readonly ProviderError Key = Of(
+    private static readonly ProviderError Key = Get(
         Lasting,
         "对方不认可 Sms:KeyId 或 Sms:Secret，请与对方后台核对。",
         "The provider refuses Sms:KeyId or Sms:Secret. Compare with its console."
     );
 
-    private static readonly ProviderError Sign = Of(
+    private static readonly ProviderError Sign = Get(
         Lasting,
         "短信签名（Sms:Sign）不存在或未通过审核。",
         "The signature in Sms:Sign is unknown or not approved."
     );
 
-    private static readonly ProviderError Template = Of(
+    private static readonly ProviderError Template = Get(
         Lasting,
         "短信模板（Sms:Summons、Sms:Code）未通过审核，或变量不符。每个模板只能有一个变量。",
         "A template (Sms:Summons, Sms:Code) is not approved, or its variables do not fit. Each must have exactly one."
     );
 
-    private static readonly ProviderError Account = Of(
+    private static readonly ProviderError Account = Get(
         Lasting,
         "短信账户余额不足、已停机或未开通，请到对方后台处理。",
         "The SMS account is empty, suspended or not opened. See to it in the provider's console."
     );
 
-    private static readonly ProviderError Quota = Of(
+    private static readonly ProviderError Quota = Get(
         Lasting,
         "已达到在对方后台设置的发送上限。",
         "The sending limit that is set in the provider's console has been reached."
     );
 
-    private static readonly ProviderError Clock = Of(
+    private static readonly ProviderError Clock = Get(
         Lasting,
         "本机时钟不准，对方拒绝了调用。请开启 NTP。",
         "The provider refuses the call because this machine's clock is off. Turn NTP on."
     );
 
-    private static readonly ProviderError Number = Of(
+    private static readonly ProviderError Number = Get(
         Individual,
         "个别号码有误、已退订，或收到的短信太多。其他人不受影响。",
         "A number is wrong, has opted out, or has had too many messages. Nobody else is affected."
@@ -109,7 +109,7 @@ internal static class SmsErrors
             [_, "UnauthorizedOperation" or "RequestPermissionDeny" or "RequestIpNotInWhitelist"] => Unpermitted,
             [_, "NotEnterpriseCertification"] or ["UnauthorizedOperation"] => Unpermitted,
             ["AuthFailure", ..] => Key,
-            [_, "SmsSdkAppIdVerifyFail" or "SdkAppIdNotExist" or "SdkAppIdIsDisabled"] => Of(
+            [_, "SmsSdkAppIdVerifyFail" or "SdkAppIdNotExist" or "SdkAppIdIsDisabled"] => Get(
                 Lasting,
                 "对方不认可 Sms:App，请填写短信应用的 SDKAppID。",
                 "The provider refuses Sms:App, which has to be the SDKAppID of an SMS application."
@@ -131,7 +131,7 @@ internal static class SmsErrors
             {
                 >= 500 => ProviderError.Outage(""),
                 429 => ProviderError.Busy(""),
-                401 or 403 or 404 or 405 or 407 or < 400 => Of(
+                401 or 403 or 404 or 405 or 407 or < 400 => Get(
                     Lasting,
                     "短信网关或出口代理拒绝了调用。请检查 Sms:Gateway 和 Sms:Secret。",
                     "The SMS gateway or a proxy refuses the call. Check Sms:Gateway and Sms:Secret."
@@ -140,5 +140,5 @@ internal static class SmsErrors
             }
         );
 
-    private static ProviderError Of(ProviderErrorKind kind, string zh, string en) => new(kind, "", zh, en);
+    private static ProviderError Get(ProviderErrorKind kind, string zh, string en) => new(kind, "", zh, en);
 }

@@ -86,7 +86,7 @@ public sealed class WeCom(
             enable_duplicate_check = 1,
         };
         var reply = Checked(
-            await Call(token => Http.PostAsJsonAsync(Of($"message/send?access_token={token}"), message))
+            await Call(token => Http.PostAsJsonAsync(Load($"message/send?access_token={token}"), message))
         );
         await Errors.Works(Messages);
         var invalid = $"{reply.Body["invaliduser"]}".Split('|', StringSplitOptions.RemoveEmptyEntries);
@@ -126,7 +126,7 @@ public sealed class WeCom(
     private protected override async Task<(string Text, TimeSpan Left)> Token()
     {
         var query = $"corpid={Uri.EscapeDataString(_app.Corp)}&corpsecret={Uri.EscapeDataString(_app.Secret)}";
-        var reply = Checked(await MessengerReply.Read(Http.GetAsync(Of($"gettoken?{query}"))));
+        var reply = Checked(await MessengerReply.Read(Http.GetAsync(Load($"gettoken?{query}"))));
         return ($"{reply.Field("access_token")}", TimeSpan.FromSeconds((int)reply.Field("expires_in")));
     }
 
@@ -135,7 +135,7 @@ public sealed class WeCom(
     private protected override ProviderError? Explain(MessengerReply reply) => MessengerErrors.OfWeCom(reply);
 
     private Task<MessengerReply> Get(string call, string query) =>
-        Call(token => Http.GetAsync(Of($"{call}?access_token={token}&{query}")));
+        Call(token => Http.GetAsync(Load($"{call}?access_token={token}&{query}")));
 
-    private Uri Of(string call) => new(_app.Base, $"/cgi-bin/{call}");
+    private Uri Load(string call) => new(_app.Base, $"/cgi-bin/{call}");
 }

@@ -7,7 +7,7 @@ public sealed class AccountExpiry(HubDatabase database, RetentionPolicies polici
 {
     public async Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now)
     {
-        var sessions = await policies.Of(DataKind.Sessions);
+        var sessions = await policies.Get(DataKind.Sessions);
         Sql oldest = $"select min(expires_at) from session where expires_at < {now}";
         return
         [

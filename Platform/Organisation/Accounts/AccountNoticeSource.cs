@@ -64,7 +64,7 @@ public sealed class AccountNoticeSource(HubDatabase database) : IFeature, INotic
         string member,
         DateTimeOffset since,
         CancellationToken cancellation
-    ) => database.Query<NewDevice>(NewDevice.Of(member, since), cancellation);
+    ) => database.Query<NewDevice>(NewDevice.Get(member, since), cancellation);
 
     /// <summary>
     /// From when on the member needs the second factor that they have not set up yet: one moment, or none.

@@ -94,7 +94,7 @@ public sealed class Identities(
             member
         );
 
-    public async Task<IEnumerable<Identity>> Of(string member, CancellationToken cancellation) =>
+    public async Task<IEnumerable<Identity>> GetAll(string member, CancellationToken cancellation) =>
         (
             await database.Query<Identity>(
                 $"""

@@ -22,7 +22,7 @@ public sealed record NewDevice(string Event, DateTimeOffset At)
         return InboxLines.Add(members, line, Urgency.Security, Notification.Place, session.At);
     }
 
-    internal static Sql Of(string member, DateTimeOffset since) =>
+    internal static Sql Get(string member, DateTimeOffset since) =>
         $"""
             select event, at from inbox
             where member = {member} and place = {Notification.Place} and event like {Kind + "%"} and at > {since}

@@ -8,7 +8,7 @@ namespace Platform.Organisation;
 internal static class Promotion
 {
     /// <summary>Part of the commit in which the member takes an office at this node.</summary>
-    public static Changes Of(string member, string node, Role role)
+    public static Changes Get(string member, string node, Role role)
     {
         // A 工号 or a phone may be the officer's own. What rests on it lets nobody in until the member has used the password.
         var entered = Identities

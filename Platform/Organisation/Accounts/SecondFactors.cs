@@ -47,7 +47,7 @@ public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IF
     private static readonly TimeSpan MaxWait = TimeSpan.FromHours(1);
     private static readonly TimeSpan OfferLife = TimeSpan.FromMinutes(15);
 
-    public async Task<Factors> Of(string member) =>
+    public async Task<Factors> Get(string member) =>
         new(
             await database.First<long>($"select count(*) from authenticator where member = {member}") > 0,
             await database.Query<Passkey>(

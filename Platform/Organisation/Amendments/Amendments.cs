@@ -6,7 +6,7 @@ namespace Platform.Organisation;
 public sealed class Amendments(HubDatabase database) : IFeature
 {
     /// <summary>The earliest first.</summary>
-    public async Task<Amendment[]> Of(params string[] subjects) =>
+    public async Task<Amendment[]> GetAll(params string[] subjects) =>
         subjects.Length == 0
             ? []
             :
@@ -24,7 +24,7 @@ public sealed class Amendments(HubDatabase database) : IFeature
             ];
 
     public async Task<ILookup<string, Amendment>> OfEach(IEnumerable<string> subjects) =>
-        (await Of([.. subjects])).ToLookup(static it => it.Subject);
+        (await GetAll([.. subjects])).ToLookup(static it => it.Subject);
 
     /// <summary>For subjects whose own data expires.</summary>
     public static Sql Forget(string[] subjects) => $"delete from amendment where subject in {subjects}";

@@ -80,7 +80,7 @@ public sealed class EnterpriseService(
 
     public Task<OrganisationAnswer> Register(Actor actor, RegisterEnterprise request)
     {
-        var fields = Fields.Of(request.Name, request.Region, request.Industry, request.Staff) with
+        var fields = Fields.From(request.Name, request.Region, request.Industry, request.Staff) with
         {
             Kind = request.Kind,
             Large = request.Large,
@@ -135,7 +135,7 @@ public sealed class EnterpriseService(
     public Task<OrganisationAnswer> Amend(Actor actor, string id, AmendEnterprise request)
     {
         static Fields FieldsOf(AmendEnterprise it) =>
-            Fields.Of(it.Name, it.Region, it.Industry, it.Staff) with
+            Fields.From(it.Name, it.Region, it.Industry, it.Staff) with
             {
                 Kind = it.Kind,
                 Large = it.Large,
@@ -591,7 +591,7 @@ public sealed class EnterpriseService(
 
         public bool? Large { get; init; }
 
-        public static Fields Of(string? name, string? region, string? industry, int? staff) =>
+        public static Fields From(string? name, string? region, string? industry, int? staff) =>
             new(PlainText.Clean(name), PlainText.Clean(region), PlainText.Clean(industry), staff ?? 0);
 
         public Refusal? Validate() =>

@@ -49,11 +49,11 @@ public sealed class MassOrganisations(
                     ? EnterpriseRefusals.MassFounded
                 : request.FoundedOn is not { } day
                     ? changes.May($"delete from mass_organisation where enterprise = {id} and kind = {kind}")
-                : (await Of(id)).Any(it => it.Kind == kind) ? EnterpriseRefusals.MassEntered
+                : (await GetAll(id)).Any(it => it.Kind == kind) ? EnterpriseRefusals.MassEntered
                 : changes.Must(Founded(id, kind, day, actor.Member, now));
         });
 
-    public Task<IReadOnlyList<MassOrganisation>> Of(string enterprise, CancellationToken cancellation = default) =>
+    public Task<IReadOnlyList<MassOrganisation>> GetAll(string enterprise, CancellationToken cancellation = default) =>
         database.Query<MassOrganisation>(
             $"select kind, founded_on from mass_organisation where enterprise = {enterprise} order by founded_on, kind",
             cancellation

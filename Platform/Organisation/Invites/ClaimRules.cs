@@ -66,13 +66,13 @@ internal static class ClaimRules
 {
     public static List<JudgedClaim> Judge(IEnumerable<WaitingClaim> claims, IEnumerable<Claimable> people)
     {
-        var named = people.ToLookup(static it => Folded.Of(it.Name));
+        var named = people.ToLookup(static it => Folded.Get(it.Name));
         var judged = claims
             .Select(claim =>
                 Judge(
                     claim,
                     [
-                        .. named[Folded.Of(claim.Name)]
+                        .. named[Folded.Get(claim.Name)]
                             .Where(it => it.Path.StartsWith(claim.Path, StringComparison.Ordinal)),
                     ]
                 )

@@ -25,7 +25,7 @@ public sealed class InvitationQueries(HubDatabase database, TimeProvider clock) 
 {
     private const int MaxBelow = 500;
 
-    public async Task<Turnout> Of(NodeRow node, CancellationToken cancellation) =>
+    public async Task<Turnout> Get(NodeRow node, CancellationToken cancellation) =>
         await Count($"t.id = {node.Id}", cancellation) is [var all] ? all : new Turnout(node.Id, node.Name, 0, 0);
 
     /// <summary>The organisations right below the node that have people. A group counts to its branch.</summary>

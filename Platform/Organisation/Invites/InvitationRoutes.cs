@@ -40,7 +40,7 @@ public sealed class InvitationRoutes : IRoutes
         return node is null
             ? refusal!
             : new JoiningView(
-                await queries.Of(node, cancellation),
+                await queries.Get(node, cancellation),
                 await claims.Waiting(acting, node.Path, clock.Now()),
                 await history.HasGathered(node, cancellation),
                 reach.ReachesClosedPhones,

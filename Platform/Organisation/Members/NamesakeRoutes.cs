@@ -18,7 +18,7 @@ public sealed class NamesakeRoutes : IRoutes
         var ids = (members ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries);
         return ids.Length > MaxMembers || !ids.All(static id => Shape.Id(id))
             ? CommonRefusals.Invalid
-            : new NamesakeHintsView(await namesakes.Of(acting, ids));
+            : new NamesakeHintsView(await namesakes.Get(acting, ids));
     }
 }
 

@@ -16,7 +16,7 @@ public sealed class OwnStateRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/me/own", async (HttpContext context, IGrainFactory grains) =>
-                Answers.Ok(OwnStateView.Of(await Of(context, grains).Read()))
+                Answers.Ok(OwnStateView.From(await Get(context, grains).Read()))
             )
             .Shows(Shown.Drafts)
             .GuardsPrivateTexts();
@@ -24,14 +24,14 @@ public sealed class OwnStateRoutes : IRoutes
             "/me/own/drafts",
             async Task<Answer> (OwnDraftRequest request, HttpContext context, IGrainFactory grains) =>
                 Shape.Id(request.Place)
-                    ? Answers.Done(await Of(context, grains).Draft(request.Place, Shape.Short(request.Text)))
+                    ? Answers.Done(await Get(context, grains).Draft(request.Place, Shape.Short(request.Text)))
                     : CommonRefusals.Invalid
         );
         api.MapLazyPost(
             "/me/own/muted",
             async Task<Answer> (OwnMuteRequest request, HttpContext context, IGrainFactory grains) =>
                 Shape.Id(request.Place) && request.Muted is { } muted
-                    ? Answers.Done(await Of(context, grains).Mute(request.Place, muted))
+                    ? Answers.Done(await Get(context, grains).Mute(request.Place, muted))
                     : CommonRefusals.Invalid
         );
         api.MapLazyPost("/me/own/read", Mark);
@@ -40,7 +40,7 @@ public sealed class OwnStateRoutes : IRoutes
             "/me/own/seen",
             async Task<Answer> (OwnSeenRequest request, HttpContext context, IGrainFactory grains) =>
                 request.Points is >= 0 and <= MaxPoints
-                    ? Answers.Done(await Of(context, grains).See(request.Points))
+                    ? Answers.Done(await Get(context, grains).See(request.Points))
                     : CommonRefusals.Invalid
         );
     }
@@ -52,20 +52,20 @@ public sealed class OwnStateRoutes : IRoutes
             return CommonRefusals.Invalid;
         }
 
-        var own = Of(context, grains);
+        var own = Get(context, grains);
         var marking =
             request.Following == true ? own.Follow(request.Place, request.Seq) : own.Mark(request.Place, request.Seq);
         return Answers.Done(await marking);
     }
 
-    private static IOwnStateGrain Of(HttpContext context, IGrainFactory grains) =>
+    private static IOwnStateGrain Get(HttpContext context, IGrainFactory grains) =>
         grains.Known<IOwnStateGrain>(context.User.Member());
 }
 
 /// <param name="Points">The last entry of the ledger that was shown.</param>
 public sealed record OwnStateView(OwnDraftView[] Drafts, string[] Muted, long Points)
 {
-    public static OwnStateView Of(OwnState it) =>
+    public static OwnStateView From(OwnState it) =>
         // Older hubs took any position; one beyond all would keep the member's devices out.
         new(
             [.. it.Drafts.Select(static draft => new OwnDraftView(draft.Place, draft.Text, draft.At))],

@@ -53,7 +53,7 @@ public sealed class PeopleSearch(
             paths = [node.Path];
         }
 
-        var files = paths is [] ? [] : await showing.Of(await finder.InFiles(paths, words, cancellation));
+        var files = paths is [] ? [] : await showing.Get(await finder.InFiles(paths, words, cancellation));
         showing.LogAccessTo(
             paths
                 .Where(path => files.Any(it => it.Path.StartsWith(path, StringComparison.Ordinal)))

@@ -61,7 +61,7 @@ public sealed class Dismissals(HubDatabase database, IOrganisationStore organisa
                 is not null
             ? CommonRefusals.AppealUndo
             : Notify(node.Id, member.Member)
-                .Then(Promotion.Of(member.Member, node.Id, role))
+                .Then(Promotion.Get(member.Member, node.Id, role))
                 .Must(
                     $"""
                     insert into office (member, node, role, since, until, appointed_by, election, reason, began_on, is_new_term)

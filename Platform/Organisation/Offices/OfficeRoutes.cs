@@ -72,7 +72,7 @@ public sealed class OfficeRoutes : IRoutes
                 reach == place.Node.Path ? null : reach.Split('/')[^2]
             )
             {
-                Amendments = files ? await amendments.Of(TermCorrections.Subject(id)) : null,
+                Amendments = files ? await amendments.GetAll(TermCorrections.Subject(id)) : null,
             }
         );
     }

@@ -120,7 +120,7 @@ public sealed class OfficeService(
             : now.AddYears(request.Years);
         var reason = PlainText.Clean(request.Reason) is { Length: > 0 } given ? given : null;
         // The root's outgoing secretary vouches for her successor's account while she still holds the post.
-        var promotion = Promotion.Of(holder!.Member, node, request.Role!.Value);
+        var promotion = Promotion.Get(holder!.Member, node, request.Role!.Value);
         return (handsOverRoot ? promotion.Then(vacated) : vacated.Then(promotion))
             .Then(Change(OfficeActions.Appoint, node, holder.Member, request.Role.Value))
             .May(new Notification(holder.Member, Urgency.Soon, now).Line)
@@ -377,7 +377,7 @@ public sealed class OfficeService(
             changes
                 .Then(Change(OfficeActions.Elected, node, member, role))
                 .May(new Notification(member, Urgency.Soon, now).Line)
-                .Then(Promotion.Of(member, node, role))
+                .Then(Promotion.Get(member, node, role))
                 .May(Expire(node, role, now))
                 .Must(
                     $"insert into office (member, node, role, since, until, election) values ({member}, {node}, {role}, {now}, {now.AddYears(years)}, {election})"

@@ -25,7 +25,7 @@ public sealed class ReturningPosts(HubDatabase database) : IFeature
         )
         {
             changes
-                .Then(Promotion.Of(member, node, role))
+                .Then(Promotion.Get(member, node, role))
                 .Must(
                     $"""
                     insert into office (member, node, role, since, until, appointed_by, election, reason, began_on, is_new_term)

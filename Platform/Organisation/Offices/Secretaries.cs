@@ -24,7 +24,7 @@ public sealed class Secretaries(HubDatabase database, IJournal journal)
         );
 
     /// <summary>The name of the node's secretary; null where it has none.</summary>
-    public Task<string?> Of(string node, DateTimeOffset now) =>
+    public Task<string?> Get(string node, DateTimeOffset now) =>
         database.First<string>(
             $"""
             select m.name from office o join member m on m.id = o.member where o.node = {node} and {Runs(now)}
@@ -96,7 +96,7 @@ public sealed class Secretaries(HubDatabase database, IJournal journal)
                             where node = {node.Id} and member = {holder} and role = 'Secretary' and ended_at is null
                             """
                         )
-            ).Then(OfficeService.Change(OfficeActions.Appoint, node.Id, member.Member, Role.Secretary)).Then(Promotion.Of(member.Member, node.Id, Role.Secretary)).May(OfficeService.Expire(node.Id, Role.Secretary, now)).Must($"insert into office (member, node, role, since) values ({member.Member}, {node.Id}, 'Secretary', {now})");
+            ).Then(OfficeService.Change(OfficeActions.Appoint, node.Id, member.Member, Role.Secretary)).Then(Promotion.Get(member.Member, node.Id, Role.Secretary)).May(OfficeService.Expire(node.Id, Role.Secretary, now)).Must($"insert into office (member, node, role, since) values ({member.Member}, {node.Id}, 'Secretary', {now})");
     }
 
     private static Sql Runs(DateTimeOffset now) =>

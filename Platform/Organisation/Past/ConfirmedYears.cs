@@ -13,7 +13,7 @@ public sealed record YearConfirmation(string ByName, DateTimeOffset At);
 /// </summary>
 public sealed class ConfirmedYears(HubDatabase database, HubCalendar calendar) : IFeature
 {
-    public async Task<YearConfirmation?> Of(string branch, int year) =>
+    public async Task<YearConfirmation?> Find(string branch, int year) =>
         await database.First<(string, DateTimeOffset, string)?>(
             $"""
             select m.name, y.at, y.digest from confirmed_year y join member m on m.id = y.confirmed_by
@@ -38,7 +38,7 @@ public sealed class ConfirmedYears(HubDatabase database, HubCalendar calendar) :
             """
         )
             is { } branch
-        && await Of(branch, calendar.DateOf(at).Year) is null;
+        && await Find(branch, calendar.DateOf(at).Year) is null;
 
     /// <summary>Confirms the year, or takes that back. The caller has checked who may.</summary>
     public async Task<Changes> Set(Actor actor, string branch, int year, bool isConfirmed, DateTimeOffset now)

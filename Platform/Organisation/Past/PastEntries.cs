@@ -35,7 +35,7 @@ internal sealed record StoredPastEntry(PastEntry Entry, string Node, string Home
 public sealed class PastEntries(HubDatabase database, HubCalendar calendar) : IFeature
 {
     /// <summary>Those in the branch, and its people's stays elsewhere. The latest first.</summary>
-    public async Task<PastEntry[]> Of(string branch)
+    public async Task<PastEntry[]> GetAll(string branch)
     {
         var parts = TreeAsItWas.Parts(branch);
         Sql here = $"{TreeAsItWas.WasPartOf(branch, $"e.node", $"m.created_at")} and e.node in ({parts})";

@@ -28,7 +28,7 @@ public sealed record EarnedPoints(
     [property: JsonIgnore] string? Topic
 )
 {
-    public PointSource Source => PointSource.Of(Origin, Topic);
+    public PointSource Source => PointSource.From(Origin, Topic);
 
     /// <summary>The kind of the gathering that earned it.</summary>
     public GatheringType? Kind { get; init; }
@@ -45,7 +45,7 @@ public sealed record EarnedPoints(
 public sealed record PointSource(string? Gathering, string? Topic, long? Seq, string? Item = null)
 {
     /// <summary>Reads a source such as <c>g-…/17</c>.</summary>
-    public static PointSource Of(string source, string? topic)
+    public static PointSource From(string source, string? topic)
     {
         var (place, seq) = source.Split('/', 2) is [var before, var after]
             ? (before, long.TryParse(after, out var entry) ? entry : (long?)null)

@@ -10,7 +10,7 @@ internal static class EditedValues
     private const int MaxTyped = 200;
 
     /// <summary>The fields that were given, as they are stored, and what is wrong with the first malformed one.</summary>
-    public static (Refusal? Refusal, List<(RosterChangeKind Kind, string Value)> Values) Of(
+    public static (Refusal? Refusal, List<(RosterChangeKind Kind, string Value)> Values) Get(
         EditMember request,
         RosterEntry entry,
         DateOnly today

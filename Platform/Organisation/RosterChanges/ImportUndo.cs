@@ -189,7 +189,7 @@ public sealed class ImportUndo(
             $"select * from roster_change where parent = {id} and state = 'Done'"
         );
         var posts = (await RunningPosts(id)).Where(it => !added.Contains(it.Member) && MayEnd(actor, it)).ToArray();
-        var people = await entries.Of(added.Concat(updates.Select(static it => it.Member)));
+        var people = await entries.Get(added.Concat(updates.Select(static it => it.Member)));
         var later = await database.Query<(string Member, RosterChangeState State, RosterChangeKind Kind)>(
             $"""
             select coalesce(other, member), state, kind from roster_change where state in ('Waiting', 'Done')
@@ -260,7 +260,7 @@ public sealed class ImportUndo(
 
     private static RosterChange Removal(Actor actor, RosterEntry entry, DateTimeOffset now)
     {
-        var change = RosterChange.Of(entry, RosterChangeKind.Remove, "", "", actor, now);
+        var change = RosterChange.From(entry, RosterChangeKind.Remove, "", "", actor, now);
         return change with { Needs = RosterChangeRules.Needs(actor, change, entry) };
     }
 

@@ -153,7 +153,7 @@ public sealed record RosterChange(
 
     internal bool Ends(EndReason reason) => Kind == RosterChangeKind.End && Wanted == $"{reason}";
 
-    internal static RosterChange Of(
+    internal static RosterChange From(
         RosterEntry entry,
         RosterChangeKind kind,
         string wanted,

@@ -185,7 +185,7 @@ public sealed class RosterChangeQueries(HubDatabase database, RosterEntries entr
             return [];
         }
 
-        var people = await entries.Of(
+        var people = await entries.Get(
             changes
                 .SelectMany(static it => new[] { it.Member, it.Other, it.MadeBy, it.DecidedBy, it.UndoneBy })
                 .OfType<string>()

@@ -78,7 +78,7 @@ public sealed class RosterChangeReader(
             : null;
 
     private async Task<RosterChangeView[]> Unnamed(RosterChangeView[] page) =>
-        Array.ConvertAll(await showing.Of(page), static it => it.Name.Length == 0 ? Unnamed(it) : it);
+        Array.ConvertAll(await showing.Get(page), static it => it.Name.Length == 0 ? Unnamed(it) : it);
 
     private static RosterChangeView Unnamed(RosterChangeView change) =>
         change.Kind is RosterChangeKind.Name or RosterChangeKind.Phone or RosterChangeKind.StaffNumber

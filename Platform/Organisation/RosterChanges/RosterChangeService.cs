@@ -26,10 +26,10 @@ public sealed class RosterChangeService(
                 return CommonRefusals.NotFound;
             }
 
-            var (refusal, values) = EditedValues.Of(request, entry, calendar.DateOf(now));
+            var (refusal, values) = EditedValues.Get(request, entry, calendar.DateOf(now));
             var reason = Texts.Optional(() => request.Reason);
             var changes = values
-                .Select(it => RosterChange.Of(entry, it.Kind, it.Value, reason ?? "", actor, now))
+                .Select(it => RosterChange.From(entry, it.Kind, it.Value, reason ?? "", actor, now))
                 .Where(static it => it.Was != it.Wanted)
                 .ToList();
             return refusal is not null ? refusal
@@ -53,7 +53,7 @@ public sealed class RosterChangeService(
                     [
                         .. people
                             .Where(it => it.Person.Node != group.Id)
-                            .Select(it => RosterChange.Of(it, RosterChangeKind.Place, group.Id, "", actor, now)),
+                            .Select(it => RosterChange.From(it, RosterChangeKind.Place, group.Id, "", actor, now)),
                     ],
                     people,
                     now
@@ -91,7 +91,7 @@ public sealed class RosterChangeService(
                 return RosterChangeRefusals.BranchAbove;
             }
 
-            var change = RosterChange.Of(entry, RosterChangeKind.Place, target.Id, reason, actor, now) with
+            var change = RosterChange.From(entry, RosterChangeKind.Place, target.Id, reason, actor, now) with
             {
                 Needs = RosterChangeRules.DecidesBranch(actor, entry, target) ? Confirmation.Nobody : Confirmation.Above,
             };
@@ -118,7 +118,7 @@ public sealed class RosterChangeService(
                     actor,
                     [
                         .. people.Select(it =>
-                            RosterChange.Of(it, RosterChangeKind.End, $"{why}", reason, actor, now) with
+                            RosterChange.From(it, RosterChangeKind.End, $"{why}", reason, actor, now) with
                             {
                                 Day = day,
                             }
@@ -135,7 +135,7 @@ public sealed class RosterChangeService(
                 ? RosterChangeRefusals.Reason
                 : await Make(
                     actor,
-                    [.. people.Select(it => RosterChange.Of(it, RosterChangeKind.Remove, "", reason, actor, now))],
+                    [.. people.Select(it => RosterChange.From(it, RosterChangeKind.Remove, "", reason, actor, now))],
                     people,
                     now
                 )
@@ -155,7 +155,7 @@ public sealed class RosterChangeService(
                 : await Make(
                     actor,
                     [
-                        RosterChange.Of(duplicate, RosterChangeKind.Merge, "", reason, actor, now) with
+                        RosterChange.From(duplicate, RosterChangeKind.Merge, "", reason, actor, now) with
                         {
                             Other = kept.Member,
                         },

@@ -23,7 +23,7 @@ public sealed class RosterDecisions(
             }
 
             var isConcerned = change.People.Contains(actor.Member);
-            var people = await entries.Of(change.People);
+            var people = await entries.Get(change.People);
             var entry = people[change.Member];
             var reason = Texts.Read(() => request.Reason, required: request.Confirm == false && !isConcerned);
             if (!isConcerned && !Rights.IsOfficerOf(actor, home.Path))
@@ -77,7 +77,7 @@ public sealed class RosterDecisions(
                 return CommonRefusals.NotFound;
             }
 
-            var entry = (await entries.Of([change.Member]))[change.Member];
+            var entry = (await entries.Get([change.Member]))[change.Member];
             var reason = Texts.Optional(() => request.Reason);
             if (
                 (await AuthorizeUndo(actor, change, entry) ?? (reason is null ? RosterChangeRefusals.Reason : null)) is
@@ -121,7 +121,7 @@ public sealed class RosterDecisions(
     {
         var change = (await Find(decision.Id))!;
         var draft = new RosterDraft(reviewer, now);
-        await effects.Undo(draft, change, (await entries.Of([change.Member]))[change.Member], "", action: null);
+        await effects.Undo(draft, change, (await entries.Get([change.Member]))[change.Member], "", action: null);
         return draft.Finish() is { Refusal: null } undone ? undone.Answer("") : CommonRefusals.AppealUndo;
     }
 

@@ -218,7 +218,7 @@ public sealed class RosterEffects(
             .Where(it => it != RosterChangeKind.Arrived || kept.BranchPath == duplicate.BranchPath)
             .Where(it => kept.ValueOf(it).Length == 0 && duplicate.ValueOf(it).Length > 0)
             .Select(it =>
-                RosterChange.Of(kept, it, duplicate.ValueOf(it), "", draft.Actor, draft.Now) with
+                RosterChange.From(kept, it, duplicate.ValueOf(it), "", draft.Actor, draft.Now) with
                 {
                     Parent = merge.Id,
                 }

@@ -63,7 +63,7 @@ public sealed class RosterEntries(
 ) : IFeature
 {
     /// <summary>Keyed by member id. Unknown ids are omitted.</summary>
-    internal async Task<Dictionary<string, RosterEntry>> Of(IEnumerable<string> members)
+    internal async Task<Dictionary<string, RosterEntry>> Get(IEnumerable<string> members)
     {
         string[] ids = [.. members.Distinct()];
         if (ids is [])
@@ -88,7 +88,7 @@ public sealed class RosterEntries(
     /// <summary>Null unless all of them stand on rosters that the officer keeps.</summary>
     internal async Task<RosterEntry[]?> KeptBy(Actor actor, params string?[] members)
     {
-        var found = await Of(members.OfType<string>());
+        var found = await Get(members.OfType<string>());
         return members.All(it => found.GetValueOrDefault(it ?? "") is { } entry && Keeps(actor, entry))
             ? [.. members.Distinct().Select(it => found[it!])]
             : null;

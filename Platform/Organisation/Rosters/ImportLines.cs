@@ -55,7 +55,7 @@ public sealed class ImportLines : IAsyncDisposable
     public Task FlushAsync() => SendAsync(null);
 
     public Task RefuseAsync(Refusal refusal) =>
-        SendAsync(new ImportLine("refused") { Refusal = RefusalView.Of(refusal) });
+        SendAsync(new ImportLine("refused") { Refusal = RefusalView.From(refusal) });
 
     public async ValueTask DisposeAsync()
     {

@@ -19,7 +19,7 @@ internal sealed class LeaverPlaces(
         _leavers.Add(
             leaver.Row.Plain(RosterColumn.Path).Length > 0
                 ? leaver
-                : Quietly(leaver, () => WithGroup(leaver.Row, places.Of(leaver.Row).Item1))
+                : Quietly(leaver, () => WithGroup(leaver.Row, places.Get(leaver.Row).Item1))
         );
 
     /// <summary>Those whose branch is found. The preview names the others.</summary>
@@ -55,7 +55,7 @@ internal sealed class LeaverPlaces(
     }
 
     private RosterNode[]? WithGroup(TableRecord row, RosterNode[]? lineage) =>
-        lineage is [.., var node] && options.MayTouch(node) ? groups.Of(row, lineage) ?? lineage : null;
+        lineage is [.., var node] && options.MayTouch(node) ? groups.Get(row, lineage) ?? lineage : null;
 
     private RosterNode[]? ByCell(TableRecord row)
     {

@@ -31,7 +31,7 @@ public sealed record NodeRow(string Id, string? Parent, NodeKind Kind, string Na
     public DateTimeOffset? EndedAt { get; init; }
 
     /// <summary>The node itself, or the branch of a 党小组.</summary>
-    public HomeBranch Branch() => HomeBranch.Of(Id, Path, Kind == NodeKind.Group);
+    public HomeBranch Branch() => HomeBranch.From(Id, Path, Kind == NodeKind.Group);
 }
 
 /// <summary>

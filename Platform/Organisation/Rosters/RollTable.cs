@@ -71,7 +71,7 @@ public static class RollTable
     public static object[] Cells(ExportNode node, IReadOnlyDictionary<string, ExportNode> nodes) =>
         [
             PathOf(node.Path, nodes),
-            RosterWords.Of(node.Kind),
+            RosterWords.Get(node.Kind),
             node.Region ?? "",
             node.Sector is { } sector && nodes.TryGetValue(sector, out var above) ? PathOf(above.Path, nodes) : "",
         ];
@@ -91,9 +91,9 @@ public static class RollTable
             enterprise.Industry,
             enterprise.Region,
             enterprise.Staff == 0 ? "" : (int)enterprise.Staff,
-            EnterpriseWords.Of(enterprise.Cover),
-            EnterpriseWords.Of(declared),
-            EnterpriseWords.Of(enterprise.Kind),
+            EnterpriseWords.Get(enterprise.Cover),
+            EnterpriseWords.Get(declared),
+            EnterpriseWords.Get(enterprise.Kind),
             enterprise.Large ? "是" : "",
         ];
 
@@ -116,13 +116,13 @@ public static class RollTable
         [
             PathOf(person.Path, nodes),
             person.Name,
-            RosterWords.Of(person.Category),
+            RosterWords.Get(person.Category),
             person.Phone ?? "",
             !RosterWords.HasJoined(person.Category) || person.Name == Withheld
                 ? ""
                 : person.JoinedOn?.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture)
                     ?? RosterWords.Unknown,
-            RosterWords.Of(person.Relation),
+            RosterWords.Get(person.Relation),
             posts,
         ];
         object[] number = numbers ? [guarded && person.Number.Length > 0 ? $"'{person.Number}" : person.Number] : [];

@@ -54,7 +54,7 @@ internal sealed class RosterCategories(SideColumns side, DateOnly today, Categor
         );
 
     /// <param name="stated">What the column of categories says.</param>
-    public (Category Category, CategorySource Source) Of(TableRecord row, Category? stated, TableDate? joined)
+    public (Category Category, CategorySource Source) Get(TableRecord row, Category? stated, TableDate? joined)
     {
         // 政治面貌 says 群众 or 共青团员 of somebody on the way to membership.
         if (stated == Category.Guest)

@@ -13,7 +13,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
     private (SideColumns Side, RosterCategories Categories, KeptCells Kept, PastCells Past)? _ofSheet;
 
     /// <summary>The words of the line that say that the person has left; null where none do.</summary>
-    public string? WhyGone(TableRecord row) => FormerMembers.Why(row, Of(row.Sheet).Side, today);
+    public string? WhyGone(TableRecord row) => FormerMembers.Why(row, Get(row.Sheet).Side, today);
 
     /// <summary>True where the line of somebody who has left has been passed over.</summary>
     public bool PassesOver(TableRecord row, string why)
@@ -34,7 +34,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
     /// </summary>
     public ListedLeaver? Leaver(TableRecord row, string words)
     {
-        var (side, _, _, past) = Of(row.Sheet);
+        var (side, _, _, past) = Get(row.Sheet);
         var stated = RosterWords.ToCategory(row.Plain(RosterColumn.Category)) ?? Category.Full;
         if (
             FormerMembers.Departure(row, side) is not var (left, why)
@@ -81,7 +81,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
     /// <summary>Null where the line has no organisation, name or standing to go on with.</summary>
     public ListedPerson? Read(TableRecord row, RosterNode[]? lineage, bool isPlaced)
     {
-        var (side, categories, keptCells, past) = Of(row.Sheet);
+        var (side, categories, keptCells, past) = Get(row.Sheet);
         var name = Name(row);
         var staffNumber = HoldsIdentityCard(row, RosterColumn.StaffNumber) ? null : StaffNumber(row);
         var cell = row.Plain(RosterColumn.Category);
@@ -95,7 +95,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
         var isJoinedUnknown =
             row.Plain(RosterColumn.Joined) is RosterWords.Unknown or "未知" or "不明" or "待查" or "待核实";
         var joined = isJoinedUnknown ? null : Joined(row);
-        var (category, source) = categories.Of(row, stated, joined);
+        var (category, source) = categories.Get(row, stated, joined);
         Add(joined is not null && !RosterWords.HasJoined(category) ? RosterProblem.NotJoined(row.Line) : null);
         var posts = Posts(row, side, name);
         var department = HoldsIdentityCard(row, RosterColumn.Department)
@@ -111,8 +111,8 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
         {
             reading.Note(
                 "category-told",
-                $"{{n}} 人按{RosterWords.Of(category)}导入，依据是本行的其他内容、日期或标题",
-                $"People who are taken for {RosterWords.Of(category)}, by another cell, a date or a title: {{n}}",
+                $"{{n}} 人按{RosterWords.Get(category)}导入，依据是本行的其他内容、日期或标题",
+                $"People who are taken for {RosterWords.Get(category)}, by another cell, a date or a title: {{n}}",
                 category == Category.Full ? null : name
             );
         }
@@ -189,7 +189,7 @@ internal sealed class RosterCells(TableReading reading, DateOnly today)
         : side.Registered.Any(it => TableText.IsNo(row.Plain(it))) ? "非在册"
         : "";
 
-    private (SideColumns Side, RosterCategories Categories, KeptCells Kept, PastCells Past) Of(TableSheet sheet)
+    private (SideColumns Side, RosterCategories Categories, KeptCells Kept, PastCells Past) Get(TableSheet sheet)
     {
         if (_ofSheet?.Side.Sheet != sheet)
         {

@@ -56,7 +56,7 @@ public static class RosterCheck
     /// <param name="told">Told the share of the text that is read, 0–1.</param>
     public static RosterVerdict Run(string text, StoredRoster stored, RosterOptions options, Action<double>? told = null)
     {
-        using var file = TableFile.Of(text);
+        using var file = TableFile.From(text);
         return Run(file, stored, options, told);
     }
 

@@ -38,7 +38,7 @@ public static class EnterpriseWords
             _ => null,
         };
 
-    public static string Of(UnitCover cover) =>
+    public static string Get(UnitCover cover) =>
         cover switch
         {
             UnitCover.Own => "自有党组织",
@@ -50,9 +50,9 @@ public static class EnterpriseWords
     public static UnitKind? ToKind(string word) =>
         word.Length == 0
             ? UnitKind.Company
-            : Enum.GetValues<UnitKind>().Cast<UnitKind?>().FirstOrDefault(kind => Of(kind!.Value) == word);
+            : Enum.GetValues<UnitKind>().Cast<UnitKind?>().FirstOrDefault(kind => Get(kind!.Value) == word);
 
-    public static string Of(UnitKind kind) =>
+    public static string Get(UnitKind kind) =>
         kind switch
         {
             UnitKind.Individual => "个体工商户",
@@ -70,8 +70,8 @@ public static class EnterpriseWords
         };
 
     /// <summary>Who is declared, one after the other: <c>王小明(正式党员)、李红(预备党员)</c>.</summary>
-    public static string Of(IEnumerable<RosterDeclared> declared) =>
-        string.Join('、', declared.Select(static one => $"{one.Name}({RosterWords.Of(one.Category)})"));
+    public static string Get(IEnumerable<RosterDeclared> declared) =>
+        string.Join('、', declared.Select(static one => $"{one.Name}({RosterWords.Get(one.Category)})"));
 
     /// <summary>
     /// Reads such a cell, tidied; null where a part of it is no name with a category that may be declared.

@@ -150,7 +150,7 @@ internal sealed class RosterEnterprises(
     {
         if (Tidied(enterprise) is var tidied && there[(tidied.Name, tidied.Region)].ToList() is { Count: > 0 } known)
         {
-            return known.Exists(one => Same(one, tidied)) ? null : RosterProblem.EnterpriseKnown(at.Line);
+            return known.Exists(one => AreEqual(one, tidied)) ? null : RosterProblem.EnterpriseKnown(at.Line);
         }
         if (!EnterpriseService.MayCover(kind, enterprise.Cover))
         {
@@ -164,7 +164,7 @@ internal sealed class RosterEnterprises(
         return null;
     }
 
-    private static bool Same(RosterEnterprise one, RosterEnterprise other) =>
+    private static bool AreEqual(RosterEnterprise one, RosterEnterprise other) =>
         (one.Industry, one.Staff, one.Node, one.Cover, one.Kind, one.Large)
             == (other.Industry, other.Staff, other.Node, other.Cover, other.Kind, other.Large)
         && one.Declared.Order(Order).SequenceEqual(other.Declared.Order(Order));

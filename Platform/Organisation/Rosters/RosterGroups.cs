@@ -41,7 +41,7 @@ internal sealed class RosterGroups(RosterTree tree, TableReading reading)
 
     /// <summary>The lineage down to the line's group; null where the line names none.</summary>
     /// <param name="lineage">Of the organisation that the line names.</param>
-    public RosterNode[]? Of(TableRecord row, RosterNode[] lineage)
+    public RosterNode[]? Get(TableRecord row, RosterNode[] lineage)
     {
         var written = row.Sheet.Has(RosterColumn.Group)
             ? LeaderMark.Replace(row.Text(RosterColumn.Group), "")

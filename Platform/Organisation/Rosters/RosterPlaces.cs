@@ -50,7 +50,7 @@ internal sealed class RosterPlaces
     /// The organisation of a person, from the root down; null where there is a problem with it, which has been added.
     /// </summary>
     /// <returns><c>IsNamed</c>: the file names it, and it is not just the chosen one.</returns>
-    public (RosterNode[]? Lineage, bool IsNamed) Of(TableRecord row)
+    public (RosterNode[]? Lineage, bool IsNamed) Get(TableRecord row)
     {
         var path = row.Text(RosterColumn.Path);
         if (path.Length > Table.MaxCell || TableText.HasHidden(path))

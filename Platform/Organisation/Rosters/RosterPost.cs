@@ -65,7 +65,7 @@ public static class RosterPost
             }
             else
             {
-                read.Posts.Add(Of(written, part[..^ending.Length], role));
+                read.Posts.Add(Get(written, part[..^ending.Length], role));
             }
         }
 
@@ -78,7 +78,7 @@ public static class RosterPost
     /// </summary>
     public static RosterPostWord? WithoutPortfolio(RosterPostWord post) =>
         post is { Role: Role.CommitteeMember, Name: { } whose } && AnyPortfolio.Match(whose) is { Success: true } parts
-            ? Of(post.Written, parts.Groups["whose"].Value, post.Role)
+            ? Get(post.Written, parts.Groups["whose"].Value, post.Role)
             : null;
 
     /// <summary>The post as rosters write it.</summary>
@@ -129,7 +129,7 @@ public static class RosterPost
         }
     }
 
-    private static RosterPostWord Of(string written, string whose, Role role) =>
+    private static RosterPostWord Get(string written, string whose, Role role) =>
         whose switch
         {
             "" when role == Role.DisciplineSecretary => new(written, role, NodeKind.Committee, null),
@@ -144,12 +144,12 @@ public static class RosterPost
             "党总支" or "总支" or "党总支部" or "总支部" => new(written, role, NodeKind.GeneralBranch, null),
             "党支部" or "支部" or "支部委员会" or "支委会" => new(written, role, NodeKind.Branch, null),
             "党小组" => new(written, role, NodeKind.Group, null),
-            _ when role == Role.CommitteeMember && Portfolio.Match(whose) is { Success: true } portfolio => Of(
+            _ when role == Role.CommitteeMember && Portfolio.Match(whose) is { Success: true } portfolio => Get(
                 written,
                 whose[..portfolio.Index],
                 role
             ),
-            [.. var rest, '专', '职'] => Of(written, rest, role),
+            [.. var rest, '专', '职'] => Get(written, rest, role),
             _ => new(written, role, null, whose),
         };
 

@@ -90,8 +90,8 @@ internal sealed class RosterReader
 
         Rows++;
         var (lineage, isPlaced) =
-            _twins?.PlaceOf(row) is { } listed && _places.IsSilent(row.Sheet) ? (listed, false) : _places.Of(row);
-        var grouped = lineage is null ? null : _groups.Of(row, lineage);
+            _twins?.PlaceOf(row) is { } listed && _places.IsSilent(row.Sheet) ? (listed, false) : _places.Get(row);
+        var grouped = lineage is null ? null : _groups.Get(row, lineage);
         lineage = grouped ?? lineage;
         if (lineage is not null && !_options.MayTouch(lineage[^1]))
         {
@@ -371,8 +371,8 @@ internal sealed class RosterReader
         {
             _reading.Note(
                 "category-usual",
-                $"没有注明类别的 {{n}} 人按{RosterWords.Of(line.Category)}导入",
-                $"People without a category are taken for {RosterWords.Of(line.Category)}: {{n}}"
+                $"没有注明类别的 {{n}} 人按{RosterWords.Get(line.Category)}导入",
+                $"People without a category are taken for {RosterWords.Get(line.Category)}: {{n}}"
             );
         }
 
@@ -401,7 +401,7 @@ internal sealed class RosterReader
     {
         var place =
             line.Node == line.Branch ? line.Node.Name : BranchOfGroup.PlaceName(line.Branch.Name, line.Node.Name);
-        var said = $"{added.Name} · {place} · {RosterWords.Of(added.Category)}";
+        var said = $"{added.Name} · {place} · {RosterWords.Get(added.Category)}";
         var (zh, en) = added.Category == Category.Probationary ? ("预备期满", "probation ends") : ("转正", "confirmed");
         return new LineResult(
             $"新增 {said}{(added.Joined is { } joined ? $" · {joined:O} 入党" : "")}{(added.Confirmed is { } full ? $" · {full:O} {zh}" : "")}{(added.Arrived is { } came ? $" · {came:O} 转入" : "")}",

@@ -54,8 +54,8 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
             ("转正日期", was.Confirmed?.Text(), now.Confirmed?.Text()),
             ("工号", was.StaffNumber, now.StaffNumber),
             ("部门", was.Department, now.Department),
-            ("类别", RosterWords.Of(was.Actor.Category), RosterWords.Of(now.Actor.Category)),
-            ("组织关系", RosterWords.Of(was.Actor.Relation), RosterWords.Of(now.Actor.Relation)),
+            ("类别", RosterWords.Get(was.Actor.Category), RosterWords.Get(now.Actor.Category)),
+            ("组织关系", RosterWords.Get(was.Actor.Relation), RosterWords.Get(now.Actor.Relation)),
             ("所在组织", tree[was.Actor.Node]?.Name, tree[now.Actor.Node]?.Name),
             .. now.Kept.Select(it =>
                 (it.Heading, was.Kept.FirstOrDefault(old => old.Heading == it.Heading)?.Text, (string?)it.Text)
@@ -126,7 +126,7 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
         var added = plan.Members.Select(static it => it.Id).ToHashSet(StringComparer.Ordinal);
         foreach (var office in plan.Offices.Where(it => !added.Contains(it.Member)))
         {
-            changes.Then(Promotion.Of(office.Member, office.Node, office.Role));
+            changes.Then(Promotion.Get(office.Member, office.Node, office.Role));
         }
 
         foreach (var row in changes.Rows)

@@ -61,13 +61,13 @@ public static class RosterWords
     public static NodeKind? ToKind(string word) => Find(Kinds, word);
 
     /// <summary>The kind as sheets of organisations write it; empty for what stands outside the tree.</summary>
-    public static string Of(NodeKind kind) => Kinds.TryGetValue(kind, out var words) ? words[0] : "";
+    public static string Get(NodeKind kind) => Kinds.TryGetValue(kind, out var words) ? words[0] : "";
 
     /// <summary>The category as rosters write it.</summary>
-    public static string Of(Category category) => Categories[category][0];
+    public static string Get(Category category) => Categories[category][0];
 
     /// <summary>The relation as rosters write it.</summary>
-    public static string Of(Relation relation) =>
+    public static string Get(Relation relation) =>
         relation switch
         {
             Relation.Registered => "在册",

@@ -130,15 +130,15 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                     }
 
                     await Write("nodes", Nodes, plan.Nodes, node =>
-                        [node.Id, node.Parent, node.Sector, Names.Of(node.Kind), node.Name, node.Path, node.Region, now]
+                        [node.Id, node.Parent, node.Sector, Names.Get(node.Kind), node.Name, node.Path, node.Region, now]
                     );
                     await Write("members", Members, plan.Members, member =>
                         [
                             member.Id,
                             member.Number,
                             member.Name,
-                            Names.Of(member.Category),
-                            Names.Of(member.Relation),
+                            Names.Get(member.Category),
+                            Names.Get(member.Relation),
                             member.Phone,
                             member.Joined?.Text(),
                             member.Node,
@@ -175,7 +175,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                     var version = await EnterAsync(plan, transaction, cancellation);
                     await RosterUpdates.WriteAsync(database, transaction, plan, act, now.Moment());
                     await Write("offices", Offices, plan.Offices, office =>
-                        [office.Member, office.Node, Names.Of(office.Role), now, office.BeganOn?.Text()]
+                        [office.Member, office.Node, Names.Get(office.Role), now, office.BeganOn?.Text()]
                     );
                     await Write("enterprises", Enterprises, plan.Enterprises, one =>
                         [
@@ -186,9 +186,9 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                             (long)one.Staff,
                             "Active",
                             one.Node,
-                            Names.Of(one.Cover),
+                            Names.Get(one.Cover),
                             now,
-                            Names.Of(one.Kind),
+                            Names.Get(one.Kind),
                             one.Large ? 1L : 0L,
                         ]
                     );
@@ -196,7 +196,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                         [one.Id, version, now, "registered", act.Actor, one.Name, one.Node]
                     );
                     await Write("enterprises", Declared, declared, one =>
-                        [Ids.New("d-"), one.Enterprise, one.Member.Name, Names.Of(one.Member.Category), now]
+                        [Ids.New("d-"), one.Enterprise, one.Member.Name, Names.Get(one.Member.Category), now]
                     );
                     foreach (var statement in act.Alongside)
                     {

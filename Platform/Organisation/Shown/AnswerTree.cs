@@ -9,7 +9,7 @@ internal sealed class AnswerRecord(object original)
 {
     private static readonly ConcurrentDictionary<PropertyInfo, object?> Empties = new();
 
-    public PersonShape Shape { get; } = PersonShape.Of(original.GetType());
+    public PersonShape Shape { get; } = PersonShape.From(original.GetType());
 
     public object Original { get; } = original;
 

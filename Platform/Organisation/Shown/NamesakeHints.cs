@@ -42,7 +42,7 @@ public sealed class NamesakeHints(HubDatabase database, NameRule rule) : IFeatur
             """;
 
     /// <summary>For ids that a client names, whatever it may see.</summary>
-    public async Task<Dictionary<string, NamesakeHint>> Of(Actor actor, string[] members)
+    public async Task<Dictionary<string, NamesakeHint>> Get(Actor actor, string[] members)
     {
         var reader = new ListReader(actor);
         return await Among(reader, members.Except(await rule.Withheld(reader, members)));

@@ -96,7 +96,7 @@ public sealed class PersonShape
     }
 
     /// <exception cref="MissingMemberException">A mark names a property that the type does not have.</exception>
-    public static PersonShape Of(Type type) => Shapes.GetOrAdd(type, static it => new PersonShape(it));
+    public static PersonShape From(Type type) => Shapes.GetOrAdd(type, static it => new PersonShape(it));
 
     /// <summary>Null for a type that is no list.</summary>
     internal static Type? ItemOf(Type type) =>

@@ -39,7 +39,7 @@ public sealed class Showing(ShownPeople people, UnconfirmedAccounts accounts, No
     }
 
     /// <summary>A file's data, as the route's answer would be shown.</summary>
-    public async Task<T> Of<T>(T data)
+    public async Task<T> Get<T>(T data)
         where T : notnull => await people.To(await ReaderOf(Current), data);
 
     public async ValueTask<object?> Filter(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)

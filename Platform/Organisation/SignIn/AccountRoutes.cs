@@ -39,7 +39,7 @@ public sealed class AccountRoutes : IRoutes
         return new IdentitiesView(
             (await identities.StaffNumberOf(member, cancellation)).Text,
             [
-                .. (await identities.Of(member, cancellation)).Select(it => new IdentityView(
+                .. (await identities.GetAll(member, cancellation)).Select(it => new IdentityView(
                     it.Provider,
                     titles[it.Provider],
                     it.Vouches

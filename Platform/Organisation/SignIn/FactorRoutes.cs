@@ -26,7 +26,7 @@ public sealed class FactorRoutes : IRoutes
         {
             var passkeys = new Passkeys(context.Request, context.User.Member());
             return Answers.Ok(
-                new FactorsView(await factors.Of(context.User.Member()), passkeys.Host, passkeys.ArePossible)
+                new FactorsView(await factors.Get(context.User.Member()), passkeys.Host, passkeys.ArePossible)
             );
         });
         own.MapLazyPost("/me/factors/confirm", Confirm);
@@ -107,7 +107,7 @@ public sealed class FactorRoutes : IRoutes
             new Passkeys(context.Request, member).Offer(
                 await factors.Offer(member),
                 acting.Actor.Name,
-                (await factors.Of(member)).Passkeys
+                (await factors.Get(member)).Passkeys
             )
         );
     }

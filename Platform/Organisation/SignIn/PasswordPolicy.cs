@@ -109,7 +109,7 @@ public sealed class PasswordPolicy
     private static List<string> WordsOf(string name, params string[] digits)
     {
         var words = new List<string> { name };
-        words.AddRange(Pinyin.Of(name).SelectMany(Typed));
+        words.AddRange(Pinyin.GetAll(name).SelectMany(Typed));
         foreach (var number in digits.Where(static number => number.Length > TellingLetters))
         {
             // People take the end of a number, of four signs at least.
@@ -127,7 +127,7 @@ public sealed class PasswordPolicy
         {
             // What a unit is called by is some characters of it: 人力资源党支部, 人力资源, 人力.
             words.AddRange(Pairs([.. unit.EnumerateRunes().Select(static rune => rune.ToString())]));
-            words.AddRange(Pinyin.Of(unit).SelectMany(Pairs));
+            words.AddRange(Pinyin.GetAll(unit).SelectMany(Pairs));
         }
 
         return words.Where(IsTelling);

@@ -24,7 +24,7 @@ public sealed class SecondStepRoutes : IRoutes
             return AccountRefusals.SignInAgain;
         }
 
-        var held = await factors.Of(entrant.Member);
+        var held = await factors.Get(entrant.Member);
         return new SecondStepView(held.HasApp, new Passkeys(context.Request, entrant.Member).CreateChallenge(id, held.Passkeys));
     }
 
@@ -58,7 +58,7 @@ public sealed class SecondStepRoutes : IRoutes
         );
 
         async Task<bool> SignsAsync(string answer) =>
-            await new Passkeys(context.Request, member).Check(id, answer, (await factors.Of(member)).Passkeys)
+            await new Passkeys(context.Request, member).Check(id, answer, (await factors.Get(member)).Passkeys)
                 is var (key, counter)
             && await factors.Count(key, counter);
     }

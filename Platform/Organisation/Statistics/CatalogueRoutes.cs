@@ -17,7 +17,7 @@ public sealed class CatalogueRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/figures", Figures);
         api.MapLazyGet("/nodes/{id}/figures/parts", Parts);
         api.MapLazyGet("/me/work", async (Acting acting, StatedFigures stated, CancellationToken cancellation) =>
-            Answers.Ok(await stated.Of(acting.Actor.Member, cancellation))
+            Answers.Ok(await stated.Get(acting.Actor.Member, cancellation))
         );
         api.MapLazyPost("/me/work", async (WorkStatement said, Acting acting, StatedFigures stated) =>
             Answers.Done(await stated.State(acting, said))

@@ -25,7 +25,7 @@ public static class Cells
     public static readonly int Kinds = Enum.GetValues<NodeKind>().Length;
     public static readonly int All = (3 * People) + (2 * Kinds);
 
-    public static int Of(Category category, Relation relation) => ((int)category * Relations) + (int)relation;
+    public static int Get(Category category, Relation relation) => ((int)category * Relations) + (int)relation;
 
     public static (Category Category, Relation Relation) At(int cell) =>
         ((Category)(cell / Relations), (Relation)(cell % Relations));

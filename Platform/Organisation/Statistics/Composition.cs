@@ -22,7 +22,7 @@ public sealed record Composition(
     int Groups
 )
 {
-    public static Composition Of(IReadOnlyCollection<CountCell> cells, IReadOnlyCollection<KindCount> kinds)
+    public static Composition From(IReadOnlyCollection<CountCell> cells, IReadOnlyCollection<KindCount> kinds)
     {
         int Sum(Func<CountCell, bool> which) => cells.Where(which).Sum(static cell => cell.Subtree);
         int Kind(NodeKind kind) => kinds.FirstOrDefault(count => count.Kind == kind)?.Count ?? 0;

@@ -14,7 +14,7 @@ public static class CountsReading
         NodeKind.JointBranch,
     ];
 
-    public static NodeCounts Of(CountsTree tree, CountsNode node, Line line, CountsPosition position)
+    public static NodeCounts Get(CountsTree tree, CountsNode node, Line line, CountsPosition position)
     {
         var (people, kinds) = (Cells.PeopleOf(line), Cells.KindsOf(line));
         var cells = Enumerable

@@ -54,7 +54,7 @@ public sealed class CountsTree
             return false;
         }
 
-        var cell = Cells.Of(place.Category, place.Relation);
+        var cell = Cells.Get(place.Category, place.Relation);
         node.Figures[cell] += people;
         foreach (var line in Lines)
         {

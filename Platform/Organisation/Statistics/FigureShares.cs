@@ -150,7 +150,7 @@ public sealed class FigureShares(
 
     IEnumerable<Tally> ITallies.Ready(DateOnly today) =>
         Offered
-            .SelectMany(it => Period.Of(it.Cycle, today).AndBefore().Take(it.Periods))
+            .SelectMany(it => Period.From(it.Cycle, today).AndBefore().Take(it.Periods))
             .SelectMany(it => new[] { TallyOf(it, said: false), TallyOf(it, said: true) });
 
     /// <param name="said">What members state, which is the same all through a year.</param>
@@ -180,7 +180,7 @@ public sealed class FigureShares(
                         same.Sum(static it => it.Denominator)
                     )),
             ];
-        }) { Settled = (said ? Period.Of(Cycle.Year, period.First) : period).IsLongPast(calendar.DateOf(clock.Now())) };
+        }) { Settled = (said ? Period.From(Cycle.Year, period.First) : period).IsLongPast(calendar.DateOf(clock.Now())) };
 
     // Some figures are counted differently once their period is over.
     private string NameOf(Period period) =>

@@ -87,7 +87,7 @@ public sealed class StatedFigures(
     public IReadOnlyList<Definition> Defines { get; } =
     [BecameKey, KeyAdmitted, .. Jobs.Select(static it => it.Definition)];
 
-    public async Task<WorkStatement> Of(string member, CancellationToken cancellation = default) =>
+    public async Task<WorkStatement> Get(string member, CancellationToken cancellation = default) =>
         await database.First<WorkStatement>(
             $"select family, key_since, key_before_joining from work_statement where member = {member}",
             cancellation
@@ -125,7 +125,7 @@ public sealed class StatedFigures(
         CancellationToken cancellation
     )
     {
-        var year = Period.Of(Cycle.Year, period.First);
+        var year = Period.From(Cycle.Year, period.First);
         Sql admitted = $"m.joined_on >= {year.First} and m.joined_on <= {year.Last}";
         var nodes = (
             await database.Query<Roster>(

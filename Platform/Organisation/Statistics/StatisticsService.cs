@@ -80,7 +80,7 @@ public sealed class StatisticsService(
             return null;
         }
 
-        var (now, asOf, totals) = (clock.Now(), counts.Position.AsOf, Composition.Of(counts.Cells, counts.Kinds));
+        var (now, asOf, totals) = (clock.Now(), counts.Position.AsOf, Composition.From(counts.Cells, counts.Kinds));
         var ratios = totals.Ratios();
         if (line == Line.Territorial)
         {
@@ -115,7 +115,7 @@ public sealed class StatisticsService(
             return null;
         }
 
-        var totals = Composition.Of(counts.Cells, counts.Kinds);
+        var totals = Composition.From(counts.Cells, counts.Kinds);
         var enterprises = await Enterprises(node.Path, cancellation);
         var seats = await database.First<int>(
             $"""

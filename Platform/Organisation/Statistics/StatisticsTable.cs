@@ -101,7 +101,7 @@ public sealed class StatisticsTable(
         yield return ["类别", "组织关系", "本级", "含下级"];
         foreach (var cell in view.Cells)
         {
-            yield return [RosterWords.Of(cell.Category), RosterWords.InFull(cell.Relation), cell.Own, cell.Subtree];
+            yield return [RosterWords.Get(cell.Category), RosterWords.InFull(cell.Relation), cell.Own, cell.Subtree];
         }
 
         yield return ["党员合计", "", view.OwnMembers, view.Totals.Members];
@@ -109,7 +109,7 @@ public sealed class StatisticsTable(
         yield return ["组织类型", "数量"];
         foreach (var kind in view.Kinds)
         {
-            yield return [RosterWords.Of(kind.Kind), kind.Count];
+            yield return [RosterWords.Get(kind.Kind), kind.Count];
         }
 
         yield return ["党组织合计（党委、党总支、党支部含联合党支部）", view.Totals.Organisations];
@@ -135,7 +135,7 @@ public sealed class StatisticsTable(
             yield return
             [
                 child.Name,
-                RosterWords.Of(child.Kind),
+                RosterWords.Get(child.Kind),
                 child.Members,
                 child.Registered,
                 child.Unregistered,

@@ -54,7 +54,7 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
         $"select t.id, t.name, t.scopes as scope_names, t.member, t.node, t.at, t.until, t.used_at from api_token t";
 
     /// <summary>The member's tokens, and the bots of the chats that they lead.</summary>
-    public Task<IReadOnlyList<ApiToken>> Of(Actor actor, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<ApiToken>> GetAll(Actor actor, CancellationToken cancellation) =>
         database.Query<ApiToken>(
             $"{Tokens} where t.until > {clock.Now()} and (t.member = {actor.Member} or t.node in {Led(actor)}) order by t.at, t.id",
             cancellation
@@ -71,7 +71,7 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
 
     /// <summary>The chats that the member may give a bot.</summary>
     public async Task<IEnumerable<BotChat>> BotChats(Actor actor, CancellationToken cancellation) =>
-        (await chats.Of(actor.Member, cancellation)).Where(chat => Led(actor).Contains(chat.Node));
+        (await chats.GetAll(actor.Member, cancellation)).Where(chat => Led(actor).Contains(chat.Node));
 
     public async Task<(Refusal? Refusal, ShownOnce? Token)> Add(Actor actor, NewToken request)
     {

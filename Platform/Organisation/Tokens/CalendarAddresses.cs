@@ -23,7 +23,7 @@ public sealed class CalendarAddresses(HubDatabase database, CommandRunner comman
     private static Sql Rows => $"select a.member, a.at as since, {Until} as until from calendar_address a";
 
     /// <summary>The member's address, even if it has ended.</summary>
-    public Task<CalendarAddress?> Of(string member, CancellationToken cancellation) =>
+    public Task<CalendarAddress?> Get(string member, CancellationToken cancellation) =>
         database.First<CalendarAddress>($"{Rows} where a.member = {member}", cancellation);
 
     /// <summary>The address with this secret, if it still works.</summary>

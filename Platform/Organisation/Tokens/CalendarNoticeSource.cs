@@ -13,7 +13,7 @@ public sealed class CalendarNoticeSource(CalendarAddresses addresses) : IFeature
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {
         if (
-            await addresses.Of(request.Member, cancellation) is not { Until: var until }
+            await addresses.Get(request.Member, cancellation) is not { Until: var until }
             || until > request.Now + CalendarAddresses.Warning
         )
         {

@@ -3,7 +3,7 @@ namespace Platform.Organisation;
 /// <summary>The chats in which a member takes part.</summary>
 public interface IMemberChats
 {
-    Task<IEnumerable<BotChat>> Of(string member, CancellationToken cancellation);
+    Task<IEnumerable<BotChat>> GetAll(string member, CancellationToken cancellation);
 }
 
 /// <summary>A node with a chat. The chat's id is <c>chat-</c> and the node's.</summary>

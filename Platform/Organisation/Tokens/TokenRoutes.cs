@@ -15,10 +15,10 @@ public sealed class TokenRoutes : IRoutes
             "/me/tokens",
             static async (Acting acting, ApiTokens tokens, CalendarAddresses calendars, CancellationToken cancellation) =>
             {
-                var calendar = await calendars.Of(acting.Actor.Member, cancellation);
+                var calendar = await calendars.Get(acting.Actor.Member, cancellation);
                 return Answers.Ok(
                     new TokensView(
-                        [.. await tokens.Of(acting, cancellation)],
+                        [.. await tokens.GetAll(acting, cancellation)],
                         [.. await tokens.BotChats(acting, cancellation)],
                         calendar?.Since,
                         calendar?.Until

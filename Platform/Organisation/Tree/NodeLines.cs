@@ -6,8 +6,8 @@ namespace Platform.Organisation;
 public static class NodeLines
 {
     /// <summary>The nodes where the person takes part or holds a post, and all above them.</summary>
-    public static Sql Of(Actor actor) =>
-        Of([
+    public static Sql Get(Actor actor) =>
+        Get([
             actor.Node,
             .. actor
                 .Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat)
@@ -16,7 +16,7 @@ public static class NodeLines
         ]);
 
     /// <summary>These nodes and all above them, on the territorial and the sector line.</summary>
-    public static Sql Of(string[] nodes) =>
+    public static Sql Get(string[] nodes) =>
         $"""
             with recursive up (id, sector) as (
                 select n.id, line.sector from node n cross join (select 0 as sector union all select 1) line

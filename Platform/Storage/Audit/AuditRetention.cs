@@ -90,7 +90,7 @@ public sealed class AuditRetention(HubDatabase database, TimeProvider time)
         var taken = 0L;
         foreach (var action in await database.QueryAsync<string>(ActionsSql, null, cancellation))
         {
-            if (Of(policies, action) is { } policy)
+            if (Find(policies, action) is { } policy)
             {
                 taken += await TakeAsync(action, now, now.AddDays(-policy.Days).Ms(), cancellation);
             }
@@ -136,7 +136,7 @@ public sealed class AuditRetention(HubDatabase database, TimeProvider time)
             cancellation
         );
 
-    private static AuditPolicy? Of(IEnumerable<AuditPolicy> policies, string action) =>
+    private static AuditPolicy? Find(IEnumerable<AuditPolicy> policies, string action) =>
         action.StartsWith("audit.", StringComparison.Ordinal)
             ? null
             : policies

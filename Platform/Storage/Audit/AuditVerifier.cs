@@ -30,7 +30,7 @@ public sealed class AuditVerifier(HubDatabase database)
         var head = (await database.FirstAsync<HeadRow>(HeadSql, null, cancellation))!;
         var removals = await AuditRemovals.ReadAsync(database, cancellation);
         var (previous, last, removed) = (AuditHash.Zero, 0L, 0L);
-        var found = expected is null || Same(expected, AuditHash.Zero);
+        var found = expected is null || AreEqual(expected, AuditHash.Zero);
         while (true)
         {
             var page = await database.QueryAsync<Row>(PageSql, new { After = last, Count = Page }, cancellation);
@@ -43,7 +43,7 @@ public sealed class AuditVerifier(HubDatabase database)
 
                 (previous, last) = (row.Hash, row.Id);
                 removed += row.IsRemoved ? 1 : 0;
-                found |= expected is not null && Same(expected, previous);
+                found |= expected is not null && AreEqual(expected, previous);
                 if (last == head.Id && previous != head.Hash)
                 {
                     return new AuditVerdict(last, removed, previous, new AuditBreak(last, "head"));
@@ -82,7 +82,7 @@ public sealed class AuditVerifier(HubDatabase database)
             : new AuditBreak(expected, "link");
     }
 
-    private static bool Same(string one, string other) =>
+    private static bool AreEqual(string one, string other) =>
         string.Equals(one.Trim(), other, StringComparison.OrdinalIgnoreCase);
 
     private sealed record HeadRow(long Id, string Hash);

@@ -14,7 +14,7 @@ public sealed record DatabaseHome(string Machine, string Name, string Number)
 
     public string Text => $"{Machine}\n{Name}\n{Number}";
 
-    public static async Task<DatabaseHome> Of(HubDatabase database)
+    public static async Task<DatabaseHome> From(HubDatabase database)
     {
         if (database.Product != "sqlite")
         {
@@ -31,7 +31,7 @@ public sealed record DatabaseHome(string Machine, string Name, string Number)
                 ? ""
                 : Convert.ToHexStringLower(HMACSHA256.HashData("hub home"u8, Encoding.UTF8.GetBytes(machine))),
             database.Folder,
-            $"{UnixFile.Of(Path.Combine(database.Folder, SqliteDatabase.FileName))?.Inode}"
+            $"{UnixFile.From(Path.Combine(database.Folder, SqliteDatabase.FileName))?.Inode}"
         );
     }
 

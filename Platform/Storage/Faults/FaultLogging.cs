@@ -17,7 +17,7 @@ public static partial class FaultLogging
     /// <returns>The id that finds the entry. It may be shown to anybody.</returns>
     public static string Fault(this ILogger log, Exception exception, string doing, LogLevel level = LogLevel.Error)
     {
-        var report = FaultReport.Of(exception);
+        var report = FaultReport.From(exception);
         var repeats = report.IsOutage
             ? Outages
             : Repeats.GetValue(log, static _ => new FaultRepeats(TimeProvider.System));

@@ -18,7 +18,7 @@ internal sealed record FaultReport(string Id, string Text, bool IsOutage)
 {
     private const int IdBytes = 4;
 
-    public static FaultReport Of(Exception exception)
+    public static FaultReport From(Exception exception)
     {
         var isOutage = WithInner(exception).Any(PostgresPools.IsOutage);
         var text = string.Join("\n ---> ", WithInner(exception).Select(it => Describe(it, !isOutage)).Distinct());

@@ -14,7 +14,7 @@ internal readonly record struct QueryForm(SqlShape Shape, UInt128 Nulls, UInt128
 {
     private const int Bits = 128;
 
-    public static QueryForm Of(Sql sql, Type row, bool firstOnly)
+    public static QueryForm From(Sql sql, Type row, bool firstOnly)
     {
         var (nulls, singles) = (UInt128.Zero, UInt128.Zero);
         for (var i = 0; i < sql.Values.Count; i++)

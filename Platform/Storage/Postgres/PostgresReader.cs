@@ -13,7 +13,7 @@ internal sealed class PostgresReader(NpgsqlDataSource general, NpgsqlDataSource 
 
     public Task<IReadOnlyList<T>> Read<T>(Sql sql, bool firstOnly, CancellationToken cancellation)
     {
-        var query = _queries.GetOrAdd(QueryForm.Of(sql, typeof(T), firstOnly), static form => new(form));
+        var query = _queries.GetOrAdd(QueryForm.From(sql, typeof(T), firstOnly), static form => new(form));
         var read = new PendingRead<T>(query, sql, cancellation);
         if (!ReadRound.TryJoin(this, read))
         {

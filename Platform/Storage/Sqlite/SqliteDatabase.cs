@@ -260,7 +260,7 @@ public sealed class SqliteDatabase : HubDatabase
         base.IsFull(fault)
         || (
             fault is SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_IOERR }
-            && DiskSpace.Of(Folder)?.Free < 1 << 20
+            && DiskSpace.From(Folder)?.Free < 1 << 20
         );
 
     public override bool IsConflict(Exception error) =>

@@ -283,7 +283,7 @@ public sealed class DailyBackupTests
             (await hub.Get<BackupKeys>().Current(default))!.Id,
             BackupFolder.ManifestOf(hub.Folder["2.zip"])!.Key
         );
-        Assert.Throws<OptionsValidationException>(static () => SettingLayers.Of<BackupOptions>(WithKey("a password")));
+        Assert.Throws<OptionsValidationException>(static () => SettingLayers.Get<BackupOptions>(WithKey("a password")));
     }
 
     private static async Task<StoredHub> OpenAsync()

@@ -191,7 +191,7 @@ public sealed class OperatorTests(HubServer hub) : IClassFixture<HubServer>, IDi
     [InlineData(85, 0)]
     [InlineData(86, 1)]
     public void A_disk_that_is_over_85_percent_full_is_a_trouble(int percent, int troubles) =>
-        Assert.Equal(troubles, DiskWatch.Of(percent, 100 - percent).Count());
+        Assert.Equal(troubles, DiskWatch.GetAll(percent, 100 - percent).Count());
 
     [Fact]
     public void An_authenticator_code_is_that_of_RFC_6238_and_counts_one_step_either_way()

@@ -140,7 +140,7 @@ public sealed class BucketDialectTests
             server.Given[name] = new SettingValue(text, SettingSource.Environment);
         }
 
-        var refused = Assert.Throws<OptionsValidationException>(() => SettingLayers.Of<BucketOptions>(server));
+        var refused = Assert.Throws<OptionsValidationException>(() => SettingLayers.Get<BucketOptions>(server));
 
         Assert.Contains(fault, refused.Message, StringComparison.Ordinal);
     }

@@ -84,7 +84,7 @@ public sealed class BucketTests(SeaweedServer server) : IClassFixture<SeaweedSer
     public async Task A_copy_that_does_not_match_its_hash_never_takes_the_place_of_a_good_one()
     {
         await using var hub = await OpenAsync();
-        var (row, own) = (await hub.UploadAsync(100), IMediaBlobs.Of(hub.Database));
+        var (row, own) = (await hub.UploadAsync(100), IMediaBlobs.From(hub.Database));
         await using var good = (await hub.Media.OpenAsync(row))!;
         using var bad = new MemoryStream(new byte[100]);
         await hub.Get<Bucket>().PutAsync(Assert.Single(await hub.ObjectsAsync()), bad, default);
@@ -232,7 +232,7 @@ public sealed class BucketTests(SeaweedServer server) : IClassFixture<SeaweedSer
     }
 
     private static Task<bool> IsOwn(StoredHub hub, MediaRow row) =>
-        IMediaBlobs.Of(hub.Database).HasAsync(row.Sha256, default);
+        IMediaBlobs.From(hub.Database).HasAsync(row.Sha256, default);
 
     private static async Task<string> BackupAsync(StoredHub hub, bool withBucket = false)
     {

@@ -163,7 +163,7 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
         );
         Assert.All(ledger.EnumerateArray(), static it => Assert.True(it.GetProperty("valid").GetBoolean()));
         var duties = $"{await hub.ReadAsync(Secretary!, $"/api/nodes/{_by.Node}/duties?year=2026")}";
-        Assert.Empty(await Get<MinutesRoll>().Of(meeting));
+        Assert.Empty(await Get<MinutesRoll>().GetAll(meeting));
         Assert.Empty(await Get<AttendanceQueries>().Own(_by.Member));
         using (var word = await WordFile.GetAsync(hub, Secretary!, $"/api/gatherings/{id}/minutes.docx"))
         {
@@ -259,7 +259,7 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
     /// <param name="source">The number of an office's file, or CSV.</param>
     private async Task<MeetingsImported> Import(string source, TableChoices? choices = null)
     {
-        using var file = source.Contains(',') ? TableFile.Of(source) : OfficeFiles.Open(source);
+        using var file = source.Contains(',') ? TableFile.From(source) : OfficeFiles.Open(source);
         var (sheet, chosen) = (Get<MeetingSheet>(), choices ?? TableChoices.None);
         var place = (await sheet.Open(_by, _by.Node)).Place!;
         var (refusal, read) = await sheet.Import(_by, Moves.Request(), place, file, chosen, write: true);
@@ -284,8 +284,8 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
     {
         var note = (await Get<Backfills>().Among([it])).Values.Single();
         var (from, to) = (it.Info.OpensAt.UtcDateTime.AddHours(8), it.Terms.ClosesAt.UtcDateTime.AddHours(8));
-        var heads = await Get<FigureQueries>().Of(it.Info.Id);
-        var away = (await Get<MinutesRoll>().Of(it)).Where(static one => one.Presence != Presence.Present);
+        var heads = await Get<FigureQueries>().Get(it.Info.Id);
+        var away = (await Get<MinutesRoll>().GetAll(it)).Where(static one => one.Presence != Presence.Present);
         return $"{it.Info.Type} {from:MM-dd}{(note.NoStart is null ? $" {from:HH:mm}" : "")}{(note.NoEnd is null ? $"-{to:HH:mm}" : "")}"
             + $" {heads.Present}/{heads.Expected}{(it.IsCounted ? " counted" : "")}"
             + string.Concat(away.Select(static one => $" {one.Name}{one.Presence}"));

@@ -243,12 +243,12 @@ public sealed partial class StageTests
             Assert.Equal("screen", turn.GetProperty("shows").GetString())
         );
         var recordings = hub.Services.GetRequiredService<Recordings>();
-        Assert.Contains(await recordings.Of(id), static take => take is { Source: TakeSource.Screen, Length: 20 });
+        Assert.Contains(await recordings.GetAll(id), static take => take is { Source: TakeSource.Screen, Length: 20 });
         Assert.Equal([Chair.Id], (await recordings.Speakers(id)).Keys);
 
         var screens = hub.Services.GetRequiredService<ScreenRecordings>();
         await Do(Chair, $"{id}/replay/cuts", new { from = kept[0].Header.At, to = kept[1].Header.At + 1 });
-        Assert.Empty(await screens.Of(id));
+        Assert.Empty(await screens.GetAll(id));
     }
 
     [Fact]
@@ -262,11 +262,11 @@ public sealed partial class StageTests
         await SendAccepted(Member, id, await Share(Member, id, tap: "t-2"), Frame(1, isKey: true));
         await hub.SubmitAsync(id, new Close(await hub.ActorAsync(Chair)));
         var screens = hub.Services.GetRequiredService<ScreenRecordings>();
-        Assert.Single(await screens.Of(id));
+        Assert.Single(await screens.GetAll(id));
 
         (await Send(Member, HttpMethod.Delete, $"{id}/replay/own")).Expect(HttpStatusCode.NoContent);
 
-        Assert.Empty(await screens.Of(id));
+        Assert.Empty(await screens.GetAll(id));
     }
 
     private static byte[] Frame(uint number, bool isKey = false, int bytes = 100) =>
@@ -282,7 +282,7 @@ public sealed partial class StageTests
         var frames = new List<(FrameHeader Header, byte[] Payload)>();
         for (var at = 0; at < bytes.Length; at += FrameHeader.Bytes + frames[^1].Header.Length)
         {
-            var header = FrameHeader.Of(bytes.AsSpan(at));
+            var header = FrameHeader.From(bytes.AsSpan(at));
             frames.Add((header, bytes.AsSpan(at + FrameHeader.Bytes, header.Length).ToArray()));
         }
 

@@ -93,9 +93,9 @@ public sealed partial class MeetingRecordTests
 
         Assert.Equal(
             [new HallCandidate("Ann", 2, false), new HallCandidate("Bo", 6, true)],
-            HallVote.Of(vote, 0).Candidates
+            HallVote.From(vote, 0).Candidates
         );
-        Assert.DoesNotMatch("Sam|Cy|m-", JsonSerializer.Serialize(HallVote.Of(vote, 0)));
+        Assert.DoesNotMatch("Sam|Cy|m-", JsonSerializer.Serialize(HallVote.From(vote, 0)));
     }
 
     [Fact]

@@ -68,7 +68,7 @@ public sealed partial class MeetingRecordTests
             await hub.Services.GetRequiredService<AttendanceQueries>().Roster(meeting, 0, 50, null)
         ).Lines.Single(it => it.Line.Member == Member.Id);
         Assert.Equal((Presence.Present, 240, null), (line.Presence, line.Seconds, line.FirstIn));
-        var roll = await hub.Services.GetRequiredService<MinutesRoll>().Of(meeting);
+        var roll = await hub.Services.GetRequiredService<MinutesRoll>().GetAll(meeting);
         Assert.False(roll.Single(it => it.Member == Member.Id).LeftEarly);
 
         async Task DeleteAt(DateTimeOffset now)

@@ -117,7 +117,7 @@ public sealed class LeavingTests(HubServer hub) : IClassFixture<HubServer>
     private async Task CutAsync(string gathering)
     {
         var connections = hub.Services.GetRequiredService<HubConnections>();
-        var seated = connections.Of(Member.Id).Single(it => it.Seats.Find(gathering) is not null);
+        var seated = connections.GetAll(Member.Id).Single(it => it.Seats.Find(gathering) is not null);
         connections.Vacate(seated);
         // Commands keep their order, and this one changes nothing.
         await hub

@@ -83,7 +83,7 @@ public sealed partial class StageTests
 
         (await Send(Chair, HttpMethod.Delete, $"{id}/replay")).Expect(HttpStatusCode.NoContent);
         Assert.Equal("replay.none", (await Get(Other, $"{id}/replay")).Rule);
-        Assert.Empty(await recordings.Of(id));
+        Assert.Empty(await recordings.GetAll(id));
 
         // Each holds one byte: its place in the uncut take.
         static byte[] Packets(int first, int count) =>

@@ -290,7 +290,7 @@ public sealed class FeedFanTests : IDisposable
         public override void Send(ReadyMessage message, long now)
         {
             Bytes += message.Frame.Length;
-            if (FrameHeader.Of(message.Payload.Span) is { Traits: not FrameTraits.List } header)
+            if (FrameHeader.From(message.Payload.Span) is { Traits: not FrameTraits.List } header)
             {
                 Got.Add(header);
             }

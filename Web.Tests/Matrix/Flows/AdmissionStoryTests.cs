@@ -89,7 +89,7 @@ public sealed class AdmissionStoryTests
         Assert.Contains(second, row, StringComparison.Ordinal);
         var changes = await hub
             .Server.Services.GetRequiredService<Modules.Supervision.HandbookChanges>()
-            .Of(
+            .GetAll(
                 (
                     await hub
                         .Server.Services.GetRequiredService<Platform.Organisation.IOrganisationStore>()

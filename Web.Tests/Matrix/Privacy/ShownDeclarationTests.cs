@@ -51,7 +51,7 @@ public sealed partial class ShownDeclarationTests(HubServer hub) : IClassFixture
         ];
 
         Assert.True(marked.Length > 50);
-        Assert.All(marked, static it => Assert.NotNull(PersonShape.Of(it)));
+        Assert.All(marked, static it => Assert.NotNull(PersonShape.From(it)));
     }
 
     [Fact]

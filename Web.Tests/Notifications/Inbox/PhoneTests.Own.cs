@@ -363,7 +363,7 @@ public sealed partial class PhoneTests
         await Database.Execute($"delete from push_browser");
 
         async Task<Miss?> SendAsync(Person person) =>
-            (await push.Send([person.Id], new MessageCard("a", "/room/g-1", hub.Clock.Now().AddHours(1)))).Of(
+            (await push.Send([person.Id], new MessageCard("a", "/room/g-1", hub.Clock.Now().AddHours(1)))).Find(
                 person.Id
             );
     }

@@ -96,10 +96,10 @@ public sealed class MailTests : IAsyncLifetime
     public async Task A_server_that_wants_no_mail_now_or_speaks_no_tls_gets_none()
     {
         _provider.Faults = new ProviderFaults(Busy: true);
-        Assert.Equal(Miss.Away, (await Mail().Send(["a@example.cn"], "提醒", "text")).Of("a@example.cn"));
+        Assert.Equal(Miss.Away, (await Mail().Send(["a@example.cn"], "提醒", "text")).Find("a@example.cn"));
         _provider.Faults = new ProviderFaults();
 
-        Assert.Equal(Miss.Away, (await Mail(tls: true).Send(["a@example.cn"], "提醒", "text")).Of("a@example.cn"));
+        Assert.Equal(Miss.Away, (await Mail(tls: true).Send(["a@example.cn"], "提醒", "text")).Find("a@example.cn"));
 
         Assert.Empty(_provider.Rung);
     }

@@ -28,7 +28,7 @@ public sealed partial class MessengerTests : IAsyncLifetime
         var delivery = await weCom.Send([.. People(999), "ZhangSan"], Summons);
 
         Assert.Equal(("zhangsan", Miss.Refused), Assert.Single(Missed(delivery)));
-        Assert.Equal(Miss.Refused, delivery.Of("ZhangSan"));
+        Assert.Equal(Miss.Refused, delivery.Find("ZhangSan"));
         Assert.Equal((1_000, 999), (weCom.AtOnce, _provider.Rung.Count));
         Assert.NotNull((await weCom.Send([.. People(1_001)], Summons)).Again);
     }

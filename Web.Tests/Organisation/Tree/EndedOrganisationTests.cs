@@ -143,7 +143,7 @@ public sealed class EndedOrganisationTests(HubServer hub) : IClassFixture<HubSer
                 reason = "误录",
             }
         );
-        var month = Period.Of(Cycle.Month, Today);
+        var month = Period.From(Cycle.Month, Today);
         await hub
             .Services.GetRequiredService<HubDatabase>()
             .Execute(
@@ -212,14 +212,14 @@ public sealed class EndedOrganisationTests(HubServer hub) : IClassFixture<HubSer
         );
         await hub.AddMemberAsync(branch.Node);
         await Move(former);
-        var month = Period.Of(Cycle.Month, Today);
+        var month = Period.From(Cycle.Month, Today);
         await Hold(branch, branch.Node, "lesson", branch);
         await hub.Services.GetRequiredService<DutyUpdater>().Settle();
         hub.Clock.Advance(month.Ends(new HubCalendar()) - hub.Clock.GetUtcNow() + TimeSpan.FromHours(1));
 
         await Move(present);
 
-        var year = Period.Of(Cycle.Year, month.First);
+        var year = Period.From(Cycle.Year, month.First);
         Assert.Equal(
             [(1, 2), (0, 0), (1, 2)],
             [await Count(former, month), await Count(present, month), await Count(branch.Node, month)]

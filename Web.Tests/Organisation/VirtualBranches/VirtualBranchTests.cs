@@ -161,5 +161,5 @@ public sealed class VirtualBranchTests(HubServer hub) : IClassFixture<HubServer>
     [InlineData(199, "50-199")]
     [InlineData(50_000, "50000+")]
     public void Strangers_are_told_a_band_of_the_size(int members, string band) =>
-        Assert.Equal(band, SizeBand.Of(members));
+        Assert.Equal(band, SizeBand.Get(members));
 }

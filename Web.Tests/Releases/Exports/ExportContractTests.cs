@@ -31,7 +31,7 @@ public sealed class ExportContractTests(CurrentExports today) : IClassFixture<Cu
                     ? row with
                     {
                         Cells = Array.ConvertAll(row.Cells, static it =>
-                            MyDataHeadings.Of(it == "sha#" ? "sha256" : it)
+                            MyDataHeadings.Get(it == "sha#" ? "sha256" : it)
                         ),
                     }
                     : row

@@ -132,7 +132,7 @@ public sealed partial class StudyTests
         await ActivatorUtilities.CreateInstance<PlatformSync>(hub.Services).Round();
         var view = await hub
             .Services.GetRequiredService<PlatformPosts>()
-            .Of(await hub.ActorAsync(Tenant.Officer), item);
+            .Find(await hub.ActorAsync(Tenant.Officer), item);
         return view!.Posts.OrderBy(static it => it.Platform).Select(static it => it.State);
     }
 }

@@ -169,7 +169,7 @@ public sealed partial class StudyTests(HubServer hub) : IClassFixture<HubServer>
         GoTo(days: 0, new TimeOnly(23, 58));
         await BeatAsync((phone, late, 0, 5 * 60), (pc, late, 0, 5 * 60));
 
-        var lines = (await hub.Services.GetRequiredService<OwnReading>().Of(Tenant.NonRegistered.Id))
+        var lines = (await hub.Services.GetRequiredService<OwnReading>().Get(Tenant.NonRegistered.Id))
             .Lines.Reverse()
             .ToList();
         Assert.Equal([a, b, untouched, late, late], lines.Select(static it => it.Item));

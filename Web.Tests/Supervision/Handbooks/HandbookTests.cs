@@ -24,7 +24,7 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
         var (came, away) = (await hub.AddMemberAsync(chair.Node), await hub.AddMemberAsync(chair.Node));
         await hub.SignAsync(chair, await hub.HoldAsync(chair, "lesson", "已签的党课", chair, came));
         var unsigned = await hub.HoldAsync(chair, "themeDay", "未签的党日", chair);
-        var month = Period.Of(Cycle.Month, Today);
+        var month = Period.From(Cycle.Month, Today);
         await hub
             .Services.GetRequiredService<HubDatabase>()
             .Execute(
@@ -40,7 +40,7 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
 
         Assert.Equal(1, check.GetProperty("records").GetInt32());
         string[] gaps = [.. check.GetProperty("gaps").EnumerateArray().Select(Words)];
-        var quarter = Period.Of(Cycle.Quarter, Today).Id;
+        var quarter = Period.From(Cycle.Quarter, Today).Id;
         Assert.Contains($"unsigned themeDay {unsigned}", gaps);
         Assert.Contains($"meeting {quarter} branchMeeting", gaps);
         Assert.Contains($"evaluation {Today.Year}", gaps);
@@ -220,7 +220,7 @@ public sealed partial class HandbookTests(HubServer hub) : IClassFixture<HubServ
     public async Task The_ledgers_workbook_counts_as_paid_only_those_who_have_and_a_past_year_has_its_own_duties()
     {
         var chair = await hub.AddSecretaryAsync();
-        var (month, last) = (Period.Of(Cycle.Month, Today), Period.Of(Cycle.Year, Today).Previous);
+        var (month, last) = (Period.From(Cycle.Month, Today), Period.From(Cycle.Year, Today).Previous);
         var database = hub.Services.GetRequiredService<HubDatabase>();
         await database.Execute(
             $"insert into dues_month (member, month, node, fen, policy, due, paid) values ({chair.Id}, {month.First}, {chair.Node}, 100, 0, {month.Last}, 0)"

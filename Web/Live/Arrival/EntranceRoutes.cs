@@ -34,7 +34,7 @@ public sealed class EntranceRoutes : IRoutes
             return Answers.Refused(CommonRefusals.TooMany, TimeSpan.FromSeconds(1));
         }
 
-        if (await actors.Of(context.User.Member()) is not { } actor)
+        if (await actors.Find(context.User.Member()) is not { } actor)
         {
             return CommonRefusals.NotSignedIn;
         }

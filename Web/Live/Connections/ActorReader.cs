@@ -18,9 +18,9 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
     public bool IsEmpty => _held.IsEmpty;
 
     /// <summary>The standing of the connection's member, read anew where it is too old.</summary>
-    public async ValueTask<Actor> Of(LiveConnection connection)
+    public async ValueTask<Actor> Get(LiveConnection connection)
     {
-        if (await Of(connection.Member) is { } actor)
+        if (await Find(connection.Member) is { } actor)
         {
             connection.Actor = actor;
         }
@@ -29,7 +29,7 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
     }
 
     /// <summary>The member's standing; null where there is no such member any more.</summary>
-    public async ValueTask<Actor?> Of(string member)
+    public async ValueTask<Actor?> Find(string member)
     {
         var now = time.Milliseconds();
         if (
@@ -67,7 +67,7 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
     public ValueTask<Actor?> Again(string member)
     {
         Forget(member);
-        return Of(member);
+        return Find(member);
     }
 
     /// <summary>Believes nothing more of the member: what was read may have changed a moment ago.</summary>

@@ -77,7 +77,7 @@ public sealed partial class HubConnections(
 
     public LiveConnection? Find(string connection) => _all.GetValueOrDefault(connection);
 
-    public LiveConnection[] Of(string member)
+    public LiveConnection[] GetAll(string member)
     {
         lock (_gate)
         {
@@ -107,7 +107,7 @@ public sealed partial class HubConnections(
             // A token that has is found by the next comparison.
             if (
                 (socket.Scopes is not null || await sessions.FindAsync(session, CancellationToken.None) is not null)
-                && await actors.Of(member) is { } actor
+                && await actors.Find(member) is { } actor
             )
             {
                 var live = new LiveConnection(outlet, session, actor, time) { Scopes = socket.Scopes };

@@ -81,7 +81,7 @@ public abstract class LiveTransport
     /// <summary>
     /// Some seconds went by: who got nothing for long is pinged, and SignalR gives up who does not answer.
     /// </summary>
-    public virtual void Beat(int seconds = 1)
+    public virtual void SendHeartbeat(int seconds = 1)
     {
         _silent = Frames.TakeSpoke() ? seconds - 1 : _silent + seconds;
         if (
@@ -103,11 +103,11 @@ public abstract class LiveTransport
     }
 
     /// <summary>False if it was ended, because it is silent or cannot be served. The others do not notice.</summary>
-    internal bool BeatOrAbort(long now, int seconds = 1)
+    internal bool SendHeartbeatOrAbort(long now, int seconds = 1)
     {
         try
         {
-            Beat(seconds);
+            SendHeartbeat(seconds);
             // SignalR counts a client's silence only from its first ping on.
             if (now - HeardAt <= (LiveServices.MaxSilence + Grace).TotalMilliseconds)
             {

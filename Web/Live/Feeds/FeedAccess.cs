@@ -26,7 +26,7 @@ public sealed class FeedAccess(
 
         RelaySeat? FindSeat() =>
             connections
-                .Of(member)
+                .GetAll(member)
                 .Where(it => it.Session == session)
                 .Select(it => it.Seats.Find(id))
                 .FirstOrDefault(static seat => seat is not null);
@@ -34,7 +34,7 @@ public sealed class FeedAccess(
         // In a cluster their seat may be on another node.
         async Task<Refusal?> Ask() =>
             await sessions.FindAsync(session, CancellationToken.None) is null
-            || await actors.Of(member) is not { } actor
+            || await actors.Find(member) is not { } actor
                 ? CommonRefusals.NotFound
                 : (await rooms.Submit(id, new SeeFeeds(actor))).Refusal;
     }

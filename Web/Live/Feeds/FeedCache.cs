@@ -37,7 +37,7 @@ internal sealed class FeedCache(Feed feed)
     /// <summary>After a gap it keeps nothing until the next key frame.</summary>
     public void Add(byte[] frame, long now)
     {
-        var (header, frames) = (FrameHeader.Of(frame), _frames);
+        var (header, frames) = (FrameHeader.From(frame), _frames);
         Interlocked.Add(ref _received, frame.Length);
         _lastChange = header.Traits.HasFlag(FrameTraits.Unchanged) ? _lastChange : header.Number;
         if (header.IsKey)

@@ -100,7 +100,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
 
     public void Take(byte[] frame)
     {
-        var number = FrameHeader.Of(frame).Feed;
+        var number = FrameHeader.From(frame).Feed;
         lock (_gate)
         {
             Array.Find(_feeds, it => it.Feed.Number == number)?.Add(frame, time.Milliseconds());

@@ -84,7 +84,7 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
                 && TryConfirm(count)
             )
             {
-                _stream.Beat(1);
+                _stream.SendHeartbeat(1);
             }
         }
         catch (Exception gone)

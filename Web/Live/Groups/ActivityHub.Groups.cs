@@ -15,7 +15,7 @@ public sealed partial class ActivityHub
             return new GroupFound(GatheringRefusals.NotInside, null);
         }
 
-        var answer = await relays.Gate(gathering).Submit(new FindGroup(await actors.Of(me)));
+        var answer = await relays.Gate(gathering).Submit(new FindGroup(await actors.Get(me)));
         return new GroupFound(answer.Refusal, answer.Group);
     }
 }

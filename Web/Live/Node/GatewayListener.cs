@@ -29,7 +29,7 @@ public sealed class GatewayListener(
             return;
         }
 
-        var devices = connections.Of(member);
+        var devices = connections.GetAll(member);
         if (push.Notice is not null && devices.Length == 0)
         {
             actors.Forget(member);
@@ -85,7 +85,7 @@ public sealed class GatewayListener(
         foreach (var connection in connections.ForNews())
         {
             if (
-                NewsScope.Of(news.Gathering.Info, news.Gathering.Terms, connection.Actor, invited) is not { } mine
+                NewsScope.Find(news.Gathering.Info, news.Gathering.Terms, connection.Actor, invited) is not { } mine
                 || (only is not null && !only.Contains(connection.Member) && !mine.Officer)
             )
             {

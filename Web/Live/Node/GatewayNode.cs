@@ -83,14 +83,14 @@ public sealed class GatewayNode(
             reading = reading.IsCompleted && turn % 2 == 0 ? Try("study", study.Look) : reading;
             if (turn % (TurnsASecond * sockets.BeatSeconds) == 0)
             {
-                Try("beat", sockets.Beat);
+                Try("beat", sockets.SendHeartbeats);
                 pace.Encrypted = sockets.Encrypted;
                 AvoidLongCollections(sockets.Count >= Crowd);
             }
 
             if (turn % TurnsASecond == 0)
             {
-                Try("polls", polls.Beat);
+                Try("polls", polls.CheckHeartbeats);
                 if (relays.All.Sum(static relay => relay.Fan.Members) >= LiveSeats)
                 {
                     HeavyWork.NoteLiveRooms();

@@ -49,7 +49,7 @@ public sealed class RightsWatch(
             actors.Forget(member);
         }
 
-        var concerned = changed.Anybody ? connections.Each : changed.Members.SelectMany(connections.Of);
+        var concerned = changed.Anybody ? connections.Each : changed.Members.SelectMany(connections.GetAll);
         await Task.WhenAll(concerned.Select(Refresh));
         if (changed.Anybody)
         {
@@ -76,7 +76,7 @@ public sealed class RightsWatch(
 
     private async Task Refresh(LiveConnection connection)
     {
-        if (await actors.Of(connection.Member) is not { } actor)
+        if (await actors.Find(connection.Member) is not { } actor)
         {
             connections.Farewell(connection, ByeCode.SignedOut);
             return;

@@ -37,7 +37,7 @@ public sealed class RunningGatheringsCache(
         foreach (var brief in live)
         {
             if (
-                NewsScope.Of(brief.Info, brief.Terms, actor, await Invited(brief.Info, [actor.Member])) is
+                NewsScope.Find(brief.Info, brief.Terms, actor, await Invited(brief.Info, [actor.Member])) is
                 { } standing
             )
             {
@@ -76,7 +76,7 @@ public sealed class RunningGatheringsCache(
     private async Task<IReadOnlyList<GatheringBrief>> Briefs(Task<IReadOnlyList<GatheringSummary>> reading)
     {
         var live = await reading;
-        var heads = await figures.Of([.. live.Select(static it => it.Info.Id)]);
+        var heads = await figures.Get([.. live.Select(static it => it.Info.Id)]);
         return [.. live.Select(it => new GatheringBrief(it.Info, it.Terms, heads[it.Info.Id].Counts()))];
     }
 

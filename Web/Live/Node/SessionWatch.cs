@@ -35,7 +35,7 @@ public sealed class SessionWatch(
     private DateTimeOffset? ConfirmedAt(Session session)
     {
         var at = DateTimeOffset.FromUnixTimeMilliseconds(Volatile.Read(ref _confirmedAt));
-        return Array.Exists(connections.Of(session.Member), it =>
+        return Array.Exists(connections.GetAll(session.Member), it =>
             it.Session == session.Id && it.CutAt == 0 && it.SessionGoodUntil > at && it.Actor.Offices is []
         )
             ? at
@@ -48,7 +48,7 @@ public sealed class SessionWatch(
     public void Revoked(string member, string[] ended)
     {
         sessions.Forget(ended);
-        foreach (var connection in connections.Of(member))
+        foreach (var connection in connections.GetAll(member))
         {
             if (Array.IndexOf(ended, connection.Session) >= 0)
             {

@@ -117,9 +117,9 @@ public sealed class LivePolls(
     }
 
     /// <summary>To be called once a second.</summary>
-    public void Beat() => Beat(Environment.TickCount64);
+    public void CheckHeartbeats() => CheckHeartbeats(Environment.TickCount64);
 
-    internal void Beat(long now)
+    internal void CheckHeartbeats(long now)
     {
         foreach (var offer in _offers.Where(offer => now - offer.Value.At > OfferMilliseconds))
         {
@@ -128,7 +128,7 @@ public sealed class LivePolls(
 
         foreach (var (id, connection) in _all)
         {
-            if (!connection.BeatOrAbort(now))
+            if (!connection.SendHeartbeatOrAbort(now))
             {
                 _all.TryRemove(id, out _);
             }

@@ -9,8 +9,8 @@ public sealed class Departures(RelayDirectory relays, ActorReader actors, Visite
 {
     public async Task SignedOutAsync(string member, string[] sessions)
     {
-        string[] rooms = [.. await visited.Of(member)];
-        if (rooms.Length > 0 && await actors.Of(member) is { } actor)
+        string[] rooms = [.. await visited.GetAll(member)];
+        if (rooms.Length > 0 && await actors.Find(member) is { } actor)
         {
             await Task.WhenAll(rooms.Select(room => Submit(room, actor, new Departure(sessions, SignedOut: true))));
         }
@@ -19,7 +19,7 @@ public sealed class Departures(RelayDirectory relays, ActorReader actors, Visite
     /// <summary>A leave that was made while the device had no connection. Null: it held a seat.</summary>
     public async Task<Refusal?> LeaveAsync(LiveConnection by, string gathering)
     {
-        if (by.IsProgram || !(await visited.Of(by.Member)).Contains(gathering))
+        if (by.IsProgram || !(await visited.GetAll(by.Member)).Contains(gathering))
         {
             return GatheringRefusals.NotInside;
         }

@@ -13,7 +13,7 @@ public sealed class LiveRooms(RelayDirectory relays, HubConnections connections)
 
     public Proceedings? SeatedIn(string gathering, string member) =>
         relays.Find(gathering) is { Room: { IsClosed: false } room }
-        && Array.Exists(connections.Of(member), connection => connection.Seats.Find(gathering) is not null)
+        && Array.Exists(connections.GetAll(member), connection => connection.Seats.Find(gathering) is not null)
             ? room.Proceedings
             : null;
 

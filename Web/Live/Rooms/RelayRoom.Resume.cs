@@ -117,7 +117,7 @@ public sealed partial class RelayRoom
             if (changed && stale)
             {
                 var state = _fold!.ToState();
-                _snapshot = SharedSnapshot.Of(_charter!, Terms(state), state, Counts);
+                _snapshot = SharedSnapshot.From(_charter!, Terms(state), state, Counts);
                 (_snapshotAt, _snapshotCounts) = (now, Counts);
                 SnapshotsEncoded++;
             }
@@ -145,7 +145,7 @@ public sealed partial class RelayRoom
                     .Select(m => m with { Entry = m.Entry.For(reader: null, officer: false, from) }),
             ],
         };
-        return SharedSnapshot.Of(_charter!, Terms(later), later, Counts);
+        return SharedSnapshot.From(_charter!, Terms(later), later, Counts);
     }
 
     /// <summary>How often a snapshot was encoded.</summary>

@@ -37,7 +37,7 @@ public sealed partial class ActivityHub
             && relay.Room.Proceedings?.Round is { Stage: RoundStage.Published } notice
             && notice.Number == round
             ? await rounds.ReadSeated(me.Actor, relay.Room.Info!, round)
-            : await rounds.Read(await actors.Of(me), gathering, round);
+            : await rounds.Read(await actors.Get(me), gathering, round);
     }
 
     public async Task<IHubAnswer> FindOpinion(string? gathering, string? opinion)
@@ -89,7 +89,7 @@ public sealed partial class ActivityHub
             return new Dealt(GatheringRefusals.NotInside);
         }
 
-        var requested = move(await actors.Of(me));
+        var requested = move(await actors.Get(me));
         var answer = await relay.RoundGate.Submit(requested);
         if (answer.Refusal?.Rule == GatheringRefusals.NotInside.Rule && !me.IsProgram && !seat.Watching)
         {

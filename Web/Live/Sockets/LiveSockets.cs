@@ -63,14 +63,14 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
     }
 
     /// <summary>To be called every <see cref="BeatSeconds"/>. Who cannot be served any more is ended; the others do not notice.</summary>
-    public void Beat() => Beat(Environment.TickCount64);
+    public void SendHeartbeats() => SendHeartbeats(Environment.TickCount64);
 
-    internal void Beat(long now)
+    internal void SendHeartbeats(long now)
     {
         using var batch = SendBatch.Gather();
         foreach (var (_, connection) in _all)
         {
-            connection.BeatOrAbort(now, BeatSeconds);
+            connection.SendHeartbeatOrAbort(now, BeatSeconds);
         }
     }
 

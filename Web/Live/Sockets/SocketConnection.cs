@@ -24,10 +24,10 @@ public sealed class SocketConnection : LiveTransport
         ConnectionClosed = transport.ConnectionClosed;
     }
 
-    public override void Beat(int seconds = 1)
+    public override void SendHeartbeat(int seconds = 1)
     {
-        _stream.Beat(seconds);
-        base.Beat(seconds);
+        _stream.SendHeartbeat(seconds);
+        base.SendHeartbeat(seconds);
     }
 
     /// <summary>Ends it at once, whatever is under way; nothing where it has ended.</summary>

@@ -43,13 +43,13 @@ public sealed class SocketStream(Stream server, Stream wire, TlsShortcut? shortc
     /// Past the server, which goes on reading and closes the socket. Null where it encrypts: see <see cref="TlsShortcut"/>.
     /// </summary>
     public static SocketWire? DirectWire(IFeatureCollection connection, bool batches = true) =>
-        connection.Get<ITlsConnectionFeature>() is null ? SocketWire.Of(connection, batches) : null;
+        connection.Get<ITlsConnectionFeature>() is null ? SocketWire.From(connection, batches) : null;
 
     /// <summary>So many of the bytes that came in were a message's.</summary>
     public void Carried(int bytes) => _carried += bytes;
 
     /// <summary>So many seconds went by.</summary>
-    public void Beat(int seconds) => _forgiven = Math.Min(_read - _carried, _forgiven + (seconds * EmptyASecond));
+    public void SendHeartbeat(int seconds) => _forgiven = Math.Min(_read - _carried, _forgiven + (seconds * EmptyASecond));
 
     /// <summary>Without a buffer it waits until there is something to read, and holds nothing meanwhile.</summary>
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>

@@ -25,7 +25,7 @@ public sealed class SocketWire : NetworkStream
     }
 
     /// <summary>Null where the client is gone already.</summary>
-    public static SocketWire? Of(IFeatureCollection connection, bool batches) =>
+    public static SocketWire? From(IFeatureCollection connection, bool batches) =>
         connection.Get<IConnectionSocketFeature>()?.Socket is { Connected: true } socket ? new(socket, batches) : null;
 
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)

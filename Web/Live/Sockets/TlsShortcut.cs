@@ -38,7 +38,7 @@ public sealed class TlsShortcut(IDuplexPipe server) : PipeWriter, IDuplexPipe
         if (
             connection.Get<TlsShortcut>() is not { } shortcut
             || connection.Get<ISslStreamFeature>() is not { } tls
-            || SocketWire.Of(connection, batches) is not { } wire
+            || SocketWire.From(connection, batches) is not { } wire
         )
         {
             return null;

@@ -8,13 +8,13 @@ namespace Web.Live;
 public sealed class ReadingReports(Readership readers, LessonPlayback lessons, IGrainFactory grains, TimeProvider clock)
     : IWebFeature
 {
-    private readonly ReadingBeats _beats = new();
+    private readonly ReadingHeartbeats _beats = new();
 
-    public async ValueTask Beat(LiveConnection page, string item, bool heard)
+    public async ValueTask RecordHeartbeat(LiveConnection page, string item, bool heard)
     {
-        var isLesson = LessonRules.IsId(item) && await lessons.Beat(page.Actor, item, heard);
+        var isLesson = LessonRules.IsId(item) && await lessons.RecordHeartbeat(page.Actor, item, heard);
         if (
-            !_beats.Beat(page.Member, page.Session, item, heard, clock.Now())
+            !_beats.RecordHeartbeat(page.Member, page.Session, item, heard, clock.Now())
             && (isLesson || await readers.IsCounted(page.Actor, item))
         )
         {

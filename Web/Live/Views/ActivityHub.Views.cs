@@ -13,7 +13,7 @@ public sealed partial class ActivityHub
             return new Done(GatheringRefusals.NotInside);
         }
 
-        return RoomId.IsMeeting(gathering) ? await highlights.Of(relay.Room) : new Done(CommonRefusals.Invalid);
+        return RoomId.IsMeeting(gathering) ? await highlights.Get(relay.Room) : new Done(CommonRefusals.Invalid);
     }
 
     public Task<IHubAnswer> Pin(string? gathering, long seq, bool on) =>

@@ -10,7 +10,7 @@ public sealed record Highlighted(byte[] Json) : IHubAnswer
 {
     public Refusal? Refusal => null;
 
-    public static Highlighted Of(HighlightsView view) =>
+    public static Highlighted From(HighlightsView view) =>
         new(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Options));
 
     public void WriteTo(Utf8JsonWriter writer)
@@ -29,7 +29,7 @@ public sealed class SharedHighlights(HighlightsReader reader, TimeProvider time)
     private readonly Lock _gate = new();
     private readonly ConditionalWeakTable<RelayRoom, Reading> _readings = [];
 
-    public Task<Highlighted> Of(RelayRoom room)
+    public Task<Highlighted> Get(RelayRoom room)
     {
         lock (_gate)
         {
@@ -38,7 +38,7 @@ public sealed class SharedHighlights(HighlightsReader reader, TimeProvider time)
                 var state = room.State();
                 var pins = state.Proceedings.Pins ?? [];
                 var answer = Task.Run(async () =>
-                    Highlighted.Of(await reader.Read(room.Info!, state.Head, pins, state.Questions, default))
+                    Highlighted.From(await reader.Read(room.Info!, state.Head, pins, state.Questions, default))
                 );
                 reading = new Reading(state.Head, pins, time.Milliseconds(), answer);
                 _readings.AddOrUpdate(room, reading);

@@ -63,7 +63,7 @@ public sealed record Ack(
     Repeat? Repeat = null
 ) : IHubAnswer
 {
-    public static Ack Of(RoomAnswer answer, string? clientId) =>
+    public static Ack From(RoomAnswer answer, string? clientId) =>
         answer.Repeat == Platform.Core.Repeat.Changed
             ? new(answer.Refusal ?? CommonRefusals.ContentChanged, ClientId: answer.ClientId ?? clientId)
             : new(answer.Refusal, answer.Seq, answer.At, answer.ClientId ?? clientId, answer.Worth, answer.Repeat);
@@ -88,12 +88,12 @@ public sealed record Ack(
 
         if (Worth is { } worth)
         {
-            writer.WriteString("worth"u8, EnumNames.Of(worth));
+            writer.WriteString("worth"u8, EnumNames.Get(worth));
         }
 
         if (Repeat is { } repeat and not Platform.Core.Repeat.Same)
         {
-            writer.WriteString("repeat"u8, EnumNames.Of(repeat));
+            writer.WriteString("repeat"u8, EnumNames.Get(repeat));
         }
     }
 }

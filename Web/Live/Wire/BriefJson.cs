@@ -21,9 +21,9 @@ public static class BriefJson
         writer.WriteString("node"u8, info.Node);
         writer.WriteString("nodeName"u8, info.NodeName);
         writer.WriteBoolean("subtree"u8, info.Subtree);
-        writer.WriteString("type"u8, EnumNames.Of(info.Type));
+        writer.WriteString("type"u8, EnumNames.Get(info.Type));
         writer.WriteString("topic"u8, info.Topic);
-        writer.WriteString("state"u8, EnumNames.Of(terms.State));
+        writer.WriteString("state"u8, EnumNames.Get(terms.State));
         writer.WriteString("summoner"u8, info.SummonerName);
         writer.WriteNumber("opensAt"u8, info.OpensAt.ToUnixTimeMilliseconds());
         Time(writer, "openedAt"u8, terms.OpenedAt);
@@ -61,7 +61,7 @@ public static class BriefJson
             writer.WriteBoolean("expected"u8, mine.Expected);
             if (mine.Presence is { } presence)
             {
-                writer.WriteString("presence"u8, EnumNames.Of(presence));
+                writer.WriteString("presence"u8, EnumNames.Get(presence));
             }
 
             writer.WriteBoolean("officer"u8, mine.Officer);

@@ -97,7 +97,7 @@ public static class EntryJson
         // Only what a member said can be hidden; a decision that is named by mistake stays on record.
         hidden &= entry.Kind is EntryKind.Message or EntryKind.Question;
         writer.WriteNumber("s"u8, entry.Seq);
-        writer.WriteString("k"u8, EnumNames.Of(entry.Kind));
+        writer.WriteString("k"u8, EnumNames.Get(entry.Kind));
         writer.WriteNumber("at"u8, entry.At.ToUnixTimeMilliseconds());
         Optional(writer, "by"u8, entry.Author);
         Optional(writer, "name"u8, entry.Named);
@@ -118,7 +118,7 @@ public static class EntryJson
         {
             writer.WriteStartObject("clip"u8);
             writer.WriteString("media"u8, clip.Media);
-            writer.WriteString("kind"u8, EnumNames.Of(clip.Kind));
+            writer.WriteString("kind"u8, EnumNames.Get(clip.Kind));
             writer.WriteNumber("seconds"u8, clip.Seconds);
             writer.WriteNumber("bytes"u8, clip.Bytes);
             writer.WriteEndObject();
@@ -147,12 +147,12 @@ public static class EntryJson
 
         if (entry.TakenBack is { } back)
         {
-            writer.WriteString("back"u8, EnumNames.Of(back));
+            writer.WriteString("back"u8, EnumNames.Get(back));
         }
 
         if (entry.ToAll is { } all)
         {
-            writer.WriteString("all"u8, EnumNames.Of(all));
+            writer.WriteString("all"u8, EnumNames.Get(all));
         }
 
         if (entry.Quote is { } quote && !hidden)
@@ -199,7 +199,7 @@ public static class EntryJson
         writer.WriteEndArray();
         writer.WriteNumber("most"u8, form.Most);
         writer.WriteBoolean("anonymous"u8, form.Anonymous);
-        writer.WriteString("electorate"u8, EnumNames.Of(form.Electorate));
+        writer.WriteString("electorate"u8, EnumNames.Get(form.Electorate));
         if (form.Granted > 0)
         {
             writer.WriteNumber("granted"u8, form.Granted);

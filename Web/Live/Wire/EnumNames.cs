@@ -5,7 +5,7 @@ namespace Web.Live;
 /// <summary>The names of an enum's values as they are sent: camelCase, encoded once.</summary>
 public static class EnumNames
 {
-    public static JsonEncodedText Of<T>(T value)
+    public static JsonEncodedText Get<T>(T value)
         where T : struct, Enum => Names<T>.All[value];
 
     private static class Names<T>

@@ -92,7 +92,7 @@ public static class Events
                 writer,
                 new ConsultationPushView(
                     of.push.Consultation.For(of.member),
-                    ConsultationEntryView.Of(of.push.Entries)
+                    ConsultationEntryView.GetAll(of.push.Entries)
                 ),
                 ApiJson.Options
             )
@@ -131,7 +131,7 @@ public static class Events
             if (!of.IsGone)
             {
                 writer.WritePropertyName("item"u8);
-                JsonSerializer.Serialize(writer, StudyBrief.Of(of.Item), ApiJson.Options);
+                JsonSerializer.Serialize(writer, StudyBrief.From(of.Item), ApiJson.Options);
             }
 
             writer.WriteEndObject();
@@ -192,7 +192,7 @@ public static class Events
         }
 
         writer.WriteStartObject("source"u8);
-        Source(writer, PointSource.Of(entry.Source, null));
+        Source(writer, PointSource.From(entry.Source, null));
         writer.WriteEndObject();
         writer.WriteBoolean("reversal"u8, entry.Reversal);
         writer.WriteEndObject();

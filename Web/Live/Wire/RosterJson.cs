@@ -13,8 +13,8 @@ public static class RosterJson
         writer.WriteString("member"u8, line.Member);
         writer.WriteString("name"u8, line.Name);
         writer.WriteString("unit"u8, line.Unit);
-        writer.WriteString("category"u8, EnumNames.Of(line.Category));
-        writer.WriteString("relation"u8, EnumNames.Of(line.Relation));
+        writer.WriteString("category"u8, EnumNames.Get(line.Category));
+        writer.WriteString("relation"u8, EnumNames.Get(line.Relation));
         writer.WriteBoolean("expected"u8, line.Expected);
         writer.WriteBoolean("eligible"u8, line.Eligible);
         if (line.OnSite)
@@ -27,7 +27,7 @@ public static class RosterJson
             writer.WriteBoolean("granted"u8, true);
         }
 
-        writer.WriteString("presence"u8, EnumNames.Of(status.Presence));
+        writer.WriteString("presence"u8, EnumNames.Get(status.Presence));
         writer.WriteBoolean("inside"u8, status.Inside);
         if (status.FirstIn is { } first)
         {

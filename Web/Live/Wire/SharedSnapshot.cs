@@ -12,7 +12,7 @@ namespace Web.Live;
 /// <param name="Muted">The property <c>muted</c> with a leading comma, for officers.</param>
 public sealed record SharedSnapshot(byte[] Open, byte[] Muted, RoomState State)
 {
-    public static SharedSnapshot Of(GatheringInfo info, GatheringTerms terms, RoomState state, Counts counts)
+    public static SharedSnapshot From(GatheringInfo info, GatheringTerms terms, RoomState state, Counts counts)
     {
         var whole = HubJson.Encode((info, terms, state, counts), static (writer, of) =>
         {

@@ -6,7 +6,7 @@ namespace Modules.Admin;
 /// <remarks>Each check answers whether a medium is whole, by its hash, for those that it read.</remarks>
 public sealed class MediaAudit(HubDatabase database, TimeProvider clock)
 {
-    private readonly IMediaBlobs _own = IMediaBlobs.Of(database);
+    private readonly IMediaBlobs _own = IMediaBlobs.From(database);
 
     internal static Sql Sizes => $"select sha256, max(bytes) from media group by sha256 order by sha256";
 

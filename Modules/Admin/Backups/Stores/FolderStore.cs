@@ -22,7 +22,7 @@ internal sealed class FolderStore(string root, long freeMegabytes = 0) : IBackup
     public Task PutAsync(string name, Stream content, CancellationToken cancellation)
     {
         var place = Place(name);
-        if (DiskSpace.Of(root)?.Free < content.Length + (freeMegabytes << 20))
+        if (DiskSpace.From(root)?.Free < content.Length + (freeMegabytes << 20))
         {
             throw new BackupRefusedException(BackupCause.Full(root, freeMegabytes));
         }

@@ -45,7 +45,7 @@ public sealed class SlideConverter(
 
     private async Task<Refusal?> ConvertAsync(Deck deck, Stream file)
     {
-        var (format, refusal) = SlideFormats.Of(file);
+        var (format, refusal) = SlideFormats.Get(file);
         var isOffice = format is not (SlideFormat.Pdf or SlideFormat.Picture);
         if (refusal is not null || (isOffice && !office.IsInstalled))
         {

@@ -26,7 +26,7 @@ public static class SlideFormats
 
     private static ReadOnlySpan<byte> CompoundFile => [0xD0, 0xCF, 0x11, 0xE0];
 
-    public static (SlideFormat Format, Refusal? Refusal) Of(Stream file)
+    public static (SlideFormat Format, Refusal? Refusal) Get(Stream file)
     {
         var start = new byte[Math.Min(PictureHeader.Enough, file.Length)];
         file.Position = 0;
@@ -59,7 +59,7 @@ public static class SlideFormats
             && !start.StartsWith(CompoundFile)
             && start
                 is not ([_, _, _, _, (byte)'f', (byte)'t', (byte)'y', (byte)'p', ..] or [(byte)'{', (byte)'\\', ..])
-            && Of(file).Refusal == StageRefusals.Format
+            && Get(file).Refusal == StageRefusals.Format
             && DisguisedFile.Is(start, name);
     }
 

@@ -123,6 +123,6 @@ internal static class BinaryWorkbook
         CellFormat Format(int column) =>
             reader.GetNumberFormatIndex(column) is var id && formats.TryGetValue(id, out var known)
                 ? known
-                : formats[id] = CellFormat.Of(id, reader.GetNumberFormatString(column));
+                : formats[id] = CellFormat.From(id, reader.GetNumberFormatString(column));
     }
 }

@@ -62,7 +62,7 @@ internal sealed class CellFormat
     /// <param name="code">
     /// Null for a format that is built in (ECMA-376, 18.8.30, with the ids of a Chinese Excel).
     /// </param>
-    public static CellFormat Of(int id, string? code) =>
+    public static CellFormat From(int id, string? code) =>
         new(
             code
                 ?? id switch

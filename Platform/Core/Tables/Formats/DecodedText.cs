@@ -13,7 +13,7 @@ internal sealed class DecodedText(Stream stream, int start, Encoding encoding, s
     /// <summary>Decides as <see cref="TableText.Decode"/> does.</summary>
     /// <param name="head">The first bytes of the stream.</param>
     /// <exception cref="TableException">It is no text.</exception>
-    public static DecodedText Of(Stream stream, ReadOnlySpan<byte> head)
+    public static DecodedText From(Stream stream, ReadOnlySpan<byte> head)
     {
         var utf8 = new UTF8Encoding(false, true);
         DecodedText[] possible = head switch

@@ -245,7 +245,7 @@ internal sealed class WorkbookTables : IDisposable
                     {
                         var format = formats.TryGetValue(id, out var known)
                             ? known
-                            : formats[id] = CellFormat.Of(id, codes.GetValueOrDefault(id));
+                            : formats[id] = CellFormat.From(id, codes.GetValueOrDefault(id));
                         styles.Add(new CellStyle(format, fontStrikes.ElementAtOrDefault(Id(xml, "fontId"))));
                     }
                 }

@@ -54,7 +54,7 @@ internal static class XmlWorkbook
     }
 
     private static CellFormat Format(string? name) =>
-        CellFormat.Of(
+        CellFormat.From(
             0,
             name switch
             {

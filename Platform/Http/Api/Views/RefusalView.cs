@@ -13,7 +13,7 @@ public sealed record RefusalView(
     bool? Outside = null
 )
 {
-    public static RefusalView Of(Refusal refusal, IReadOnlyDictionary<string, Refusal>? fields = null) =>
+    public static RefusalView From(Refusal refusal, IReadOnlyDictionary<string, Refusal>? fields = null) =>
         new(
             refusal.Rule,
             refusal.GoesOutside
@@ -22,7 +22,7 @@ public sealed record RefusalView(
             refusal.GoesOutside
                 ? "This concerns you, and nobody else in Hub can decide it. Ask the level above, and then record its decision."
                 : refusal.En,
-            fields?.ToDictionary(static f => f.Key, static f => RuleView.Of(f.Value), StringComparer.Ordinal),
+            fields?.ToDictionary(static f => f.Key, static f => RuleView.From(f.Value), StringComparer.Ordinal),
             refusal.FaultId,
             refusal.Stored,
             refusal.GoesOutside ? true : null
@@ -32,5 +32,5 @@ public sealed record RefusalView(
 /// <summary>A rule with both its sentences.</summary>
 public sealed record RuleView(string Rule, string Zh, string En)
 {
-    public static RuleView Of(Refusal refusal) => new(refusal.Rule, refusal.Zh, refusal.En);
+    public static RuleView From(Refusal refusal) => new(refusal.Rule, refusal.Zh, refusal.En);
 }

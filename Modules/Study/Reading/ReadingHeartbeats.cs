@@ -5,7 +5,7 @@ namespace Modules.Study;
 /// the same device and item that follow each other make a stretch, by this node's clock. Each reader's stretches go on
 /// together once a minute, so a beat costs no more than an entry here.
 /// </summary>
-public sealed class ReadingBeats
+public sealed class ReadingHeartbeats
 {
     /// <summary>Two beats that are further apart have nothing between them.</summary>
     public static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(45);
@@ -19,7 +19,7 @@ public sealed class ReadingBeats
 
     /// <summary>Goes on where a page is known; false: it is new here, and <see cref="Open"/> begins it.</summary>
     /// <param name="isHeard">Sound or video has been playing since the last beat.</param>
-    public bool Beat(string member, string device, string item, bool isHeard, DateTimeOffset now)
+    public bool RecordHeartbeat(string member, string device, string item, bool isHeard, DateTimeOffset now)
     {
         lock (_gate)
         {
