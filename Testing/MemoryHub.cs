@@ -246,12 +246,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         return Commit.Done;
     }
 
-    public Task<bool> Create(
-        GatheringInfo info,
-        GatheringTerms terms,
-        string epoch,
-        CancellationToken cancellation
-    )
+    public Task<bool> Create(GatheringInfo info, GatheringTerms terms, string epoch, CancellationToken cancellation)
     {
         lock (_gate)
         {
@@ -312,10 +307,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
     {
         lock (_gate)
         {
-            var own = _rules
-                .Where(r => r.Node == info.Node)
-                .OrderByDescending(static r => r.Version)
-                .FirstOrDefault();
+            var own = _rules.Where(r => r.Node == info.Node).OrderByDescending(static r => r.Version).FirstOrDefault();
             return Task.FromResult(new RulesRows(own, own?.Version ?? 0, [.. _consents]));
         }
     }

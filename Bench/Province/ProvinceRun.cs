@@ -45,7 +45,11 @@ internal static class ProvinceRun
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    public static async Task<ProvinceFigures> RunAsync(ProvinceAsked request, string? dll, CancellationToken cancellation)
+    public static async Task<ProvinceFigures> RunAsync(
+        ProvinceAsked request,
+        string? dll,
+        CancellationToken cancellation
+    )
     {
         dll ??= Repository.Hub;
         var folder = Directory.CreateTempSubdirectory("hub-province-").FullName;

@@ -147,7 +147,9 @@ internal sealed class Requests(Crowd crowd, Device device, Person person)
             )
             {
                 crowd.Retried(cause);
-                var seconds = int.TryParse(Header.Find(reply.Headers, "retry-after"), out var requested) ? requested : 0;
+                var seconds = int.TryParse(Header.Find(reply.Headers, "retry-after"), out var requested)
+                    ? requested
+                    : 0;
                 await device.Loop.DelayAsync(
                     1_000 * (seconds + (busy % AttemptsWhenBusy * Random.Shared.NextDouble()))
                 );

@@ -66,7 +66,9 @@ internal sealed class DemoActivities(RosterPlan roster, RosterMember member, Dat
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         if (
-            await journal.AppendAsync(new RelationWrites { Writes = _changes.Writes }) is var outcome and not Commit.Done
+            await journal.AppendAsync(new RelationWrites { Writes = _changes.Writes })
+            is var outcome
+                and not Commit.Done
         )
         {
             throw new InvalidOperationException($"The demo's activities could not be recorded: {outcome}.");

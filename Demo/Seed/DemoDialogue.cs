@@ -207,7 +207,12 @@ internal sealed class DemoDialogue(
         await Ago<JointCases>(0.2)
             .Request(
                 secretaries[^1],
-                new RequestPeerHelp(Request, secretary.Member, "请你们来讲一次交通安全", "我们有二十多位同事骑电动车上下班。")
+                new RequestPeerHelp(
+                    Request,
+                    secretary.Member,
+                    "请你们来讲一次交通安全",
+                    "我们有二十多位同事骑电动车上下班。"
+                )
             );
     }
 

@@ -113,7 +113,9 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         if (
-            await journal.AppendAsync(new RelationWrites { Writes = _changes.Writes }) is var outcome and not Commit.Done
+            await journal.AppendAsync(new RelationWrites { Writes = _changes.Writes })
+            is var outcome
+                and not Commit.Done
         )
         {
             throw new InvalidOperationException($"The demo's year could not be recorded: {outcome}.");

@@ -71,7 +71,9 @@ internal static class DemoLessons
         }
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        if (await journal.AppendAsync(new RelationWrites { Writes = changes.Writes }) is var outcome and not Commit.Done)
+        if (
+            await journal.AppendAsync(new RelationWrites { Writes = changes.Writes }) is var outcome and not Commit.Done
+        )
         {
             throw new InvalidOperationException($"The demo's lessons could not be stored: {outcome}.");
         }

@@ -46,7 +46,9 @@ internal static class DemoMonth
         }
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        if (await journal.AppendAsync(new RelationWrites { Writes = changes.Writes }) is var outcome and not Commit.Done)
+        if (
+            await journal.AppendAsync(new RelationWrites { Writes = changes.Writes }) is var outcome and not Commit.Done
+        )
         {
             throw new InvalidOperationException($"The demo's month could not be recorded: {outcome}.");
         }

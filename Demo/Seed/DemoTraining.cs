@@ -161,7 +161,9 @@ internal static class DemoTraining
         }
 
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
-        if (await journal.AppendAsync(new RelationWrites { Writes = changes.Writes }) is var outcome and not Commit.Done)
+        if (
+            await journal.AppendAsync(new RelationWrites { Writes = changes.Writes }) is var outcome and not Commit.Done
+        )
         {
             throw new InvalidOperationException($"The demo's training could not be recorded: {outcome}.");
         }

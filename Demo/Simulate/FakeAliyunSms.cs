@@ -111,7 +111,8 @@ internal sealed class FakeAliyunSms(Simulator phones)
         };
     }
 
-    private int StatusAt(string carrier) => phones.Get(DeliveryChannel.Sms).Carriers?.GetValueOrDefault(carrier, 3) ?? 3;
+    private int StatusAt(string carrier) =>
+        phones.Get(DeliveryChannel.Sms).Carriers?.GetValueOrDefault(carrier, 3) ?? 3;
 
     /// <summary>SendStatus 1 waits for the carrier, 2 has failed and 3 was delivered.</summary>
     private IResult Receipt(IQueryCollection query)

@@ -103,7 +103,8 @@ internal sealed class FakeDingTalk(Simulator phones)
             return Refused(Faults.Busy ? 90002 : 40035);
         }
 
-        var isOverLimit = phones.Count(DeliveryChannel.DingTalk, phones.Now.AddMinutes(-1)) + people.Length > MaxPeopleAMinute;
+        var isOverLimit =
+            phones.Count(DeliveryChannel.DingTalk, phones.Now.AddMinutes(-1)) + people.Length > MaxPeopleAMinute;
         // 获取工作通知消息的发送结果, 错误码.
         var answer = isOverLimit ? () => Refused(143104) : Show(people, message.Body.Card);
         _results.Add((TimeProvider.System.GetTimestamp(), answer));
@@ -178,7 +179,11 @@ internal sealed class FakeDingTalk(Simulator phones)
         var user = unionId[Union.Length..];
         return Ok(
             "result",
-            new JsonObject { ["contact_type"] = phones.IsGone(DeliveryChannel.DingTalk, user) ? 1 : 0, ["userid"] = user }
+            new JsonObject
+            {
+                ["contact_type"] = phones.IsGone(DeliveryChannel.DingTalk, user) ? 1 : 0,
+                ["userid"] = user,
+            }
         );
     }
 

@@ -46,7 +46,9 @@ internal sealed class FakeFeishu(Simulator phones)
                 return next(call);
             }
         );
-        api.MapPost("/auth/v3/tenant_access_token/internal", (JsonObject request) => Token((string?)request["app_secret"]));
+        api.MapPost("/auth/v3/tenant_access_token/internal", (JsonObject request) =>
+            Token((string?)request["app_secret"])
+        );
         api.MapPost("/im/v1/messages", (HttpContext context, One one) =>
             phones.Take(() => CheckSending(context) ?? Send(context, one))
         );

@@ -59,7 +59,8 @@ internal sealed class MailPlayed(Simulator phones) : MessageStore, IMailboxFilte
         IMailbox from,
         CancellationToken cancellationToken
     ) =>
-        phones.IsGone(DeliveryChannel.Mail, to.AsAddress()) ? throw new SmtpResponseException(SmtpResponse.MailboxUnavailable)
+        phones.IsGone(DeliveryChannel.Mail, to.AsAddress())
+            ? throw new SmtpResponseException(SmtpResponse.MailboxUnavailable)
         : phones.Get(DeliveryChannel.Mail).CodeFor(to.AsAddress())?.Split(' ', 2) is [var code, var text]
             // Such as "452 4.2.2 mailbox full" (RFC 5321, section 4.2, and RFC 3463).
             ? throw new SmtpResponseException(new SmtpResponse(Enum.Parse<SmtpReplyCode>(code), text))
@@ -91,7 +92,12 @@ internal sealed class MailPlayed(Simulator phones) : MessageStore, IMailboxFilte
             // Programs that read mail show one of two with the same id.
             foreach (var to in transaction.To.Where(_ => _ids.Add($"{message.MessageId}")))
             {
-                phones.Ring(DeliveryChannel.Mail, to.AsAddress(), message.Subject ?? "", message.TextBody?.Trim() ?? "");
+                phones.Ring(
+                    DeliveryChannel.Mail,
+                    to.AsAddress(),
+                    message.Subject ?? "",
+                    message.TextBody?.Trim() ?? ""
+                );
             }
 
             return Microsoft.AspNetCore.Http.Results.Ok();

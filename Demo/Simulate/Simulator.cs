@@ -18,7 +18,14 @@ internal sealed record Employee(
 );
 
 /// <summary>A message on somebody's phone. <paramref name="Number"/> counts those of all phones.</summary>
-internal sealed record Rung(int Number, DeliveryChannel Channel, string User, string Title, string Url, DateTimeOffset At);
+internal sealed record Rung(
+    int Number,
+    DeliveryChannel Channel,
+    string User,
+    string Title,
+    string Url,
+    DateTimeOffset At
+);
 
 /// <summary>
 /// Plays the providers with their limits, errors and silent drops, and shows everybody's phone on one page. It keeps all in
@@ -222,7 +229,8 @@ internal sealed class Simulator(TimeProvider clock)
         }
     }
 
-    public ProviderFaults Get(DeliveryChannel channel) => Faults.Only is { } only && only != channel ? new ProviderFaults() : Faults;
+    public ProviderFaults Get(DeliveryChannel channel) =>
+        Faults.Only is { } only && only != channel ? new ProviderFaults() : Faults;
 
     /// <summary>One call of a provider at a time.</summary>
     public IResult Take(Func<IResult> call)

@@ -33,12 +33,7 @@ internal sealed class GatheringGrain(
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
         await Turn.Load(cancellationToken);
 
-    public async Task<SummonAnswer> Summon(
-        Actor actor,
-        GatheringInfo info,
-        TimeSpan length,
-        Proceedings? plan = null
-    )
+    public async Task<SummonAnswer> Summon(Actor actor, GatheringInfo info, TimeSpan length, Proceedings? plan = null)
     {
         var requested = info.ByKind() with
         {
@@ -150,9 +145,16 @@ internal sealed class GatheringGrain(
         return new SplitAnswer(refusal, Array.ConvertAll(groups, static it => new GroupSize(it.Name, it.Seats.Length)));
     }
 
-    public Task<SignAnswer> Sign(Actor actor, int version, string remarks, string? reason, MinutesRecord? record = null) =>
+    public Task<SignAnswer> Sign(
+        Actor actor,
+        int version,
+        string remarks,
+        string? reason,
+        MinutesRecord? record = null
+    ) =>
         Turn.Run(
-            (room, draft) => ValueTask.FromResult(new Signing(room, draft).Sign(actor, version, remarks, reason, record)),
+            (room, draft) =>
+                ValueTask.FromResult(new Signing(room, draft).Sign(actor, version, remarks, reason, record)),
             static refusal => new SignAnswer(refusal, null)
         );
 

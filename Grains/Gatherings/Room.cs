@@ -118,7 +118,8 @@ public sealed class Room : IConversationHost, ISteeredRoom
             (Info.Trial && IsOver) || !command.During.HasFlag(phase)
                 ? Refuse(Knows(command.Actor) ? GatheringRefusals.NotOpen : CommonRefusals.NotFound)
             : CheckOwner(command) is { } reset ? Refuse(Knows(command.Actor) ? reset : CommonRefusals.NotFound)
-            : command is IOrder && !IsOfficer(command.Actor) && !Planning.IsByClerk(command) ? RefuseOrder(command.Actor)
+            : command is IOrder && !IsOfficer(command.Actor) && !Planning.IsByClerk(command)
+                ? RefuseOrder(command.Actor)
             : Agenda.WaitsForPeople(command)
                 ? Refuse(Knows(command.Actor) ? GatheringRefusals.TwoThirds : CommonRefusals.NotFound)
             : command.DecideIn(this, draft);
@@ -136,10 +137,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public bool Knows(Actor actor) =>
         NeedsNoLine(actor)
         || (Attendance.Find(actor.Member)?.Line is not null && !(IsOpen && HasLapsed(actor)))
-        || (
-            !Terms.HasRoster()
-            && (RosterScope.Covers(Info, actor) is not null || RosterScope.Prepares(Info, actor))
-        );
+        || (!Terms.HasRoster() && (RosterScope.Covers(Info, actor) is not null || RosterScope.Prepares(Info, actor)));
 
     /// <summary>Whether somebody may come whom the roster does not name.</summary>
     public bool NeedsNoLine(Actor actor) =>
@@ -160,7 +158,8 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     public bool HasFloor(string member) => Log.Fold.Floor.Speaker?.Member == member;
 
-    public RoomAnswer RefuseOrder(Actor actor) => Refuse(Knows(actor) ? RightRefusals.OfficerOnly : CommonRefusals.NotFound);
+    public RoomAnswer RefuseOrder(Actor actor) =>
+        Refuse(Knows(actor) ? RightRefusals.OfficerOnly : CommonRefusals.NotFound);
 
     /// <exception cref="InvalidOperationException">It would change what readers of an open room know from its log.</exception>
     public void Change(Draft draft, GatheringTerms terms)

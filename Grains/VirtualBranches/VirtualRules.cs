@@ -52,7 +52,11 @@ internal sealed partial class VirtualRules(
             ? refusal
             : (
                 row.OpenJoining
-                    ? Enter(Done(actor, "joined", VirtualActions.Join), actor.Member, seen: actor.Member == row.Secretary)
+                    ? Enter(
+                        Done(actor, "joined", VirtualActions.Join),
+                        actor.Member,
+                        seen: actor.Member == row.Secretary
+                    )
                     : Done(actor, "requested", VirtualActions.Ask)
                         .Save(row, row)
                         .Request(row.Node, actor.Member, now)

@@ -52,7 +52,9 @@ public sealed class VirtualService(
         }
 
         var now = clock.Now();
-        var current = (await queries.Texts(DateTimeOffset.MaxValue)).FirstOrDefault(t => t.Document == request.Document);
+        var current = (await queries.Texts(DateTimeOffset.MaxValue)).FirstOrDefault(t =>
+            t.Document == request.Document
+        );
         string?[] titles = [Texts.Required(() => request.TitleZh), Texts.Required(() => request.TitleEn)];
         string?[] bodies = [Texts.Required(() => request.TextZh), Texts.Required(() => request.TextEn)];
         if (current is null || request.Version != current.Version + 1 || titles.Contains(null) || bodies.Contains(null))

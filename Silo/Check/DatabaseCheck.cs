@@ -58,7 +58,10 @@ internal static class DatabaseCheck
                         $"{facts.Version}（经连接池，{mode} 模式）",
                         $"{facts.Version} behind a pooler in {mode.Name()}"
                     );
-            return (facts, [Schema(facts, version), .. (await DatabaseProbe.RunAsync(tried, cancellation)).Select(Get)]);
+            return (
+                facts,
+                [Schema(facts, version), .. (await DatabaseProbe.RunAsync(tried, cancellation)).Select(Get)]
+            );
         }
         catch (DataFolderException refused)
         {

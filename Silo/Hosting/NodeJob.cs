@@ -7,7 +7,11 @@ internal sealed class NodeJob(JobInfo job, Func<CancellationToken, Task> work) :
 {
     public JobInfo Info => job;
 
-    public static void Add(IServiceCollection services, JobInfo job, Func<IServiceProvider, CancellationToken, Task> work)
+    public static void Add(
+        IServiceCollection services,
+        JobInfo job,
+        Func<IServiceProvider, CancellationToken, Task> work
+    )
     {
         services.AddKeyedSingleton(job.Id, (provider, _) =>
             new JobScheduler(

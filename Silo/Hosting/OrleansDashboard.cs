@@ -51,7 +51,9 @@ internal static class OrleansDashboard
                     .RequestServices.GetRequiredService<OperatorAccess>()
                     .AuthorizeAsync(context, context.RequestAborted)
                     ?? (
-                        Hidden.Any(hidden => context.Request.Path.StartsWithSegments(hidden)) ? CommonRefusals.NotFound : null
+                        Hidden.Any(hidden => context.Request.Path.StartsWithSegments(hidden))
+                            ? CommonRefusals.NotFound
+                            : null
                     );
                 if (refusal is not null)
                 {

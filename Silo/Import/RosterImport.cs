@@ -140,7 +140,10 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
 
     private RosterVerdict Check(TableFile file, StoredRoster stored)
     {
-        var options = RosterOptions.Now(request.Region) with { Choices = request.Choices with { Under = Under(stored) } };
+        var options = RosterOptions.Now(request.Region) with
+        {
+            Choices = request.Choices with { Under = Under(stored) },
+        };
         if (
             request.Choices.Sheets.FirstOrDefault(it => !file.Tables.Any(table => table.Sheet == it.Sheet)) is
             { } unknown

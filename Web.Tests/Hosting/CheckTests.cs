@@ -29,7 +29,10 @@ public sealed class CheckTests : IDisposable
     [Fact]
     public async Task Check_signs_in_at_each_provider_messages_nobody_and_leaves_nothing_behind()
     {
-        var phones = new Simulator(TestDate.Clock) { Faults = new ProviderFaults(Stranger: true, Only: DeliveryChannel.WeCom) };
+        var phones = new Simulator(TestDate.Clock)
+        {
+            Faults = new ProviderFaults(Stranger: true, Only: DeliveryChannel.WeCom),
+        };
         await using var providers = await Simulator.StartAsync(phones, 0, default);
         var url = providers.Urls.First();
         var (_, lines) = await CheckAsync(

@@ -104,7 +104,8 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
                 ("李小红", "13800000002", "Full", "第二党支部", "财务部", 1),
                 ("王小明", "13800000009", "Full", "第一党支部", null, 1),
             ],
-            stored.People.OrderBy(static it => it.Phone)
+            stored
+                .People.OrderBy(static it => it.Phone)
                 .Select(it =>
                     (
                         it.Actor.Name,

@@ -161,8 +161,13 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task<RosterPage> Roster(int after, int count, Presence? only) => throw new NotSupportedException();
 
-    public Task<SignAnswer> Sign(Actor actor, int version, string remarks, string? reason, MinutesRecord? record = null) =>
-        throw new NotSupportedException();
+    public Task<SignAnswer> Sign(
+        Actor actor,
+        int version,
+        string remarks,
+        string? reason,
+        MinutesRecord? record = null
+    ) => throw new NotSupportedException();
 
     public Task<VoteAnswer> Conduct(Actor actor, VoteOrder order) => throw new NotSupportedException();
 
@@ -172,7 +177,8 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task<ChairVoteView?> ChairDesk(Actor actor) => throw new NotSupportedException();
 
-    public Task<SplitAnswer> Split(Actor actor, SplitRequest request, bool preview) => throw new NotSupportedException();
+    public Task<SplitAnswer> Split(Actor actor, SplitRequest request, bool preview) =>
+        throw new NotSupportedException();
 
     public Task Sound(string member, byte[] packets) => throw new NotSupportedException();
 
@@ -184,12 +190,8 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task Tick() => throw new NotSupportedException();
 
-    public Task<bool> Create(
-        GatheringInfo info,
-        GatheringTerms terms,
-        string epoch,
-        CancellationToken cancellation
-    ) => throw new NotSupportedException();
+    public Task<bool> Create(GatheringInfo info, GatheringTerms terms, string epoch, CancellationToken cancellation) =>
+        throw new NotSupportedException();
 
     public Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
         throw new NotSupportedException();

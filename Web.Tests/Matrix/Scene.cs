@@ -217,7 +217,9 @@ public sealed record Scene(
             Records = await RecordsFixture.SetAsync(hub, Speaks),
             Votes = await VoteFixture.SetAsync(hub, Speaks),
             Show = await ShowFixture.SetAsync(hub, Speaks, async () => (await RoomAsync(hub, closed: false)).Gathering),
-            Stage = await StageFixture.SetAsync(hub, Speaks, async () => (await RoomAsync(hub, closed: false)).Gathering),
+            Stage = await StageFixture.SetAsync(hub, Speaks, async () =>
+                (await RoomAsync(hub, closed: false)).Gathering
+            ),
             Training = Speaks("/training") ? await TrainingFixture.SetAsync(hub) : TrainingFixture.None,
             Activities = await ActivityFixture.SetAsync(hub, Speaks),
             Bookings = await BookingFixture.SetAsync(hub, Speaks),

@@ -62,7 +62,9 @@ public static class ApiHosting
         call.HttpContext.Request is { RouteValues: var values } request
         && values.GetValueOrDefault("id") is string id
         && !Shape.Id(id)
-            ? new(Answers.Refused(HttpMethods.IsPost(request.Method) ? CommonRefusals.Invalid : CommonRefusals.NotFound))
+            ? new(
+                Answers.Refused(HttpMethods.IsPost(request.Method) ? CommonRefusals.Invalid : CommonRefusals.NotFound)
+            )
             : next(call);
 
     /// <summary>

@@ -156,7 +156,8 @@ public sealed partial class ActivityHub(
             : null;
         if (
             clip is not null
-            && await pictures.ValidateClipAsync(gathering ?? "", Me().Member, clip, Context.ConnectionAborted) is { } wrong
+            && await pictures.ValidateClipAsync(gathering ?? "", Me().Member, clip, Context.ConnectionAborted)
+                is { } wrong
         )
         {
             return new Ack(wrong, ClientId: message.ClientId);
@@ -406,7 +407,9 @@ public sealed partial class ActivityHub(
             live = await branches.Watch(me, me.Actor = fresh, node);
         }
 
-        return live is not null ? new BranchWatched(live) : new BranchWatched(null) { Refusal = CommonRefusals.NotFound };
+        return live is not null
+            ? new BranchWatched(live)
+            : new BranchWatched(null) { Refusal = CommonRefusals.NotFound };
     }
 
     public async Task<IHubAnswer> Replay(string? gathering, long after, int count)

@@ -26,7 +26,9 @@ public sealed class HubGuard(HubConnections connections, LiveMeter meter, ILogge
         catch (Exception fault)
         {
             var faultId = logger.Fault(fault, invocationContext.HubMethodName);
-            answer = new Done(DiskSpace.IsExhausted(fault) ? CommonRefusals.DiskFull : CommonRefusals.BrokenOff(faultId));
+            answer = new Done(
+                DiskSpace.IsExhausted(fault) ? CommonRefusals.DiskFull : CommonRefusals.BrokenOff(faultId)
+            );
         }
 
         if (answer is IHubAnswer { Refusal: { } refusal })

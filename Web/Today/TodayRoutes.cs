@@ -41,7 +41,9 @@ public sealed class TodayRoutes : IRoutes
             await Reads.Together(async () =>
             {
                 var now = gatherings.Read(acting, cancellation);
-                var week = studies ? study.Week(acting, null, cancellation) : Task.FromResult(StudyWeek.None(parts.Today));
+                var week = studies
+                    ? study.Week(acting, null, cancellation)
+                    : Task.FromResult(StudyWeek.None(parts.Today));
                 var talk = chats.Read(acting.Actor.Member, cancellation);
                 var requested = censuses.Own(acting.Actor.Member, cancellation);
                 return await now is { } found ? new TodayView(found, await week, await talk, await requested) : null;

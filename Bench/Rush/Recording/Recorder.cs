@@ -79,7 +79,9 @@ internal static class Recorder
 
         var tapped = VoiceRun.Now();
         await (
-            way == WarmRoutes.Open ? summons.ClickAsync() : phone.OpenAsync(way == WarmRoutes.WeCom ? Company.Link(link) : link)
+            way == WarmRoutes.Open
+                ? summons.ClickAsync()
+                : phone.OpenAsync(way == WarmRoutes.WeCom ? Company.Link(link) : link)
         );
         return tapped;
     }

@@ -388,7 +388,9 @@ public abstract partial class CaseSuite
             )
         );
         IdOf(await corrections.Decide(_secretary, correction, new DecideCorrection(NewId, false, "没有证明", null)));
-        Assert.Null(await cards.Request(_member, new RequestCard(NewId, card, host.Id, new DateOnly(2026, 12, 1), null)));
+        Assert.Null(
+            await cards.Request(_member, new RequestCard(NewId, card, host.Id, new DateOnly(2026, 12, 1), null))
+        );
         Assert.Null(await cards.End(_deputy, card, new EndCard(NewId, "人手不够")));
 
         Assert.Equal([DecisionKind.Card, DecisionKind.Correction], await hub.AnnulAllAsync(_member));
@@ -457,7 +459,9 @@ public abstract partial class CaseSuite
             )
         );
         IdOf(await corrections.Decide(_secretary, correction, new DecideCorrection(NewId, false, "没有证明", null)));
-        Assert.Null(await cards.Request(_member, new RequestCard(NewId, card, host.Id, new DateOnly(2026, 12, 1), null)));
+        Assert.Null(
+            await cards.Request(_member, new RequestCard(NewId, card, host.Id, new DateOnly(2026, 12, 1), null))
+        );
         Assert.Null(await cards.End(_deputy, card, new EndCard(NewId, "人手不够")));
 
         Assert.Equal([RemedyKind.Card, RemedyKind.Correction], await hub.WithdrawAllAsync(_secretary, _member));

@@ -210,7 +210,16 @@ public abstract partial class CaseSuite
     [Fact]
     public async Task A_secretary_raises_a_mediation_for_others_and_invites_a_member_by_account_for_good()
     {
-        var requested = new RaiseMediation(NewId, _branch.Id, "楼道堆物", "两家吵了几次", null, "王小明", "周副书记", null);
+        var requested = new RaiseMediation(
+            NewId,
+            _branch.Id,
+            "楼道堆物",
+            "两家吵了几次",
+            null,
+            "王小明",
+            "周副书记",
+            null
+        );
         Assert.Equal(RightRefusals.OfficerOnly, (await Mediations.Raise(_member, requested)).Refusal);
         var id = IdOf(await Mediations.Raise(_secretary, requested));
         Assert.Equal(

@@ -60,7 +60,10 @@ public abstract partial class CaseSuite
         var part = Assert.Single((await Get<AgencyParts>().Get(bodies[0])).Parts);
         Assert.Equal(["三层加隔断", "几点进场？", "晚上七点"], part.Texts.Select(static it => it.Text));
         Assert.Null(part.Filer);
-        Assert.Equal(CaseRefusals.FilerOnly, await Broker.Name(CaseCaller.From(_above), id, new NameFiler(NewId, true)));
+        Assert.Equal(
+            CaseRefusals.FilerOnly,
+            await Broker.Name(CaseCaller.From(_above), id, new NameFiler(NewId, true))
+        );
         Assert.Null(await Broker.Name(CaseCaller.From(_member), id, new NameFiler(NewId, true)));
         Assert.Equal("王小明", (await Get<AgencyParts>().Get(bodies[0])).Parts[0].Filer);
         Assert.Equal(CommonRefusals.NotFound, await SayAsync(await ListAsync("税务"), id, PartAnswer.Yes));

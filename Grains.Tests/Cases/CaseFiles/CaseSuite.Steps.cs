@@ -159,7 +159,12 @@ public abstract partial class CaseSuite
         {
             Secret = CaseCaller.SecretOf(NewId + "code"),
         };
-        var id = await FileAsync(Filing() with { Parties = [CaseParty.From(_member) with { IsUnnamed = true }, other] });
+        var id = await FileAsync(
+            Filing() with
+            {
+                Parties = [CaseParty.From(_member) with { IsUnnamed = true }, other],
+            }
+        );
         Assert.Null(await _cases.Act(CaseCaller.From(_secretary), id, NewId, "send", static file =>
             {
                 var refusal = file.Handle();

@@ -140,7 +140,8 @@ public abstract partial class CaseSuite
         Assert.Contains(CaseStep.Solved, (await ViewAsync(earlier, second)).May);
         Assert.Equal(SuggestionRefusals.AnsweredSince, await UnmergeAsync(_deputy));
 
-        Task<Refusal?> UnmergeAsync(Actor actor) => Suggestions.Unmerge(actor, later, new TakeStepBack(NewId, "不是一回事"));
+        Task<Refusal?> UnmergeAsync(Actor actor) =>
+            Suggestions.Unmerge(actor, later, new TakeStepBack(NewId, "不是一回事"));
     }
 
     [Fact]
@@ -167,7 +168,10 @@ public abstract partial class CaseSuite
         await SuggestAsync(second, "雨披该换新的了");
         Assert.Equal([earlier, later], await SimilarAsync(follower));
         Assert.Empty(await SimilarAsync(outsider));
-        Assert.Equal(CommonRefusals.NotFound, await Suggestions.Follow(outsider, later, new FollowSuggestion(NewId, true)));
+        Assert.Equal(
+            CommonRefusals.NotFound,
+            await Suggestions.Follow(outsider, later, new FollowSuggestion(NewId, true))
+        );
         Assert.Null(await Suggestions.Follow(follower, later, new FollowSuggestion(NewId, true)));
         Assert.Null(await Suggestions.Follow(_deputy, later, new FollowSuggestion(NewId, true)));
 

@@ -168,7 +168,12 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
         string? text = null,
         string? readers = Readers.All,
         WrittenAnswer? answer = null
-    ) => _cases.Take(CaseCaller.From(actor), id, new TakeCaseStep(NewId, step, text, readers, "街道办", answer ?? Written));
+    ) =>
+        _cases.Take(
+            CaseCaller.From(actor),
+            id,
+            new TakeCaseStep(NewId, step, text, readers, "街道办", answer ?? Written)
+        );
 
     private async Task TakeAsync(
         Actor actor,

@@ -158,7 +158,10 @@ public abstract partial class CaseSuite
     public async Task A_question_becomes_a_request_only_when_the_member_files_it_and_only_once()
     {
         var (id, requests) = (await QuestionAsync(), Get<ServiceRequests>());
-        Assert.Equal(CommonRefusals.NotFound, (await requests.File(_secretary, Asking(null) with { Question = id })).Refusal);
+        Assert.Equal(
+            CommonRefusals.NotFound,
+            (await requests.File(_secretary, Asking(null) with { Question = id })).Refusal
+        );
         var filed = IdOf(await requests.File(_member, Asking(null) with { Question = id }));
 
         Assert.Equal(filed, IdOf(await requests.File(_member, Asking(null) with { Question = id })));

@@ -105,10 +105,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         var good = await _journal.AppendAsync(Scene.Facts(owner, 0, Scene.Message(1, "mine")));
 
         Assert.Equal((Commit.Fenced, Commit.Done), (late, good));
-        Assert.Equal(
-            "mine",
-            Assert.Single(await _scene.Gatherings.Entries(stale.Info.Id, 0, 10, Scene.None)).ClientId
-        );
+        Assert.Equal("mine", Assert.Single(await _scene.Gatherings.Entries(stale.Info.Id, 0, 10, Scene.None)).ClientId);
         Assert.Empty(await _scene.Gatherings.Marks(stale.Info.Id, Scene.None));
     }
 

@@ -292,7 +292,9 @@ public abstract partial class DuesSuite
         _scene.Get<DuesRequests>().Decide(actor, request, new(NewId(), grant, "已了解"));
 
     private async Task<IReadOnlyList<PayerLine>> ArrearsAsync() =>
-        (await _scene.Get<DuesOverviews>().Payers(Branch.Secretary, Branch.Id, PayerFilter.Arrears, null, null, 0))!.Items;
+        (
+            await _scene.Get<DuesOverviews>().Payers(Branch.Secretary, Branch.Id, PayerFilter.Arrears, null, null, 0)
+        )!.Items;
 
     /// <summary>When the phone rings for what came after June.</summary>
     private async Task<IEnumerable<string>> DigestsAsync(Actor of)

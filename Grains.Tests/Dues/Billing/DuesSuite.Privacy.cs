@@ -105,9 +105,13 @@ public abstract partial class DuesSuite
         await _scene.OnAsync("2026-07-02");
         foreach (var filter in Enum.GetValues<PayerFilter>())
         {
-            Assert.Null(await _scene.Get<DuesOverviews>().Payers(Committee.Secretary, Branch.Id, filter, June, null, 0));
+            Assert.Null(
+                await _scene.Get<DuesOverviews>().Payers(Committee.Secretary, Branch.Id, filter, June, null, 0)
+            );
             Assert.Empty(
-                (await _scene.Get<DuesOverviews>().Payers(Committee.Secretary, Committee.Id, filter, June, null, 0))?.Items
+                (
+                    await _scene.Get<DuesOverviews>().Payers(Committee.Secretary, Committee.Id, filter, June, null, 0)
+                )?.Items
                     ?? []
             );
         }
@@ -146,8 +150,8 @@ public abstract partial class DuesSuite
         await PayersAsync(7, Branch);
         Assert.Equal(
             [(700_00, true), (350_00, false), (350_00, false)],
-            (await _scene.Get<DuesOverviews>().Read(_scene.Root.Secretary, _scene.Root.Id, June))!.Sums.Select(static it =>
-                ((int)it.Fen!, it.Rounded)
+            (await _scene.Get<DuesOverviews>().Read(_scene.Root.Secretary, _scene.Root.Id, June))!.Sums.Select(
+                static it => ((int)it.Fen!, it.Rounded)
             )
         );
     }
@@ -298,7 +302,9 @@ public abstract partial class DuesSuite
         );
         Assert.Equal(
             [293_21, 293_21],
-            (await _scene.Get<DuesOverviews>().Read(Committee.Finance, Committee.Id, July))!.Sums.Select(static it => it.Fen)
+            (await _scene.Get<DuesOverviews>().Read(Committee.Finance, Committee.Id, July))!.Sums.Select(static it =>
+                it.Fen
+            )
         );
     }
 

@@ -68,7 +68,13 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(["noFinance"], await VariantsAsync());
 
         async Task<IEnumerable<string>> VariantsAsync() =>
-            (await ((IWorklistSource)_scene.Get<DuesOverviews>()).GetWorkItems(Committee.Secretary, hub.Clock.GetUtcNow(), default))
+            (
+                await ((IWorklistSource)_scene.Get<DuesOverviews>()).GetWorkItems(
+                    Committee.Secretary,
+                    hub.Clock.GetUtcNow(),
+                    default
+                )
+            )
                 .Select(static it => it.Variant)
                 .OfType<string>();
     }

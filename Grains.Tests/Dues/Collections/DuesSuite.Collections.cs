@@ -11,17 +11,27 @@ public abstract partial class DuesSuite
     public async Task The_dues_of_120_people_are_one_command_with_a_receipt_each_and_sent_again_book_nothing()
     {
         var members = await MembersAsync(120);
-        var requested = new CollectDues(NewId(), DuesPaymentMethod.Transfer, LinesOf(await SheetAsync()), June.AddDays(4));
+        var requested = new CollectDues(
+            NewId(),
+            DuesPaymentMethod.Transfer,
+            LinesOf(await SheetAsync()),
+            June.AddDays(4)
+        );
 
         Done(await CollectAsync(requested));
         Done(await CollectAsync(requested));
 
         var (sheet, balances) = (await SheetAsync(), await _scene.BalancesAsync());
-        Assert.True(sheet.Collections is [{ Receipts: 120, Standing: 120, Fen: 6_000_00, Way: DuesPaymentMethod.Transfer }]);
+        Assert.True(
+            sheet.Collections is [{ Receipts: 120, Standing: 120, Fen: 6_000_00, Way: DuesPaymentMethod.Transfer }]
+        );
         Assert.All(sheet.People, static it => Assert.True(it is { Bill: null, Months: [{ State: DuesState.Paid }] }));
         Assert.Equal((6_000_00, 0), (balances.On(FundAccount.Bank), balances.On(FundAccount.Cash)));
         var receipt = Assert.Single((await _scene.Dues.Own(members[77])).Receipts);
-        Assert.Equal((50_00, DuesPaymentMethod.Transfer, June.AddDays(4)), (receipt.Fen, receipt.Way, receipt.ReceivedOn));
+        Assert.Equal(
+            (50_00, DuesPaymentMethod.Transfer, June.AddDays(4)),
+            (receipt.Fen, receipt.Way, receipt.ReceivedOn)
+        );
         Assert.NotNull(receipt.DisputeUntil);
     }
 
@@ -37,8 +47,14 @@ public abstract partial class DuesSuite
 
         Assert.Equal(("dues.line-changed", "罗健"), (refusal!.Rule, refusal.Zh[..2]));
         Assert.Equal(CollectionRefusals.Way, await CollectAsync(new(NewId(), null, lines)));
-        Assert.Equal(CollectionRefusals.People, await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, [lines[0], lines[0]])));
-        Assert.Equal(CollectionRefusals.Day, await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, lines, June.AddDays(10))));
+        Assert.Equal(
+            CollectionRefusals.People,
+            await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, [lines[0], lines[0]]))
+        );
+        Assert.Equal(
+            CollectionRefusals.Day,
+            await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, lines, June.AddDays(10)))
+        );
         Assert.Equal(
             CommonRefusals.NotFound,
             await CollectAsync(new(NewId(), DuesPaymentMethod.Cash, [new(stranger.Member, June, 50_00)]))

@@ -120,7 +120,13 @@ public abstract partial class DuesSuite
                 .Collect(
                     Branch.Finance,
                     Branch.Id,
-                    new(NewId(), DuesPaymentMethod.Transfer, [new(payer.Member, next, 50_00)], new(2026, 12, 10), isAnother)
+                    new(
+                        NewId(),
+                        DuesPaymentMethod.Transfer,
+                        [new(payer.Member, next, 50_00)],
+                        new(2026, 12, 10),
+                        isAnother
+                    )
                 );
     }
 

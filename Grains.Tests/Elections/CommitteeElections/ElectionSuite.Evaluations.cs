@@ -242,5 +242,6 @@ public abstract partial class ElectionSuite
             Evaluations.Set(actor, _id, new SetGrade(Request, _members[member].Member, grade, "支委会研究", Was: was))
         );
 
-    private async Task<EvaluationView> EvaluationAsync(Actor actor) => (await Get<EvaluationQueries>().Read(actor, _id))!;
+    private async Task<EvaluationView> EvaluationAsync(Actor actor) =>
+        (await Get<EvaluationQueries>().Read(actor, _id))!;
 }

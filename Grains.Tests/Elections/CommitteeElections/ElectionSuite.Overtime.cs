@@ -52,7 +52,11 @@ public abstract partial class ElectionSuite
             );
             var requested = (await exclusions.GetAll(Branch)).Single(it => it.Member == away);
             Assert.Null(
-                await exclusions.Decide(_people.Above, requested.Id, new DecideExclusion(Request, ExclusionState.Consented))
+                await exclusions.Decide(
+                    _people.Above,
+                    requested.Id,
+                    new DecideExclusion(Request, ExclusionState.Consented)
+                )
             );
             await ShowHandsAsync(Exclusions.Topic, 7);
         }

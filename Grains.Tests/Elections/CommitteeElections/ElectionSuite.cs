@@ -82,7 +82,8 @@ public abstract partial class ElectionSuite(GrainsOverStorage hub)
     }
 
     private async Task<WorkItemKind[]> WaitingAsync<T>(Actor officer)
-        where T : IWorklistSource => [.. (await Get<T>().GetWorkItems(officer, Now, default)).Select(static it => it.Kind)];
+        where T : IWorklistSource =>
+        [.. (await Get<T>().GetWorkItems(officer, Now, default)).Select(static it => it.Kind)];
 
     private async Task<ElectionNews?> NewsAsync(Actor member) =>
         (await Get<ElectionNotices>().GetAll(member.Member, DateTimeOffset.UnixEpoch))

@@ -224,7 +224,9 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
         var gathering = await new TestGathering(hub).Opened(3);
         await gathering.Enter("m-1");
         Task<RoomAnswer> Remind(string member, string actorId = "m-secretary") =>
-            gathering.Do(new Remind(actorId == "m-secretary" ? HubFixture.Secretary : HubFixture.Actor(actorId), member));
+            gathering.Do(
+                new Remind(actorId == "m-secretary" ? HubFixture.Secretary : HubFixture.Actor(actorId), member)
+            );
 
         Assert.Equal(RightRefusals.OfficerOnly, (await Remind("m-2", actorId: "m-1")).Refusal);
         Assert.Equal(CommonRefusals.NotFound, (await Remind("m-77")).Refusal);

@@ -26,9 +26,7 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         var info = Scene.BuildInfo(node);
 
         Assert.True(await _scene.Gatherings.Create(info, Scene.Terms(), "e-1", Scene.None));
-        Assert.False(
-            await _scene.Gatherings.Create(info with { Topic = "other" }, Scene.Terms(), "e-2", Scene.None)
-        );
+        Assert.False(await _scene.Gatherings.Create(info with { Topic = "other" }, Scene.Terms(), "e-2", Scene.None));
 
         var row = (await _scene.Gatherings.Take(info.Id, Scene.None))!;
         Assert.Equal(new GatheringRow(info, Scene.Terms(), "e-1", 0, 1, info.SummonedAt), row);
@@ -96,9 +94,7 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         var first = await FreezeAsync(info);
 
         await _scene.MemberAsync(branch, "乙");
-        var again = await Task.WhenAll(
-            Enumerable.Range(0, 4).Select(_ => _scene.Gatherings.Freeze(info, Scene.None))
-        );
+        var again = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => _scene.Gatherings.Freeze(info, Scene.None)));
 
         Assert.Single(first);
         Assert.All(again, lines => Assert.Equal(first, lines));

@@ -28,7 +28,10 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
     {
         var elsewhere = HubFixture.Actor("m-9", new Office(Role.Secretary, "b-2", "/b-0/b-2/"));
         Assert.Equal(RightRefusals.OfficerOnly.Rule, (await New().Summon(actor: elsewhere)).Refusal!.Rule);
-        Assert.Equal(RightRefusals.OfficerOnly.Rule, (await New().Summon(actor: HubFixture.Actor("m-1"))).Refusal!.Rule);
+        Assert.Equal(
+            RightRefusals.OfficerOnly.Rule,
+            (await New().Summon(actor: HubFixture.Actor("m-1"))).Refusal!.Rule
+        );
     }
 
     [Theory]

@@ -292,9 +292,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
             Assert.Equal(
                 RightRefusals.OfficerOnly,
                 (
-                    await hub
-                        .Grains.GetGrain<IGatheringGrain>(info.Id)
-                        .Summon(holder, info, RoomLimits.DefaultLength)
+                    await hub.Grains.GetGrain<IGatheringGrain>(info.Id).Summon(holder, info, RoomLimits.DefaultLength)
                 ).Refusal
             );
         }
@@ -457,15 +455,8 @@ public abstract class KindSuite(GrainsOverStorage hub)
     {
         Assert.Null(await Summoning.Validate(actor, Row(node), type));
         var blank = Summoning.BuildInfo(actor, Row(node), type);
-        var info = blank with
-        {
-            Id = Scene.Id("g-"),
-            Topic = "例会",
-            OpensAt = blank.OpensAt.AddDays(planned ? 1 : 0),
-        };
-        var answer = await hub
-            .Grains.GetGrain<IGatheringGrain>(info.Id)
-            .Summon(actor, info, RoomLimits.DefaultLength);
+        var info = blank with { Id = Scene.Id("g-"), Topic = "例会", OpensAt = blank.OpensAt.AddDays(planned ? 1 : 0) };
+        var answer = await hub.Grains.GetGrain<IGatheringGrain>(info.Id).Summon(actor, info, RoomLimits.DefaultLength);
         Assert.Null(answer.Refusal);
         return answer.Gathering!.Info;
     }

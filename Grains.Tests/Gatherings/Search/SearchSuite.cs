@@ -349,9 +349,7 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
             now
         );
         Assert.Null(
-            (
-                await hub.Grains.GetGrain<IGatheringGrain>(info.Id).Summon(actor, info, TimeSpan.FromMinutes(30))
-            ).Refusal
+            (await hub.Grains.GetGrain<IGatheringGrain>(info.Id).Summon(actor, info, TimeSpan.FromMinutes(30))).Refusal
         );
         return info.Id;
     }
@@ -376,9 +374,9 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     /// <summary>As the index stands.</summary>
     private async Task<string[]> LookAsync(Actor actor, string words) =>
         [
-            .. (await hub.Services.GetRequiredService<SearchQueries>().Find(actor, SearchWords.From(words)!)).Items.Select(
-                TextOf
-            ),
+            .. (
+                await hub.Services.GetRequiredService<SearchQueries>().Find(actor, SearchWords.From(words)!)
+            ).Items.Select(TextOf),
         ];
 
     private sealed class Indexing(SearchIndex index) : IJob

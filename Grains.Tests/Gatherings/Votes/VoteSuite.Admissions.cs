@@ -114,7 +114,9 @@ public abstract partial class VoteSuite
         );
 
         hub.Clock.Advance(TimeSpan.FromDays(50));
-        Assert.Single(await ((IWorklistSource)Get<Admissions>()).GetWorkItems(_committee.Chair, hub.Clock.GetUtcNow(), default));
+        Assert.Single(
+            await ((IWorklistSource)Get<Admissions>()).GetWorkItems(_committee.Chair, hub.Clock.GetUtcNow(), default)
+        );
         Assert.Equal(
             VoteRefusals.Topic,
             await (await Seated(general)).Open(VoteMethod.Paper, ApprovalVotes.Topic, person)

@@ -205,10 +205,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
     )
     {
         var meeting = await VotingMeeting.Found(hub, 9, _committee);
-        var info = Scene.BuildInfo(meeting.Node, opens: hub.Clock.GetUtcNow()) with
-        {
-            Summoner = meeting.Chair.Member,
-        };
+        var info = Scene.BuildInfo(meeting.Node, opens: hub.Clock.GetUtcNow()) with { Summoner = meeting.Chair.Member };
         meeting.Id = info.Id;
         Assert.Null((await meeting.Grain.Summon(meeting.Chair, info, TimeSpan.FromMinutes(30))).Refusal);
         await meeting.Enter(..8);
@@ -240,10 +237,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task An_anonymous_poll_leaves_no_name_in_its_ballots_or_in_the_points()
     {
         var meeting = await VotingMeeting.Found(hub, 7, _committee);
-        var info = Scene.BuildInfo(meeting.Node, opens: hub.Clock.GetUtcNow()) with
-        {
-            Summoner = meeting.Chair.Member,
-        };
+        var info = Scene.BuildInfo(meeting.Node, opens: hub.Clock.GetUtcNow()) with { Summoner = meeting.Chair.Member };
         meeting.Id = info.Id;
         Assert.Null((await meeting.Grain.Summon(meeting.Chair, info, TimeSpan.FromMinutes(30))).Refusal);
         await meeting.Enter(..);
@@ -358,7 +352,9 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         }
 
         Assert.Equal(VoteRefusals.ExclusionConsent, await meeting.Open(topic: Exclusions.Topic));
-        Assert.Single(await ((IWorklistSource)exclusions).GetWorkItems(_committee.Chair, hub.Clock.GetUtcNow(), default));
+        Assert.Single(
+            await ((IWorklistSource)exclusions).GetWorkItems(_committee.Chair, hub.Clock.GetUtcNow(), default)
+        );
         foreach (var requested in await exclusions.GetAll(meeting.Node.Id))
         {
             var consent = new DecideExclusion(People.Request(), ExclusionState.Consented);
@@ -374,7 +370,9 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal((45, VoteRefusals.Excluded), (seen.Counts.Base, seen.WhyNot));
         Assert.Contains(new VoteQuorum(VoteRule.Election, 36), seen.Gates);
         Assert.Equal(VoteRefusals.ExclusionFirst, await meeting.Open(topic: Exclusions.Topic));
-        Assert.All(await exclusions.GetAll(meeting.Node.Id), static one => Assert.Equal(ExclusionState.Voted, one.State));
+        Assert.All(await exclusions.GetAll(meeting.Node.Id), static one =>
+            Assert.Equal(ExclusionState.Voted, one.State)
+        );
     }
 
     [Fact]
@@ -557,7 +555,11 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private Task<Refusal?> AllowPhones(VotingMeeting meeting, DateOnly? until, Actor? actor = null) =>
         Get<PhonePermissions>()
-            .Set(actor ?? _committee.Chair, meeting.Node.Id, new AllowPhones(People.Request(), "党员分散在各地", until));
+            .Set(
+                actor ?? _committee.Chair,
+                meeting.Node.Id,
+                new AllowPhones(People.Request(), "党员分散在各地", until)
+            );
 
     private Task<IReadOnlyList<string>> Seals(VotingMeeting meeting) =>
         hub.Database.Query<string>($"select counts from ballot_count where gathering = {meeting.Id}");

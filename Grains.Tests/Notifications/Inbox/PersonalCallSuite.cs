@@ -322,7 +322,17 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
                 (
                     await hub
                         .Grains.GetGrain<IConsultationGrain>(id)
-                        .Open(new OpenConsultation(_people.Member, ConsultationTopic.Dues, "党费", Id(), "怎么交", null, id))
+                        .Open(
+                            new OpenConsultation(
+                                _people.Member,
+                                ConsultationTopic.Dues,
+                                "党费",
+                                Id(),
+                                "怎么交",
+                                null,
+                                id
+                            )
+                        )
                 ).Refusal
             );
             return id;

@@ -122,9 +122,7 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
             new RosterNode(_club, null, NodeKind.LifeGroup, "羽毛球社", $"/{_club}/"),
             opens: at
         );
-        Assert.True(
-            await _tree.Scene.Gatherings.Create(info, Scene.Terms(GatheringState.Open, at), "e-1", Scene.None)
-        );
+        Assert.True(await _tree.Scene.Gatherings.Create(info, Scene.Terms(GatheringState.Open, at), "e-1", Scene.None));
     }
 
     private async Task<Actor> ActorAsync(string member) => (await _tree.Store.Actor(member, Scene.None))!;

@@ -147,7 +147,10 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
             EnterpriseRefusals.Id,
             new Asked("", new RegisterEnterprise(Request(), "e-short", "甲", "", "", 0, _street))
         );
-        await Refuse(CommonRefusals.Conflict, new Asked("", new RegisterEnterprise(Request(), id, "甲", "", "", 0, _street)));
+        await Refuse(
+            CommonRefusals.Conflict,
+            new Asked("", new RegisterEnterprise(Request(), id, "甲", "", "", 0, _street))
+        );
         await Refuse(
             EnterpriseRefusals.Name,
             new Asked("", new RegisterEnterprise(Request(), NewId(), " ", "", "", 0, _street))

@@ -26,7 +26,10 @@ public sealed class OwnStateTests(SqliteGrains hub) : IClassFixture<SqliteGrains
     [Fact]
     public async Task Drafts_are_bounded_in_length_number_and_age()
     {
-        Assert.Equal(CommonRefusals.PostTooLong, await _own.Draft("g-1", new string('长', OwnLimits.DraftCodePoints + 1)));
+        Assert.Equal(
+            CommonRefusals.PostTooLong,
+            await _own.Draft("g-1", new string('长', OwnLimits.DraftCodePoints + 1))
+        );
         Assert.Equal(CommonRefusals.Invalid, await _own.Draft("b-1", "不是可以发言的地方"));
         for (var i = 0; i <= OwnLimits.MaxDrafts; i++)
         {

@@ -86,7 +86,10 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, lost));
         var unsure = new Appoint(People.Request(), (await _people.PersonAsync()).Member, Role.Publicity, 3, "届中调整");
         hub.Commits.BreakAfter();
-        Assert.Equal(CommonRefusals.Uncertain.Rule, (await Desk.Appoint(_people.Above, _people.Branch.Id, unsure))?.Rule);
+        Assert.Equal(
+            CommonRefusals.Uncertain.Rule,
+            (await Desk.Appoint(_people.Above, _people.Branch.Id, unsure))?.Rule
+        );
         await hub.UpAsync();
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, unsure));
         Assert.Equal(

@@ -238,14 +238,7 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
             .Enter(
                 Above,
                 info.Node,
-                new EnterLate(
-                    NewId(),
-                    info.Type,
-                    info.Topic,
-                    info.OpensAt.ToUnixTimeMilliseconds(),
-                    60,
-                    present
-                )
+                new EnterLate(NewId(), info.Type, info.Topic, info.OpensAt.ToUnixTimeMilliseconds(), 60, present)
             );
         _meetings.AddRange(entered?.Meeting is { } id ? [id] : []);
         return refusal;

@@ -159,9 +159,13 @@ public abstract partial class RosterChangeSuite(GrainsOverStorage hub) : IAsyncL
         );
         Assert.Equal(
             [WorkItemKind.Roster],
-            (await ((IWorklistSource)Dues.Get<RosterChangeQueries>()).GetWorkItems(Above, hub.Clock.GetUtcNow(), default)).Select(
-                static it => it.Kind
-            )
+            (
+                await ((IWorklistSource)Dues.Get<RosterChangeQueries>()).GetWorkItems(
+                    Above,
+                    hub.Clock.GetUtcNow(),
+                    default
+                )
+            ).Select(static it => it.Kind)
         );
         Assert.Null(await _room.DecideAsync(Above, member));
 

@@ -89,7 +89,8 @@ internal sealed class RosterRoom(GrainsOverStorage hub)
 
     public async Task<Refusal?> DecideAsync(Actor actor, Actor member, bool confirm = true) =>
         (
-            await Dues.Get<RosterDecisions>().Decide(actor, (await LastAsync(member)).Id, new(NewId(), confirm, "已核实"))
+            await Dues.Get<RosterDecisions>()
+                .Decide(actor, (await LastAsync(member)).Id, new(NewId(), confirm, "已核实"))
         ).Refusal;
 
     public async Task<Refusal?> UndoAsync(Actor actor, Actor member) =>

@@ -33,7 +33,12 @@ public sealed class RosterRightsTests
         {
             var problems = Check(officer, node, "在册", RosterPost.Word(role));
             Assert.Equal(
-                (officer.Offices[0], role, node.Id, Rights.AuthorizeAppoint(officer, role, node.Kind, node.Path) is null),
+                (
+                    officer.Offices[0],
+                    role,
+                    node.Id,
+                    Rights.AuthorizeAppoint(officer, role, node.Kind, node.Path) is null
+                ),
                 (
                     officer.Offices[0],
                     role,
@@ -65,7 +70,13 @@ public sealed class RosterRightsTests
         Assert.Equal(["path-scope"], Check(Officer(Tree[1]), Tree[0], "非在册"));
     }
 
-    private static List<string> Check(Actor? actor, NodeRow node, string relation, string post = "", string granting = "")
+    private static List<string> Check(
+        Actor? actor,
+        NodeRow node,
+        string relation,
+        string post = "",
+        string granting = ""
+    )
     {
         var path = string.Join(
             '/',

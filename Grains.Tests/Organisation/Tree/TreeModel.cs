@@ -97,7 +97,10 @@ internal sealed class TreeModel
                 Nodes.Remove(request.On);
                 break;
             case SetSector c:
-                Nodes[request.On] = Nodes[request.On] with { Sector = string.IsNullOrEmpty(c.Sector) ? null : c.Sector };
+                Nodes[request.On] = Nodes[request.On] with
+                {
+                    Sector = string.IsNullOrEmpty(c.Sector) ? null : c.Sector,
+                };
                 break;
         }
     }

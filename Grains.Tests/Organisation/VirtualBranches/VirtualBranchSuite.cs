@@ -168,7 +168,10 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (actor, founding) = (await _world.ActorAsync(founder), VirtualWorld.Founding(open: true));
         Assert.Equal("founded", (await _world.Grain(id).Submit(actor, founding)).Result);
         Assert.Equal("founded", (await _world.Grain(id).Submit(actor, founding)).Result);
-        Assert.Equal(CommonRefusals.Conflict, (await _world.Grain(VirtualWorld.NewId()).Submit(actor, founding)).Refusal);
+        Assert.Equal(
+            CommonRefusals.Conflict,
+            (await _world.Grain(VirtualWorld.NewId()).Submit(actor, founding)).Refusal
+        );
         Assert.Equal("joined", (await _world.JoinAsync(id, joiner, "r-1")).Result);
         Assert.Equal("left", (await _world.LeaveAsync(id, joiner)).Result);
         Assert.Equal("joined", (await _world.JoinAsync(id, joiner, "r-1")).Result);
@@ -226,7 +229,10 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(VirtualRefusals.Reason, (await SuperviseAsync(id, officer, VirtualState.Suspended, " ")).Refusal);
         Assert.Equal("suspended", (await SuperviseAsync(id, officer, VirtualState.Suspended, "核查")).Result);
         Assert.Equal(RightRefusals.VirtualSuspended, (await _world.JoinAsync(id, member)).Refusal);
-        Assert.Equal(RightRefusals.VirtualSuspended, Rights.AuthorizeSummon(await _world.ActorAsync(founder), $"/{id}/"));
+        Assert.Equal(
+            RightRefusals.VirtualSuspended,
+            Rights.AuthorizeSummon(await _world.ActorAsync(founder), $"/{id}/")
+        );
         Assert.Equal("resumed", (await SuperviseAsync(id, officer, VirtualState.Active, "核查完毕")).Result);
         Assert.Equal("joined", (await _world.JoinAsync(id, member)).Result);
         Assert.Equal("dissolved", (await SuperviseAsync(id, officer, VirtualState.Dissolved, "违反规则")).Result);

@@ -312,7 +312,10 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         try
         {
             Assert.Equal(RightRefusals.VirtualSign, (await EnterAsync(before, member)).Refusal);
-            Assert.Equal(RightRefusals.VirtualSign, Rights.AuthorizeSummon(await _world.ActorAsync(founder), $"/{id}/"));
+            Assert.Equal(
+                RightRefusals.VirtualSign,
+                Rights.AuthorizeSummon(await _world.ActorAsync(founder), $"/{id}/")
+            );
             Assert.Equal(VirtualRefusals.Texts, (await SignAsync(id, member, rules: 1)).Refusal);
             Assert.Equal("signed", (await SignAsync(id, member, rules: 2)).Result);
             Assert.Null((await EnterAsync(before, member)).Refusal);
@@ -427,10 +430,14 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         await _world.Grain(id).Submit(await _world.ActorAsync(actorId), new StandForPost(VirtualWorld.Request(), 1));
 
     private async Task<CommandOutcome> VoteAsync(string id, string actorId, string candidate) =>
-        await _world.Grain(id).Submit(await _world.ActorAsync(actorId), new CastVote(VirtualWorld.Request(), candidate));
+        await _world
+            .Grain(id)
+            .Submit(await _world.ActorAsync(actorId), new CastVote(VirtualWorld.Request(), candidate));
 
     private async Task<CommandOutcome> SignAsync(string id, string actorId, long rules) =>
-        await _world.Grain(id).Submit(await _world.ActorAsync(actorId), new SignTexts(VirtualWorld.Request(), rules, 0));
+        await _world
+            .Grain(id)
+            .Submit(await _world.ActorAsync(actorId), new SignTexts(VirtualWorld.Request(), rules, 0));
 
     private async Task PublishAsync(long version)
     {

@@ -83,7 +83,10 @@ public abstract class DevelopmentSuite(GrainsOverStorage hub) : IAsyncLifetime
         var person = await _people.PersonAsync(Category.Applicant, Relation.Unknown);
         var step = Step(DevelopmentStep.Activist, Today);
         hub.Commits.BreakAfter();
-        Assert.Equal(CommonRefusals.Uncertain.Rule, (await Development.Take(_people.Officer, person.Member, step))?.Rule);
+        Assert.Equal(
+            CommonRefusals.Uncertain.Rule,
+            (await Development.Take(_people.Officer, person.Member, step))?.Rule
+        );
         await hub.UpAsync();
         Assert.Null(await Development.Take(_people.Officer, person.Member, step));
         Assert.Equal(1, (await _people.StandingAsync(person.Member))!.Version);

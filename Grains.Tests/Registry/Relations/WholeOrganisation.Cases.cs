@@ -127,7 +127,10 @@ internal sealed partial class WholeOrganisation
             && (await Offices.Keepers([desk], _hub.Clock.GetUtcNow(), default)) is [var officer, ..]
         )
         {
-            var (actor, back) = (await _town.ActorAsync(officer.Member), new ReturnTransfer(_town.Request(), "材料不全"));
+            var (actor, back) = (
+                await _town.ActorAsync(officer.Member),
+                new ReturnTransfer(_town.Request(), "材料不全")
+            );
             await DoAsync("return", () => _town.Transfers.Do(actor, held.Id, back));
         }
 
@@ -175,7 +178,10 @@ internal sealed partial class WholeOrganisation
                 Town.NewId("c-"),
                 new HubCalendar().DateOf(_hub.Clock.GetUtcNow()).AddDays(_random.Next(1, 150))
             );
-            var (caller, ask) = (await _town.ActorAsync(Member()), new RequestCard(_town.Request(), id, Node(), until, ""));
+            var (caller, ask) = (
+                await _town.ActorAsync(Member()),
+                new RequestCard(_town.Request(), id, Node(), until, "")
+            );
             _cards.Add(id);
             await DoAsync("card asked", () => Cards.Request(caller, ask));
             return "card asked";

@@ -180,7 +180,11 @@ internal sealed partial class WholeOrganisation
                 return true;
             }
 
-            if (refusal != CommonRefusals.Uncertain && refusal != CommonRefusals.Unavailable && refusal != CommonRefusals.Overtaken)
+            if (
+                refusal != CommonRefusals.Uncertain
+                && refusal != CommonRefusals.Unavailable
+                && refusal != CommonRefusals.Overtaken
+            )
             {
                 Count("refused");
                 return false;

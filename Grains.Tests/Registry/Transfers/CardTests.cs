@@ -255,7 +255,10 @@ public abstract class CardSuite(GrainsOverStorage hub)
     {
         var id = Town.NewId("c-");
         Done(
-            await Cards.Request(await town.ActorAsync(member), new(town.Request(), id, (host ?? town.To).Id, until, "出差"))
+            await Cards.Request(
+                await town.ActorAsync(member),
+                new(town.Request(), id, (host ?? town.To).Id, until, "出差")
+            )
         );
         return id;
     }

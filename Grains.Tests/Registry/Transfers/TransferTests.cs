@@ -53,7 +53,11 @@ public abstract class TransferSuite(GrainsOverStorage hub)
         );
         Assert.Equal([town.From.Id], await town.HomesAsync(member));
         Assert.Null(
-            Rights.Authorize((await town.ActorAsync(member)).Category, (await town.ActorAsync(member)).Relation, Right.Vote)
+            Rights.Authorize(
+                (await town.ActorAsync(member)).Category,
+                (await town.ActorAsync(member)).Relation,
+                Right.Vote
+            )
         );
 
         Town.Ok(await town.AdvanceAsync(id, town.ToOfficer, TransferState.TargetCommitteeReceived));
@@ -391,7 +395,11 @@ public abstract class TransferSuite(GrainsOverStorage hub)
         Town.Ok(await town.AdvanceAsync(id, town.EastOfficer, TransferState.InTransit));
         Assert.Equal([OutsideFounded.Node], await town.HomesAsync(member));
         Assert.NotNull(
-            Rights.Authorize((await town.ActorAsync(member)).Category, (await town.ActorAsync(member)).Relation, Right.Vote)
+            Rights.Authorize(
+                (await town.ActorAsync(member)).Category,
+                (await town.ActorAsync(member)).Relation,
+                Right.Vote
+            )
         );
 
         // And may come back the way anyone comes from outside.

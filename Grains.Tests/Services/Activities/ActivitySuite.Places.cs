@@ -99,7 +99,10 @@ public abstract partial class ActivitySuite
         var id = await ProposeAsync(Plan() with { MembersOnly = true }, _member);
         Assert.Equal(["seek"], await WaitingAsync<ActivityQueries>(_organiser));
         Assert.Null(await ViewAsync(id, _b));
-        Assert.Equal(CommonRefusals.NotFound, await Get<HostSearch>().Seek(_member, id, new SeekHost(NewId, HostingMode.Own)));
+        Assert.Equal(
+            CommonRefusals.NotFound,
+            await Get<HostSearch>().Seek(_member, id, new SeekHost(NewId, HostingMode.Own))
+        );
 
         Assert.Null(await Get<HostSearch>().Seek(_organiser, id, new SeekHost(NewId, HostingMode.Own)));
         Assert.Equal(ActivityNews.Hosted, Assert.Single(await NoticesAsync(_member)).News);

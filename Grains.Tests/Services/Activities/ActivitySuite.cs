@@ -132,7 +132,8 @@ public abstract partial class ActivitySuite(GrainsOverStorage hub) : IAsyncLifet
         Get<ActivityNotices>().GetAll(of.Member, DateTimeOffset.UnixEpoch);
 
     private async Task<string[]> WaitingAsync<T>(Actor officer)
-        where T : IWorklistSource => [.. (await Get<T>().GetWorkItems(officer, Now, default)).Select(static it => it.Variant ?? "")];
+        where T : IWorklistSource =>
+        [.. (await Get<T>().GetWorkItems(officer, Now, default)).Select(static it => it.Variant ?? "")];
 
     private static Task<Refusal?[]> AtOnceAsync<T>(IEnumerable<T> all, Func<T, Task<Refusal?>> act) =>
         Task.WhenAll(all.Select(it => Task.Run(() => act(it))));

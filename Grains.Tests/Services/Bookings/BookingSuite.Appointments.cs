@@ -197,7 +197,11 @@ public abstract partial class BookingSuite
         Assert.Equal(At(8, 0), (await Get<CaseService>().Open(CaseCaller.From(_keeper), dispute))!.Deadline);
         Assert.Null(
             await Get<CaseService>()
-                .Take(CaseCaller.From(_keeper), dispute, new TakeCaseStep(NewId, CaseStep.Accept, null, null, null, null))
+                .Take(
+                    CaseCaller.From(_keeper),
+                    dispute,
+                    new TakeCaseStep(NewId, CaseStep.Accept, null, null, null, null)
+                )
         );
         Assert.Null(
             await Get<CaseService>()

@@ -57,7 +57,10 @@ public abstract partial class BookingSuite
         var venue = await VenueAsync(approves: true);
         GoTo(4, 9);
         var request = (await BookAsync(_member, venue, 14, 14, 16)).Result;
-        Assert.Equal(At(9, 0), Assert.Single(await ((IWorklistSource)Get<VenueQueries>()).GetWorkItems(_keeper, Now, default)).Due);
+        Assert.Equal(
+            At(9, 0),
+            Assert.Single(await ((IWorklistSource)Get<VenueQueries>()).GetWorkItems(_keeper, Now, default)).Due
+        );
         Assert.Equal(CommonRefusals.NotFound, await DecideAsync(_secretary, request));
 
         GoTo(8, 23.9);

@@ -190,7 +190,9 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         await ShareAsync(member, id);
         Assert.Equal([1, -1, 1], await PointsAsync(_speaker, PointRules.LessonShared));
         Assert.Empty(await PointsAsync(member, PointRules.LessonShared));
-        Assert.False(await Get<LessonPlayback>().RecordHeartbeat(await _scene.MemberAsync(_scene.Village), id, heard: true));
+        Assert.False(
+            await Get<LessonPlayback>().RecordHeartbeat(await _scene.MemberAsync(_scene.Village), id, heard: true)
+        );
     }
 
     [Fact]

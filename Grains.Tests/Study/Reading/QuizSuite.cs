@@ -171,7 +171,10 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
             )
         );
         Assert.Empty((await OpenAsync()).Cards);
-        Assert.Equal(CommonRefusals.NotFound, (await _quiz.Answer(_reader, new AnswerQuiz(requested.Day, 1, 0))).Refusal);
+        Assert.Equal(
+            CommonRefusals.NotFound,
+            (await _quiz.Answer(_reader, new AnswerQuiz(requested.Day, 1, 0))).Refusal
+        );
         Assert.Empty((await _quiz.Open(await _scene.MemberAsync(_scene.Village), new OpenQuiz(false))).View!.Cards);
     }
 

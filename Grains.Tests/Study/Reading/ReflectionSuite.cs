@@ -240,7 +240,10 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Null(await Threads.Page(member, item));
         Assert.Null(await Threads.Page(_scene.Editor(_scene.Branch), item));
-        Assert.Equal(CommonRefusals.NotFound, (await TryAsync(item, new Post(member, "c-2", Others[0], null, null))).Refusal);
+        Assert.Equal(
+            CommonRefusals.NotFound,
+            (await TryAsync(item, new Post(member, "c-2", Others[0], null, null))).Refusal
+        );
     }
 
     [Fact]

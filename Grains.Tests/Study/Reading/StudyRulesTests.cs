@@ -47,7 +47,15 @@ public sealed class StudyRulesTests
         Assert.Equal(StudyRefusals.Title, StudyRules.ValidateReady(Text with { Title = "" }, null));
         Assert.Equal(StudyRefusals.Text, StudyRules.ValidateReady(Text with { Body = "" }, null));
         Assert.Null(
-            StudyRules.ValidateReady(Text with { Column = StudyColumn.News, Title = "", Body = new string('字', 300) }, null)
+            StudyRules.ValidateReady(
+                Text with
+                {
+                    Column = StudyColumn.News,
+                    Title = "",
+                    Body = new string('字', 300),
+                },
+                null
+            )
         );
         Assert.Equal(
             StudyRefusals.News,
@@ -71,7 +79,10 @@ public sealed class StudyRulesTests
         Assert.Null(StudyRules.ValidateReady(reprint, null));
         Assert.Equal(StudyRefusals.Source, StudyRules.ValidateReady(reprint with { Source = "" }, null));
         Assert.Equal(StudyRefusals.Source, StudyRules.ValidateReady(reprint with { Author = "" }, null));
-        Assert.Equal(StudyRefusals.Source, StudyRules.ValidateReady(reprint with { Title = "改过的标题" }, reprint.Title));
+        Assert.Equal(
+            StudyRefusals.Source,
+            StudyRules.ValidateReady(reprint with { Title = "改过的标题" }, reprint.Title)
+        );
     }
 
     [Theory]

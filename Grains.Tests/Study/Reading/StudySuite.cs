@@ -84,7 +84,11 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         await _scene.PublishAsync(_scene.Beijing, "今天北京");
         var taken = await _scene.PublishAsync(_scene.Centre, "今天中央");
         Assert.Null(
-            await Study.Take(_scene.Writer(_scene.Branch), _scene.Branch.Id, new TakeItem(StudyFixture.Request(), taken))
+            await Study.Take(
+                _scene.Writer(_scene.Branch),
+                _scene.Branch.Id,
+                new TakeItem(StudyFixture.Request(), taken)
+            )
         );
 
         Assert.Equal(["今天中央", "今天北京", "今天支部", "昨天中央"], await _scene.TitlesAsync(reader));
@@ -98,7 +102,11 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var item = await _scene.PublishAsync(_scene.Branch, _scene.Branch.Name);
         Assert.DoesNotContain(_scene.Branch.Name, await _scene.TitlesAsync(there));
         Assert.Null(
-            await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyFixture.Request(), item))
+            await Study.Take(
+                _scene.Writer(_scene.Village),
+                _scene.Village.Id,
+                new TakeItem(StudyFixture.Request(), item)
+            )
         );
         Assert.Equal(
             (item, _scene.Branch.Name),
@@ -242,7 +250,13 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         for (var n = 1; n <= 3; n++)
         {
-            await _scene.PublishAsync(_scene.Branch, StudyFixture.Text("", StudyColumn.News) with { Body = $"动态{n}" });
+            await _scene.PublishAsync(
+                _scene.Branch,
+                StudyFixture.Text("", StudyColumn.News) with
+                {
+                    Body = $"动态{n}",
+                }
+            );
         }
 
         Assert.Equal(
@@ -432,7 +446,11 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyFixture.Request(), 1, ""))
         );
         Assert.Null(
-            await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyFixture.Request(), 1, "和上一篇重复"))
+            await Study.Return(
+                _scene.Editor(_scene.Branch),
+                poor,
+                new StepWhy(StudyFixture.Request(), 1, "和上一篇重复")
+            )
         );
         Assert.Equal(
             (StudyStage.Refused, "和上一篇重复"),
@@ -449,7 +467,11 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var (here, there) = (await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Village));
         var item = await _scene.PublishAsync(_scene.Branch, "夜班须知");
         Assert.Null(
-            await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyFixture.Request(), item))
+            await Study.Take(
+                _scene.Writer(_scene.Village),
+                _scene.Village.Id,
+                new TakeItem(StudyFixture.Request(), item)
+            )
         );
         Assert.Contains("夜班须知", await _scene.TitlesAsync(there));
         Assert.Equal(AmendmentRefusals.Nothing, await GiveBackAsync(_scene.Branch));
@@ -472,7 +494,11 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         foreach (var id in new[] { used, spare })
         {
             Assert.Null(
-                await Study.Found(writer, _scene.Branch.Id, new FoundStudio(StudyFixture.Request(), id, "夜般工作室", ""))
+                await Study.Found(
+                    writer,
+                    _scene.Branch.Id,
+                    new FoundStudio(StudyFixture.Request(), id, "夜般工作室", "")
+                )
             );
         }
 
@@ -549,7 +575,14 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var writer = _scene.Writer(_scene.Branch);
         Assert.Null(
             (
-                await Study.Save(writer, id, StudyFixture.Text("党费比例", revision: 1) with { Body = "改正后的比例。" })
+                await Study.Save(
+                    writer,
+                    id,
+                    StudyFixture.Text("党费比例", revision: 1) with
+                    {
+                        Body = "改正后的比例。",
+                    }
+                )
             ).Refusal
         );
         Assert.Equal(StudyRefusals.Reason, await Study.Submit(writer, id, new StepItem(StudyFixture.Request(), 2)));
@@ -865,8 +898,16 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     private static NodeRow Row(RosterNode node) => new(node.Id, node.Parent, node.Kind, node.Name, node.Path);
 
     private async Task<WorkItem[]> WaitsAsync(Actor officer) =>
-        [.. await ((IWorklistSource)hub.Services.GetRequiredService<StudyApprovals>()).GetWorkItems(officer, hub.Clock.Now(), default)];
+        [
+            .. await ((IWorklistSource)hub.Services.GetRequiredService<StudyApprovals>()).GetWorkItems(
+                officer,
+                hub.Clock.Now(),
+                default
+            ),
+        ];
 
     private Task<Refusal?> SetReviewersAsync(Actor actor, NodeRow node, int reviewers) =>
-        Confirming.EditAsync(was => Study.Policy(actor, node, new SetReviewers(StudyFixture.Request(), reviewers, was)));
+        Confirming.EditAsync(was =>
+            Study.Policy(actor, node, new SetReviewers(StudyFixture.Request(), reviewers, was))
+        );
 }

@@ -114,7 +114,9 @@ public abstract partial class TrainingSuite
             _member.Name,
             Assert
                 .Single(
-                    (await Get<BranchHours>().Find(Secretary, _scene.Branch.Id, Month.From(Calendar.DateOf(Now))))!.Exempt
+                    (
+                        await Get<BranchHours>().Find(Secretary, _scene.Branch.Id, Month.From(Calendar.DateOf(Now)))
+                    )!.Exempt
                 )
                 .Name
         );

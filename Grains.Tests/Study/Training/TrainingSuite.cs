@@ -98,7 +98,11 @@ public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifet
     private Task<YearHours> HoursAsync(Actor? person = null) => Get<Hours>().Get((person ?? _member).Member, Year);
 
     private async Task<TrainingNoticeKind[]> NoticesAsync(Actor person) =>
-        [.. (await Get<TrainingNotices>().GetAll(person.Member, DateTimeOffset.UnixEpoch)).Select(static it => it.Kind)];
+        [
+            .. (await Get<TrainingNotices>().GetAll(person.Member, DateTimeOffset.UnixEpoch)).Select(static it =>
+                it.Kind
+            ),
+        ];
 
     private Task<long> InboxAsync(Actor person) =>
         Get<HubDatabase>()

@@ -159,5 +159,6 @@ public abstract partial class AssessmentSuite
         Assert.Empty((await FileAsync(_top, _top))!.Objections);
     }
 
-    private Task<SecretaryFile?> FileAsync(Actor actor, Actor of) => Get<SecretaryFileQueries>().Read(actor, of.Member, null);
+    private Task<SecretaryFile?> FileAsync(Actor actor, Actor of) =>
+        Get<SecretaryFileQueries>().Read(actor, of.Member, null);
 }

@@ -202,7 +202,12 @@ public abstract partial class AssessmentSuite
 
         // The line below a doubtful one still continues its area and task.
         await Get<TaskSheet>()
-            .Import(_above, book, NewId, TableFile.From($"{head},状态\n组织,生活,讲党课,{rest},已取消\n,,谈心,{rest},"));
+            .Import(
+                _above,
+                book,
+                NewId,
+                TableFile.From($"{head},状态\n组织,生活,讲党课,{rest},已取消\n,,谈心,{rest},")
+            );
         Assert.Equal("谈心", Assert.Single(await MeasuresAsync(book.Id, _above)).Title);
     }
 

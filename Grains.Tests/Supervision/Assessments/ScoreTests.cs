@@ -37,8 +37,10 @@ public sealed class ScoreTests
         Assert.Equal(
             rule,
             SchemeRules
-                .Validate([new("运转", measured, ["duties"]), new("口碑", judged, [])], SchemeRules.MaxSector, static _ =>
-                    true
+                .Validate(
+                    [new("运转", measured, ["duties"]), new("口碑", judged, [])],
+                    SchemeRules.MaxSector,
+                    static _ => true
                 )
                 ?.Rule
         );

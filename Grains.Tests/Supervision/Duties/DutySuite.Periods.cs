@@ -101,7 +101,10 @@ public abstract partial class DutySuite
         );
 
         var talk = Assert.Single(await duties.Talks(year.Members[1].Member));
-        Assert.Equal(CommonRefusals.NotFound, await duties.Deny(year.Members[2], talk.Id, new DenyTalk(People.Request())));
+        Assert.Equal(
+            CommonRefusals.NotFound,
+            await duties.Deny(year.Members[2], talk.Id, new DenyTalk(People.Request()))
+        );
         Assert.Null(await duties.Deny(year.Members[1], talk.Id, new DenyTalk(People.Request())));
         Assert.Equal(
             (Open, DutyRefusals.TalkDenied),
@@ -281,8 +284,14 @@ public abstract partial class DutySuite
         );
 
         Assert.Equal(RightRefusals.PolicyOnly, await Set(year.Secretary, requested));
-        Assert.Equal(DutyRefusals.PolicyStart, await Set(year.Above, requested with { Since = new DateOnly(2028, 1, 1) }));
-        Assert.Equal((null, DutyRefusals.PolicyVersion), (await Set(year.Above, requested), await Set(year.Above, requested)));
+        Assert.Equal(
+            DutyRefusals.PolicyStart,
+            await Set(year.Above, requested with { Since = new DateOnly(2028, 1, 1) })
+        );
+        Assert.Equal(
+            (null, DutyRefusals.PolicyVersion),
+            (await Set(year.Above, requested), await Set(year.Above, requested))
+        );
         await year.Hold("2028-02-18 16:00", ThemeDay, year.Members, minutes: 20);
         await year.Hold("2028-04-21 16:00", ThemeDay, year.Members, agenda: ["志愿服务：清理河道"]);
 

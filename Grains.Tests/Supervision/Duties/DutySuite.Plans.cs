@@ -16,7 +16,11 @@ public abstract partial class DutySuite
     public async Task An_accepted_plan_covers_every_duty_once_with_one_notice_and_can_be_withdrawn()
     {
         var year = await YearFixture.Found(hub, January);
-        var (branch, plans, member) = (YearFixture.Row(year.Branch), year.Get<YearPlanService>(), year.Members[1].Member);
+        var (branch, plans, member) = (
+            YearFixture.Row(year.Branch),
+            year.Get<YearPlanService>(),
+            year.Members[1].Member
+        );
         await year.Add(YearFixture.Node(year.Branch, NodeKind.Group), 2);
         await year.Plan(year.BuildInfo("2027-04-20 14:00", ThemeDay));
         var days = OfficialCalendar.With(HubCalendar.Usual, [], []);
@@ -161,7 +165,8 @@ public abstract partial class DutySuite
                 )),
             ];
             Assert.Null(
-                await year.Get<YearPlanService>().Accept(actor, row, new AcceptYearPlan(People.Request(), 2027, meetings))
+                await year.Get<YearPlanService>()
+                    .Accept(actor, row, new AcceptYearPlan(People.Request(), 2027, meetings))
             );
             return proposed;
         }

@@ -179,7 +179,10 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             ),
             year.Above
         );
-        await Attend(await year.Hold("2026-03-20 16:00", Flash, [leader], sign: false, node: club, actor: leader), leader);
+        await Attend(
+            await year.Hold("2026-03-20 16:00", Flash, [leader], sign: false, node: club, actor: leader),
+            leader
+        );
 
         Assert.Equal((Done, Done, Done), await States(year.Branch));
         Assert.Equal((Open, Missed, Open), await States(other));

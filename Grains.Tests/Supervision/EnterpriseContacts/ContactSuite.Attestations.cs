@@ -163,7 +163,10 @@ public abstract partial class ContactSuite
     private async Task<AttestationLine> IssueAsync()
     {
         Assert.Null(
-            await Attestations.Request(_secretary, new RequestAttestation(Request, null, _enterprise, "杭州银行", "授信", 30))
+            await Attestations.Request(
+                _secretary,
+                new RequestAttestation(Request, null, _enterprise, "杭州银行", "授信", 30)
+            )
         );
         Assert.Null(
             await Attestations.Consent(null, (await AttestationAsync()).Id, new AttestationStep(Request, _link))

@@ -365,7 +365,10 @@ public abstract partial class ContactSuite
     {
         var requested = new EnterSelection(Request, Ids.New(""), null, name, "13800138000", "做过五年党务");
         Assert.All(
-            await Task.WhenAll(Candidates.Apply(null, _selection, requested), Candidates.Apply(null, _selection, requested)),
+            await Task.WhenAll(
+                Candidates.Apply(null, _selection, requested),
+                Candidates.Apply(null, _selection, requested)
+            ),
             Assert.Null
         );
         return requested;

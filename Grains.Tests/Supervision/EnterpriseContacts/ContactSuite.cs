@@ -114,8 +114,8 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
 
     private async Task<ContactNews[]> NewsAsync(Actor member) =>
         [
-            .. (await Get<ContactNotices>().GetAll(member.Member, DateTimeOffset.UnixEpoch, default)).Select(static it =>
-                it.News
+            .. (await Get<ContactNotices>().GetAll(member.Member, DateTimeOffset.UnixEpoch, default)).Select(
+                static it => it.News
             ),
         ];
 

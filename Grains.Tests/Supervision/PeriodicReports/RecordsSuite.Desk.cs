@@ -122,7 +122,10 @@ public abstract partial class RecordsSuite
 
     private sealed class Waiting(WorkItem[] items) : IWorklistSource
     {
-        public Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-            Task.FromResult<IEnumerable<WorkItem>>(items);
+        public Task<IEnumerable<WorkItem>> GetWorkItems(
+            Actor officer,
+            DateTimeOffset now,
+            CancellationToken cancellation
+        ) => Task.FromResult<IEnumerable<WorkItem>>(items);
     }
 }

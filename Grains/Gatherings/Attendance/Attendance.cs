@@ -29,14 +29,17 @@ public sealed record Enter(Actor Actor, [property: Id(0)] string Device, [proper
 /// interval ends.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("exit")]
-public sealed record Exit(Actor Actor, [property: Id(0)] string Device, [property: Id(1)] bool Lost) : RoomCommand(Actor)
+public sealed record Exit(Actor Actor, [property: Id(0)] string Device, [property: Id(1)] bool Lost)
+    : RoomCommand(Actor)
 {
     /// <summary>Set where the member leaves without the connection that took the seat.</summary>
     [Id(2)]
     public Departure? Departure { get; init; }
 
     internal override RoomAnswer DecideIn(Room room, Draft draft) =>
-        Departure is null ? room.RollCall.DecideExit(this, draft) : room.RollCall.DecideDeparture(Actor, Departure, draft);
+        Departure is null
+            ? room.RollCall.DecideExit(this, draft)
+            : room.RollCall.DecideDeparture(Actor, Departure, draft);
 }
 
 /// <summary>The member gives up the seat that was taken under one of these sign-ins.</summary>

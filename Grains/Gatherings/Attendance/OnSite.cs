@@ -5,7 +5,8 @@ namespace Grains.Gatherings;
 
 /// <summary>现场 or 离场. An officer marks anyone on the roster; a member can only say that they have left.</summary>
 [GenerateSerializer, Immutable, Alias("mark-on-site")]
-public sealed record MarkOnSite(Actor Actor, [property: Id(0)] string Member, [property: Id(1)] bool On) : RoomCommand(Actor)
+public sealed record MarkOnSite(Actor Actor, [property: Id(0)] string Member, [property: Id(1)] bool On)
+    : RoomCommand(Actor)
 {
     /// <summary>The member was marked 现场 by mistake, so that stay does not count.</summary>
     [Id(2)]

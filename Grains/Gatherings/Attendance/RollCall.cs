@@ -216,9 +216,7 @@ public sealed class RollCall(Room room)
         }
 
         var guest = admit.Actor;
-        if (
-            room.Attendance.People.Count(who => Guests.IsGuest(who.Member) && who.Member != guest.Member) >= Guests.Max
-        )
+        if (room.Attendance.People.Count(who => Guests.IsGuest(who.Member) && who.Member != guest.Member) >= Guests.Max)
         {
             return Refuse(GatheringRefusals.GuestsFull);
         }

@@ -474,7 +474,11 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         return [.. items];
     }
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (await Above(officer, cancellation: cancellation)).Select(static it => new WorkItem(
             WorkItemKind.Chat,
             it.Chat,

@@ -65,7 +65,9 @@ public sealed class Feeds(Room room)
         }
 
         Book.Close(Book.Find(close.Number));
-        Book.ForgetLapses(it => it.Shown.Number == close.Number && (keepsOrder || it.Owner.Member == close.Actor.Member));
+        Book.ForgetLapses(it =>
+            it.Shown.Number == close.Number && (keepsOrder || it.Owner.Member == close.Actor.Member)
+        );
         if (screen is not null)
         {
             EndScreen(draft);
@@ -231,7 +233,10 @@ public sealed class Feeds(Room room)
         if (Book.Cameras is { Count: >= FeedLimits.MaxCameras } cameras)
         {
             var last = cameras.MinBy(it => Voice.PrecedenceOf(it.Owner))!;
-            if (Voice.PrecedenceOf(open.Actor) != Precedence.Stage || Voice.PrecedenceOf(last.Owner) == Precedence.Stage)
+            if (
+                Voice.PrecedenceOf(open.Actor) != Precedence.Stage
+                || Voice.PrecedenceOf(last.Owner) == Precedence.Stage
+            )
             {
                 return FeedRefusals.AllCamerasInUse;
             }

@@ -5,8 +5,7 @@ namespace Grains.Gatherings;
 /// <summary>Who chairs, who records and who sits in.</summary>
 public sealed class Chairing(Room room)
 {
-    public NamedPerson Chair =>
-        room.Proceedings.Chair ?? new NamedPerson(room.Info.Summoner, room.Info.SummonerName);
+    public NamedPerson Chair => room.Proceedings.Chair ?? new NamedPerson(room.Info.Summoner, room.Info.SummonerName);
 
     /// <summary>The chair no longer holds a post that may chair. Each batch that depends on this checks it first.</summary>
     public bool IsVacant { get; set; }

@@ -140,7 +140,9 @@ public sealed class Floor(Room room)
         var entry = new Entry(draft.NextSeq, EntryKind.FloorEnded, draft.At, end.Actor.Member, Subject: speaker.Member);
         if (speaker.Member != end.Actor.Member)
         {
-            return room.IsOfficer(end.Actor) ? room.Log.Order(draft, entry, FloorActions.End) : room.RefuseOrder(end.Actor);
+            return room.IsOfficer(end.Actor)
+                ? room.Log.Order(draft, entry, FloorActions.End)
+                : room.RefuseOrder(end.Actor);
         }
 
         room.Log.Write(draft, entry);

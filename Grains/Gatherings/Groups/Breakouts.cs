@@ -133,11 +133,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
     /// host.
     /// </summary>
     /// <param name="only">Null for everybody.</param>
-    internal async Task<Dictionary<string, SplitUnit>> Units(
-        GatheringInfo info,
-        SplitBy by,
-        string[]? only = null
-    )
+    internal async Task<Dictionary<string, SplitUnit>> Units(GatheringInfo info, SplitBy by, string[]? only = null)
     {
         Sql some = only is null ? $"" : Among(only);
         var rows = await database.Query<(string Member, string Id, string Name)>(

@@ -13,8 +13,7 @@ public static class Trials
     public static Refusal? Validate(GatheringInfo info) =>
         !info.Trial ? null
         : OutsideTree.IsOutside(info.NodePath) ? GatheringRefusals.TrialOrganisation
-        : info is not { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null }
-        || info.WasPlanned()
+        : info is not { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null } || info.WasPlanned()
             ? GatheringRefusals.TrialPlain
         : null;
 

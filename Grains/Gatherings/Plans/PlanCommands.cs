@@ -54,7 +54,10 @@ public sealed record AcceptProposal(Actor Actor, [property: Id(0)] string Propos
     internal override RoomAnswer DecideIn(Room room, Draft draft)
     {
         var items = room.Proceedings.Agenda;
-        var answer = room.Decide(new SetAgenda(Actor, [.. items, new AgendaItem(Title)], Edits.Was(new { items })), draft);
+        var answer = room.Decide(
+            new SetAgenda(Actor, [.. items, new AgendaItem(Title)], Edits.Was(new { items })),
+            draft
+        );
         if (answer.Refusal is null)
         {
             draft.Add(SqlWrite.Must(ProposalRows.Close(Proposal, ProposalState.Accepted, "", draft.At)));

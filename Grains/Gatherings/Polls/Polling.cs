@@ -174,11 +174,7 @@ public sealed class Polling(Room room)
     // Answering a poll of one's own earns nothing, or one person could collect points alone.
     private void RewardAnswer(Draft draft, OpenedPoll poll, string member)
     {
-        if (
-            room.Info.Type.EarnsPoints()
-            && member != poll.AskedBy
-            && room.Attendance.Find(member) is { Earns: true }
-        )
+        if (room.Info.Type.EarnsPoints() && member != poll.AskedBy && room.Attendance.Find(member) is { Earns: true })
         {
             draft.Add(new Award(member, PointRules.Poll, room.Earnings.SourceOf(poll.Seq), draft.At));
         }

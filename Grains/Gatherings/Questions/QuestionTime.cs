@@ -124,12 +124,7 @@ public sealed class QuestionTime(Room room)
     {
         if (!draft.IsTrial)
         {
-            var notice = new FlowNotice(
-                Flow.Question,
-                outcome,
-                room.Info.Topic,
-                $"/room/{room.Info.Id}?questions"
-            );
+            var notice = new FlowNotice(Flow.Question, outcome, room.Info.Topic, $"/room/{room.Info.Id}?questions");
             var authors = questions.Select(static it => it.Entry.Author!).Where(static it => !Guests.IsGuest(it));
             draft.Add(notice.Send(authors, actor.Member, draft.At), actor.Member);
         }

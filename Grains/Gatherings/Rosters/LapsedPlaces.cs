@@ -35,9 +35,7 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
         Sql secretaries =
             $"select o.member from office o where o.role in ('Secretary', 'Deputy') and {Rosters.Held($"{draft.At}")}";
         Sql keeping =
-            info.Type == GatheringType.Secretaries
-                ? secretaries
-                : Rosters.Invited(info with { OpensAt = draft.At });
+            info.Type == GatheringType.Secretaries ? secretaries : Rosters.Invited(info with { OpensAt = draft.At });
         draft.Add(
             SqlWrite.May(
                 $"""

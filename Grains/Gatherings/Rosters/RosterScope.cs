@@ -20,9 +20,7 @@ public static class RosterScope
 
         if (info.Type.IsCommittee())
         {
-            return actor.Offices.Any(o => o.Node == info.Node && Rights.CommitteeRoles.Contains(o.Role))
-                ? true
-                : null;
+            return actor.Offices.Any(o => o.Node == info.Node && Rights.CommitteeRoles.Contains(o.Role)) ? true : null;
         }
 
         var home = info.Subtree

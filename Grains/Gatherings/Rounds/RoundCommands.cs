@@ -86,7 +86,8 @@ public sealed record JoinOpinion(Actor Actor, int Round, [property: Id(0)] strin
 
 /// <summary>Withdraws the opinion that one wrote, or leaves the one that one joined.</summary>
 [GenerateSerializer, Immutable, Alias("withdraw-opinion")]
-public sealed record WithdrawOpinion(Actor Actor, int Round, [property: Id(0)] string Opinion) : RoundMove(Actor, Round);
+public sealed record WithdrawOpinion(Actor Actor, int Round, [property: Id(0)] string Opinion)
+    : RoundMove(Actor, Round);
 
 /// <param name="More">Deal also where Hub would pause: after the tenth, or to wait for late opinions.</param>
 [GenerateSerializer, Immutable, Alias("deal-opinion")]

@@ -13,12 +13,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
     /// </summary>
     private static readonly TimeSpan DueGrace = TimeSpan.FromSeconds(10);
 
-    public Task<bool> Create(
-        GatheringInfo info,
-        GatheringTerms terms,
-        string epoch,
-        CancellationToken cancellation
-    )
+    public Task<bool> Create(GatheringInfo info, GatheringTerms terms, string epoch, CancellationToken cancellation)
     {
         var made = CommandWrite.Made(info.Summoner, info.SummonedAt, info.Id);
         return database.WriteAsync(

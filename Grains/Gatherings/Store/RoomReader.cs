@@ -194,7 +194,10 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
 
         string[] latecomers =
         [
-            .. commands.OfType<FindGroup>().Select(static it => it.Actor.Member).Where(it => groups.GroupOf(it) is null),
+            .. commands
+                .OfType<FindGroup>()
+                .Select(static it => it.Actor.Member)
+                .Where(it => groups.GroupOf(it) is null),
         ];
         groups.UnitsOfLatecomers = latecomers.Length == 0 ? [] : await Breakouts.Units(room.Info, by, latecomers);
     }
@@ -230,7 +233,9 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         string[] unknown =
         [
             .. commands
-                .Where(it => it is Enter { IsProgram: false } or CheckIn && room.Attendance.Find(it.Actor.Member) is null)
+                .Where(it =>
+                    it is Enter { IsProgram: false } or CheckIn && room.Attendance.Find(it.Actor.Member) is null
+                )
                 .Select(static it => it.Actor.Member),
         ];
         return unknown.Length == 0 ? [] : await store.Newcomers(room.Id, unknown, CancellationToken.None);

@@ -178,11 +178,7 @@ public sealed class Summoning(
     }
 
     /// <summary>A 党务干事 who sets up a meeting leaves the chair to another, and takes the minutes.</summary>
-    public async Task<(Refusal? Refusal, Proceedings Plan)> WithChair(
-        Actor actor,
-        GatheringInfo info,
-        Proceedings plan
-    )
+    public async Task<(Refusal? Refusal, Proceedings Plan)> WithChair(Actor actor, GatheringInfo info, Proceedings plan)
     {
         if (RosterScope.MayChair(info, actor) || !RosterScope.Prepares(info, actor))
         {
@@ -227,9 +223,7 @@ public sealed class Summoning(
 
     /// <summary>The roster of a meeting that was held without the hub.</summary>
     public async Task<Sql> PastRoster(GatheringInfo info) =>
-        await database.First<string>(
-            $"select member from ({Rosters.PastLines(info)}) past where expected = 1 limit 1"
-        )
+        await database.First<string>($"select member from ({Rosters.PastLines(info)}) past where expected = 1 limit 1")
             is not null
             ? Rosters.PastLines(info)
             : Rosters.LinesOfThoseThere(info);
@@ -344,10 +338,12 @@ public sealed class Summoning(
     private Refusal? Validate(Actor actor, NodeRow node, GatheringType type, int committee) =>
         !Calls(actor, node.Path) && !type.Votes()
             ? Rights.AuthorizeSummon(actor, node.Path)
-            : type.ValidateOffered(node.Kind, committee) ?? RosterScope.AuthorizeCall(BuildInfo(actor, node, type), actor);
+            : type.ValidateOffered(node.Kind, committee)
+                ?? RosterScope.AuthorizeCall(BuildInfo(actor, node, type), actor);
 
     private static Refusal? AuthorizeCentre(Actor actor, NodeRow node) =>
-        Rights.AuthorizePersonnel(actor, node.Path) ?? (node.Kind == NodeKind.Grid ? null : GatheringRefusals.CentreUnit);
+        Rights.AuthorizePersonnel(actor, node.Path)
+        ?? (node.Kind == NodeKind.Grid ? null : GatheringRefusals.CentreUnit);
 
     private async Task<GridCentre> Centre(NodeRow grid) =>
         new(

@@ -29,5 +29,6 @@ internal static class SummonsRules
     }
 
     public static bool IsRepeatOf(GatheringInfo stored, Actor actor, GatheringInfo request) =>
-        (stored.Summoner, stored.Node, stored.Topic, stored.Trial) == (actor.Member, request.Node, request.Topic, request.Trial);
+        (stored.Summoner, stored.Node, stored.Topic, stored.Trial)
+        == (actor.Member, request.Node, request.Topic, request.Trial);
 }

@@ -42,7 +42,11 @@ public sealed record Exclusion(
     string Reason
 );
 
-public sealed record RequestExclusion(string? RequestId, string? Member, [property: JsonRequired] ExclusionGround Ground);
+public sealed record RequestExclusion(
+    string? RequestId,
+    string? Member,
+    [property: JsonRequired] ExclusionGround Ground
+);
 
 /// <summary>The level above consents or declines; the organisation that asked can withdraw.</summary>
 public sealed record DecideExclusion(
@@ -214,9 +218,7 @@ public sealed class Exclusions(
         }
 
         return meeting.Votes.Any(static vote => vote.State == VoteState.Closed)
-            && (
-                meeting.Info.Type != GatheringType.BranchMeeting || !await elections.IsElecting(meeting.Info.Node)
-            );
+            && (meeting.Info.Type != GatheringType.BranchMeeting || !await elections.IsElecting(meeting.Info.Node));
     }
 
     private static Sql ConsentedFor(Meeting meeting) => $"node = {meeting.Info.Node} and state = 'Consented'";

@@ -132,7 +132,10 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
             var policy = request.Policy with
             {
                 GraceMinutes = request.Policy.GraceMinutes ?? versions.FirstOrDefault()?.Policy.GraceMinutes,
-                NotApproving = [.. (await Committees()).Select(static c => c.Id).Intersect(request.Policy.NotApproving)],
+                NotApproving =
+                [
+                    .. (await Committees()).Select(static c => c.Id).Intersect(request.Policy.NotApproving),
+                ],
             };
             return request.Version != versions.Length
                 ? OfficeRefusals.VotePolicyVersion

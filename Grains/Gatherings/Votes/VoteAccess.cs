@@ -23,7 +23,9 @@ public sealed class VoteAccess(Room room)
         var belongs =
             RosterScope.Covers(room.Info, actor) is not null
             && (room.Info.Type.IsCommittee() || actor.Path.StartsWith(room.Info.NodePath, StringComparison.Ordinal));
-        return belongs ? Rights.Authorize(actor.Category, actor.Relation, Right.Vote) ?? actor.CheckOwner() : RightRefusals.GuestHere;
+        return belongs
+            ? Rights.Authorize(actor.Category, actor.Relation, Right.Vote) ?? actor.CheckOwner()
+            : RightRefusals.GuestHere;
     }
 
     public MeetingVotes VotesFor(Actor actor)

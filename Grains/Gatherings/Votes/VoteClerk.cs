@@ -24,7 +24,8 @@ internal sealed class VoteClerk(
             or EnterCount
             or ConfirmCount
             or SendOpinion when room.Knows(actor) && actor.CheckOwner() is { } reset => reset,
-            OpenVote or CloseVote or VoidVote when room.Chairing.AuthorizeChair(actor) is not null => AgendaRefusals.ChairOnly,
+            OpenVote or CloseVote or VoidVote when room.Chairing.AuthorizeChair(actor) is not null =>
+                AgendaRefusals.ChairOnly,
             OpenVote open => await Open(room, draft, actor, open.Asked),
             CloseVote close when room.Votes.Find(close.Vote) is { } box => await Close(
                 room,
@@ -102,7 +103,10 @@ internal sealed class VoteClerk(
         };
         if (answer.Refusal is null)
         {
-            draft.Add(new Changes().May(CommandWrite.Made(actor.Member, draft.At, room.Info.Id, request.Id)), actor.Member);
+            draft.Add(
+                new Changes().May(CommandWrite.Made(actor.Member, draft.At, room.Info.Id, request.Id)),
+                actor.Member
+            );
         }
 
         return answer;
@@ -259,7 +263,11 @@ internal sealed class VoteClerk(
     private static VoteAnswer Opine(Room room, Draft draft, Actor actor, SendOpinion opinion)
     {
         if (
-            (room.Info.IsAhead(room.Terms, draft.At) ? room.VoteAccess.AuthorizeVoter(actor) : VoteRefusals.OpinionLate) is
+            (
+                room.Info.IsAhead(room.Terms, draft.At)
+                    ? room.VoteAccess.AuthorizeVoter(actor)
+                    : VoteRefusals.OpinionLate
+            ) is
             { } refusal
         )
         {

@@ -76,8 +76,7 @@ internal sealed class VoteStore(
                 and s.until >= {info.OpensAt})
             """;
         // An officer's correction of the roster touches no running meeting.
-        Sql since =
-            $"organisation_change c where c.subject = m.id and c.kind = 'Standing' and c.at >= {info.OpensAt}";
+        Sql since = $"organisation_change c where c.subject = m.id and c.kind = 'Standing' and c.at >= {info.OpensAt}";
         Sql corrected = $"""
             (exists (select 1 from {since} and c.cause = {RosterDraft.Cause})
                 and not exists (select 1 from {since} and c.cause <> {RosterDraft.Cause}))

@@ -232,7 +232,9 @@ public sealed class Voting(Room room, Draft draft)
 
         if (present >= gate)
         {
-            return method == VoteMethod.Phone && present < VoteThresholds.FewestOnPhones ? VoteRefusals.FewPhones : null;
+            return method == VoteMethod.Phone && present < VoteThresholds.FewestOnPhones
+                ? VoteRefusals.FewPhones
+                : null;
         }
 
         var (zh, en) = method == VoteMethod.Paper ? ("在现场", "on site") : ("到会", "present");
@@ -302,7 +304,8 @@ public sealed class Voting(Room room, Draft draft)
         }
     }
 
-    private void Audit(BallotBox box, string actorId, string action) => draft.Audit(actorId, action, room.Id, box.Vote.Id);
+    private void Audit(BallotBox box, string actorId, string action) =>
+        draft.Audit(actorId, action, room.Id, box.Vote.Id);
 
     private static Candidate Named(Attendee who) => new(who.Member, who.Name);
 }

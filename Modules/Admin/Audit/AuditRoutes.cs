@@ -40,7 +40,9 @@ public sealed class AuditRoutes : IRoutes
     {
         string[] own =
         [
-            .. DataRights.Audits(acting).Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1]),
+            .. DataRights
+                .Audits(acting)
+                .Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1]),
         ];
         if (own.Length == 0)
         {

@@ -10,9 +10,9 @@ public sealed class BackupKeyWatch(HubDatabase database) : IFeature, IWatch
     {
         var files = await database.Query<(string File, string Key)>(
             $"""
-            select f.file, f.sealed_by {BackupShelf.Noted}
-            where f.sealed_by is not null and f.folder = (select f.folder {BackupShelf.Noted} {BackupShelf.NewestFirst} limit 1)
-            {BackupShelf.NewestFirst}
+            select f.file, f.sealed_by {BackupFiles.Noted}
+            where f.sealed_by is not null and f.folder = (select f.folder {BackupFiles.Noted} {BackupFiles.NewestFirst} limit 1)
+            {BackupFiles.NewestFirst}
             """,
             cancellation
         );

@@ -38,7 +38,7 @@ public sealed partial class BackupRun(
         }
 
         PrivateFiles.Create(plan.Folder);
-        var (shelf, hub) = (new BackupShelf(database, plan.Folder), await own.HubId(cancellation));
+        var (shelf, hub) = (new BackupFiles(database, plan.Folder), await own.HubId(cancellation));
         var (key, isSaved) = await Key(cancellation);
         var pool = MediaPool.In(plan.Folder, hub, isSaved ? key : null, _spool);
         var sizeOf = await pool.SizesAsync(cancellation);
@@ -179,21 +179,24 @@ public sealed partial class BackupRun(
             Sql kept = $"""
                 select begun_at as at from daily_backup_file
                 where file = (select writing from daily_backup)
-                    or at in (select f.at {BackupShelf.Noted} {BackupShelf.NewestFirst} limit {Options.Keep})
+                    or at in (select f.at {BackupFiles.Noted} {BackupFiles.NewestFirst} limit {Options.Keep})
                 """;
             await database.Execute(BucketPins.Renew(kept, clock.Now().AddDays(days)), cancellation);
         }
     }
 
     /// <summary>Applies a lowered <see cref="BackupOptions.Keep"/> first, unless a repair may need the older files.</summary>
-    private async Task MakeRoom(BackupShelf shelf, string hub, MediaPool pool, CancellationToken cancellation)
+    private async Task MakeRoom(BackupFiles shelf, string hub, MediaPool pool, CancellationToken cancellation)
     {
         var damage = new MediaDamage(database);
         var (found, _) = await new MediaAudit(database, clock).CheckOwnAsync(long.MaxValue, cancellation);
         await damage.Record(found, clock.Now(), cancellation);
         if (MediaDamage.Summary(await damage.Uploads(cancellation)) is null)
         {
-            await deletions.Pass((await shelf.Rotation(Options.Keep, verified: null, cancellation)).Surplus, clock.Now());
+            await deletions.Pass(
+                (await shelf.Rotation(Options.Keep, verified: null, cancellation)).Surplus,
+                clock.Now()
+            );
         }
 
         await shelf.Sweep(hub, pool, cancellation);

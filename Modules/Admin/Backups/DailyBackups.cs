@@ -96,7 +96,7 @@ public sealed partial class DailyBackups(
     private async Task<bool?> TakeTurn(BackupPlan plan, DailyRow row, Work work, CancellationToken cancellation)
     {
         var now = clock.Now();
-        var file = await new BackupShelf(database, plan.Folder).FreeName(now.ToOffset(calendar.Offset), cancellation);
+        var file = await new BackupFiles(database, plan.Folder).FreeName(now.ToOffset(calendar.Offset), cancellation);
         // Every turn leaves another value, so of all who have read this row one finds it unchanged.
         if (
             await database.Execute(
@@ -191,7 +191,7 @@ public sealed partial class DailyBackups(
             await database.First<DailyRow>(
                 $"""
                 select writing, case when failed_at is null then 0 else 1 end as has_failed, taken_until,
-                    coalesce((select f.at {BackupShelf.Noted} {BackupShelf.NewestFirst} limit 1),
+                    coalesce((select f.at {BackupFiles.Noted} {BackupFiles.NewestFirst} limit 1),
                         (select applied_at from schema_version where version = 1)) as since
                 from daily_backup
                 """,

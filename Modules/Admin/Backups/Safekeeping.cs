@@ -28,7 +28,11 @@ public sealed class Safekeeping(
         Rights.AuthorizePolicy(actor)
         ?? (await IdentityLock.IsOn(database, actor.Member) ? AccountRefusals.Unconfirmed : null);
 
-    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         if (Rights.AuthorizePolicy(officer) is not null)
         {

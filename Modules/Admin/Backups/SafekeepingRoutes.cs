@@ -46,7 +46,10 @@ public sealed class SafekeepingRoutes : IRoutes
         Safekeeping safekeeping,
         BackupKeys keys,
         TimeProvider clock
-    ) => await safekeeping.AuthorizeForKey(acting) is { } refusal ? refusal : await Download(acting.Actor.Member, keys, clock);
+    ) =>
+        await safekeeping.AuthorizeForKey(acting) is { } refusal
+            ? refusal
+            : await Download(acting.Actor.Member, keys, clock);
 
     private static async Task<Answer> ConfirmAsSecretary(
         BackupKeyCopy copy,
@@ -54,7 +57,9 @@ public sealed class SafekeepingRoutes : IRoutes
         BackupKeys keys,
         TimeProvider clock
     ) =>
-        Rights.AuthorizePolicy(acting) is { } refusal ? Answers.Done(refusal) : await Confirm(acting.Actor.Member, copy, keys, clock);
+        Rights.AuthorizePolicy(acting) is { } refusal
+            ? Answers.Done(refusal)
+            : await Confirm(acting.Actor.Member, copy, keys, clock);
 
     private static async Task<Answer<BackupKeyCopy>> Download(string actor, BackupKeys keys, TimeProvider clock) =>
         new BackupKeyCopy((await keys.HandOut(actor, clock.Now(), default))?.Text());

@@ -18,8 +18,10 @@ public sealed class CertificateRoutes : IRoutes
     {
         var system = api.MapAdmin(Duty.System);
         MapShared(system);
-        system.MapLazyDelete("/certificate", static (HttpContext context, Operating caller, CertificateService service) =>
-            service.Withdraw(context, caller.Operator.Id)
+        system.MapLazyDelete(
+            "/certificate",
+            static (HttpContext context, Operating caller, CertificateService service) =>
+                service.Withdraw(context, caller.Operator.Id)
         );
         MapShared(SetupRoutes.MapLinked(api));
     }

@@ -42,7 +42,8 @@ public sealed class UploadedCertificates(HubDatabase database, TimeProvider cloc
     }
 
     /// <summary>False where there was none.</summary>
-    public Task<bool> Withdraw(string actorId) => Change($"{Forget} returning host", actorId, HttpsActions.Withdraw, "");
+    public Task<bool> Withdraw(string actorId) =>
+        Change($"{Forget} returning host", actorId, HttpsActions.Withdraw, "");
 
     private Task<bool> Change(Sql change, string actorId, string action, string detail) =>
         database.WriteAsync(

@@ -25,7 +25,11 @@ public enum AccountStep
 public sealed class AccountLocks(HubDatabase database, TimeProvider clock) : IFeature
 {
     /// <summary>Records the step, also a mere look. Answers the state after it and the sessions that ended.</summary>
-    public Task<(AccountState State, IReadOnlyList<string> Ended)> Take(Operator caller, string member, AccountStep step) =>
+    public Task<(AccountState State, IReadOnlyList<string> Ended)> Take(
+        Operator caller,
+        string member,
+        AccountStep step
+    ) =>
         database.WriteAsync(
             async (connection, transaction) =>
             {

@@ -16,12 +16,16 @@ public sealed class AdminRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyPost("/admin/key", static (OperatorSignIn request, HttpContext context, OperatorSignInService service) =>
-                service.KeyAsync(context, request)
+        api.MapLazyPost(
+                "/admin/key",
+                static (OperatorSignIn request, HttpContext context, OperatorSignInService service) =>
+                    service.KeyAsync(context, request)
             )
             .AllowAnonymous();
-        api.MapLazyPost("/admin/sign-in", static (OperatorSignIn request, HttpContext context, OperatorSignInService service) =>
-                service.SignInAsync(context, request)
+        api.MapLazyPost(
+                "/admin/sign-in",
+                static (OperatorSignIn request, HttpContext context, OperatorSignInService service) =>
+                    service.SignInAsync(context, request)
             )
             .AllowAnonymous();
         var anyone = api.MapAdmin();

@@ -37,7 +37,8 @@ public sealed class Alarms(
     private const int MaxAddress = 128;
     private static readonly TimeSpan Lapses = TimeSpan.FromDays(1);
 
-    public JobInfo Info { get; } = new("alarms", "向管理员发送告警", "Alert operators") { Every = TimeSpan.FromSeconds(30) };
+    public JobInfo Info { get; } =
+        new("alarms", "向管理员发送告警", "Alert operators") { Every = TimeSpan.FromSeconds(30) };
 
     public async Task<IReadOnlyList<Trouble>> Troubles(CancellationToken cancellation)
     {

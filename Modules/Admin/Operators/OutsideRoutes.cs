@@ -32,11 +32,15 @@ public sealed class OutsideRoutes : IRoutes
                     )
                 )
         );
-        anyone.MapLazyPost("/channels/address", static async (AddressRequest request, Operating caller, Alarms alarms) =>
-            Answers.Done(await alarms.SetAddress(caller, request.Channel, request.Address?.Trim() ?? ""))
+        anyone.MapLazyPost(
+            "/channels/address",
+            static async (AddressRequest request, Operating caller, Alarms alarms) =>
+                Answers.Done(await alarms.SetAddress(caller, request.Channel, request.Address?.Trim() ?? ""))
         );
         anyone.MapLazyPost("/channels/try", static async (TryRequest request, Operating caller, Alarms alarms) =>
-            Answers.Ok(await (request.Browser is { } browser ? alarms.Try(browser) : alarms.Try(caller, request.Channel)))
+            Answers.Ok(
+                await (request.Browser is { } browser ? alarms.Try(browser) : alarms.Try(caller, request.Channel))
+            )
         );
         anyone.MapLazyGet("/channels/push", static async (WebPush push) => Answers.Ok(new PushKey(await push.Key())));
 
@@ -47,7 +51,11 @@ public sealed class OutsideRoutes : IRoutes
         security
             .MapLazyPost(
                 "/webhooks",
-                static async Task<Answer<WebhookSecret>> (WebhookRequest request, Operating caller, Webhooks webhooks) =>
+                static async Task<Answer<WebhookSecret>> (
+                    WebhookRequest request,
+                    Operating caller,
+                    Webhooks webhooks
+                ) =>
                 {
                     var (refusal, made) = await webhooks.Add(caller.Operator.Id, request.Url);
                     return refusal is null ? Answers.Created(made!) : refusal;

@@ -14,11 +14,15 @@ public sealed class SettingRoutes : IRoutes
         system.MapLazyGet("/settings", static async (SettingService settings, CancellationToken cancellation) =>
             Answers.Ok(await settings.List(cancellation))
         );
-        system.MapLazyPost("/settings", static async (SaveSettings request, Operating caller, SettingService settings) =>
-            Answers.Done(await settings.Save(caller.Operator.Id, request))
+        system.MapLazyPost(
+            "/settings",
+            static async (SaveSettings request, Operating caller, SettingService settings) =>
+                Answers.Done(await settings.Save(caller.Operator.Id, request))
         );
-        system.MapLazyPost("/settings/undo", static async (UndoSettings request, Operating caller, SettingService settings) =>
-            Answers.Done(await settings.Undo(caller.Operator.Id, request))
+        system.MapLazyPost(
+            "/settings/undo",
+            static async (UndoSettings request, Operating caller, SettingService settings) =>
+                Answers.Done(await settings.Undo(caller.Operator.Id, request))
         );
     }
 }

@@ -203,7 +203,11 @@ internal static class FileStaff
                 RosterWords.ToPhones(phone).FirstOrDefault() ?? phone,
                 row.Plain(Mail),
                 row.Plain(RosterColumn.Number),
-                [(DeliveryChannel.WeCom, row.Plain(WeCom)), (DeliveryChannel.DingTalk, row.Plain(DingTalk)), (DeliveryChannel.Feishu, row.Plain(Feishu))]
+                [
+                    (DeliveryChannel.WeCom, row.Plain(WeCom)),
+                    (DeliveryChannel.DingTalk, row.Plain(DingTalk)),
+                    (DeliveryChannel.Feishu, row.Plain(Feishu)),
+                ]
             )
         );
     }

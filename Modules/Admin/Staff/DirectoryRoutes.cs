@@ -42,11 +42,15 @@ public sealed class DirectoryRoutes : IRoutes
             static async (string id, BeginTransfer request, Acting acting, Leavers leavers) =>
                 Answers.Done(await leavers.Transfer(acting, id, request))
         );
-        api.MapLazyPost("/leavers/{id}/keep", static async (string id, KeepLeaver request, Acting acting, Leavers leavers) =>
-            Answers.Done(await leavers.Keep(acting, id, request))
+        api.MapLazyPost(
+            "/leavers/{id}/keep",
+            static async (string id, KeepLeaver request, Acting acting, Leavers leavers) =>
+                Answers.Done(await leavers.Keep(acting, id, request))
         );
-        api.MapLazyPost("/leavers/{id}/unkeep", async (string id, TakeStepBack request, Acting acting, Leavers leavers) =>
-            Answers.Done(await leavers.Unkeep(acting, id, request))
+        api.MapLazyPost(
+            "/leavers/{id}/unkeep",
+            async (string id, TakeStepBack request, Acting acting, Leavers leavers) =>
+                Answers.Done(await leavers.Unkeep(acting, id, request))
         );
     }
 
@@ -87,7 +91,11 @@ public sealed class DirectoryRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<DepartedOfficer[]>> Officers(Acting acting, PausedOfficers officers, Showing showing)
+    private static async Task<Answer<DepartedOfficer[]>> Officers(
+        Acting acting,
+        PausedOfficers officers,
+        Showing showing
+    )
     {
         var found = await officers.GetAll(acting);
         showing.LogAccessTo(found.Select(static it => it.Member).Except([acting.Actor.Member]));

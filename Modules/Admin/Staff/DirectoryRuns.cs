@@ -84,7 +84,8 @@ public sealed class DirectoryRuns(
     /// <summary>If a run takes longer, its process is assumed to have died.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(30);
 
-    public JobInfo Info { get; } = new("staff-directory", "同步员工目录", "Read the staff directory") { Patience = Longest };
+    public JobInfo Info { get; } =
+        new("staff-directory", "同步员工目录", "Read the staff directory") { Patience = Longest };
 
     public Task<IReadOnlyList<DirectoryRun>> Latest(int count = Shown) =>
         database.Query<DirectoryRun>(
@@ -388,7 +389,9 @@ public sealed class DirectoryRuns(
     }
 
     private async Task<Refusal?> Commit(Changes changes, string actorId, Refusal overtaken) =>
-        await commands.Run(changes, actorId) is var refusal && refusal == CommonRefusals.Overtaken ? overtaken : refusal;
+        await commands.Run(changes, actorId) is var refusal && refusal == CommonRefusals.Overtaken
+            ? overtaken
+            : refusal;
 
     private Sql Waiting(int allowed) =>
         $"insert into directory_run (id, at, state, busy, allowed) values ({Ids.New("dr-")}, {clock.Now()}, {RunState.Waiting}, 1, {allowed}) on conflict do nothing";

@@ -48,7 +48,11 @@ public sealed class Leavers(
             cancellation
         );
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (await GetAll(officer, kept: false, cancellation)).Select(static it => new WorkItem(
             WorkItemKind.Leaver,
             it.Member,
@@ -61,7 +65,9 @@ public sealed class Leavers(
         });
 
     public async Task<Refusal?> Transfer(Actor actor, string member, BeginTransfer request) =>
-        await Find(actor, member) is { } leaver ? await transfers.Draft(actor, leaver, request) : CommonRefusals.NotFound;
+        await Find(actor, member) is { } leaver
+            ? await transfers.Draft(actor, leaver, request)
+            : CommonRefusals.NotFound;
 
     public Task<Refusal?> Keep(Actor actor, string member, KeepLeaver request) =>
         commands.Run(actor.Member, request.RequestId, $"keep {member}", async now =>

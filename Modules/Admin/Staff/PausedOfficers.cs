@@ -47,7 +47,9 @@ public sealed class PausedOfficers(
         ];
 
     public Task<Refusal?> Decide(Actor actor, string member, DecideReading request) =>
-        commands.Run(actor.Member, request.RequestId, $"reading {member}", async now => await Read($"l.member = {member}")
+        commands.Run(actor.Member, request.RequestId, $"reading {member}", async now => await Read(
+                $"l.member = {member}"
+            )
                 is not [var it]
             || !it.Concerns(actor)
                 ? CommonRefusals.NotFound
@@ -61,7 +63,11 @@ public sealed class PausedOfficers(
             : it.Above is not [] ? DirectoryRefusals.Decider
             : Store(it, request, now));
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (await Near(officer))
             .Where(it => it.Row.DecidedAt is null && it.WaitsFor(officer))
             .Select(static it => new WorkItem(WorkItemKind.PausedOfficer, it.Row.Member, null, it.Row.LeftAt, null)
@@ -153,13 +159,15 @@ public sealed class PausedOfficers(
         private IEnumerable<Office> Posts => Officer.Offices.Where(static it => !OutsideTree.IsOutside(it.Path));
 
         public bool IsDecidedBy(Actor actor) =>
-            IsAbove(actor) || (Above is [] && !Approval.Bars(actor, Row.Member) && Posts.All(post => SitsOver(actor, post)));
+            IsAbove(actor)
+            || (Above is [] && !Approval.Bars(actor, Row.Member) && Posts.All(post => SitsOver(actor, post)));
 
         public bool Concerns(Actor actor) =>
             actor.Member == Row.Member || IsAbove(actor) || Posts.Any(post => SitsOver(actor, post));
 
         /// <summary>Only the nearest level that can decide has it under 待办.</summary>
-        public bool WaitsFor(Actor actor) => IsDecidedBy(actor) && Above.All(other => Nearness(other) <= Nearness(actor));
+        public bool WaitsFor(Actor actor) =>
+            IsDecidedBy(actor) && Above.All(other => Nearness(other) <= Nearness(actor));
 
         public DepartedOfficer View(bool mayDecide) =>
             new(

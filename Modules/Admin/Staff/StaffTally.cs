@@ -101,8 +101,7 @@ internal sealed class StaffTally
         return _accounts.Where(it => !unsure.Contains(it.Member));
     }
 
-    public static bool IsDoubtful(int gone, int people) =>
-        gone > MinDoubt && gone * 100L > (long)people * DoubtPercent;
+    public static bool IsDoubtful(int gone, int people) => gone > MinDoubt && gone * 100L > (long)people * DoubtPercent;
 
     public void Take(Employee employee)
     {

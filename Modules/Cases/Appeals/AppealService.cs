@@ -107,7 +107,8 @@ public sealed class AppealService(
         CancellationToken cancellation = default
     ) =>
         await Find(actor, request, clock.Now()) is not { } decision ? (Unknown(request), null)
-        : await cases.Preview(actor, (await Plan(actor, decision, request, clock.Now())).Case, cancellation) is { } readership
+        : await cases.Preview(actor, (await Plan(actor, decision, request, clock.Now())).Case, cancellation)
+            is { } readership
             ? (null, readership)
         : (CaseRefusals.NoDesk, null);
 
@@ -177,7 +178,8 @@ public sealed class AppealService(
         string what,
         Func<CaseFile, AppealRow, Refusal?> ask,
         Func<CaseFile, string, Task<Changes>> take
-    ) => cases.Act(CaseCaller.From(actor), id, request.RequestId, what, async file => await appeals.Find(id) is not { } appeal
+    ) => cases.Act(CaseCaller.From(actor), id, request.RequestId, what, async file => await appeals.Find(id)
+                is not { } appeal
                 ? CommonRefusals.NotFound
             : (ask(file, appeal) ?? file.Handle()) is { } refusal ? refusal
             : Texts.Required(() => request.Reason) is { } reason ? await take(file, reason)

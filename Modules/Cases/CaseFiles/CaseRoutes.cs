@@ -15,19 +15,28 @@ public sealed class CaseRoutes : IRoutes
     {
         api.MapLazyGet("/me/cases", async (Acting acting, CaseLists desk, CancellationToken cancellation) =>
                 Answers.Ok(
-                    new OwnCasesView([.. (await desk.GetAll(acting, threads: false, cancellation)).Select(CaseSummary.From)])
+                    new OwnCasesView([
+                        .. (await desk.GetAll(acting, threads: false, cancellation)).Select(CaseSummary.From),
+                    ])
                 )
             )
             .Shows(Shown.Request);
         api.MapLazyGet(
                 "/cases",
-                async (Acting acting, CaseLists desk, string? after, CancellationToken cancellation, bool done = false) =>
-                    Answers.Ok(await desk.List(acting, done, after, cancellation))
+                async (
+                    Acting acting,
+                    CaseLists desk,
+                    string? after,
+                    CancellationToken cancellation,
+                    bool done = false
+                ) => Answers.Ok(await desk.List(acting, done, after, cancellation))
             )
             .Shows(Shown.Request);
         api.MapLazyGet("/cases/{id}", Read).Shows(Shown.Request | Shown.Office, CaseActions.Look);
-        api.MapLazyPost("/cases/{id}/steps", async (string id, TakeCaseStep request, Acting acting, CaseService cases) =>
-            Answers.Done(await cases.Take(CaseCaller.From(acting), id, request))
+        api.MapLazyPost(
+            "/cases/{id}/steps",
+            async (string id, TakeCaseStep request, Acting acting, CaseService cases) =>
+                Answers.Done(await cases.Take(CaseCaller.From(acting), id, request))
         );
 
         api.MapLazyPost("/case-code", (CaseCode request, HttpContext context, CaseCodes codes, CaseService cases) =>
@@ -60,7 +69,10 @@ public sealed class CaseRoutes : IRoutes
                 "/case-limits",
                 async (Acting acting, CaseLimits limits, TimeProvider clock, CancellationToken cancellation) =>
                     Answers.Ok(
-                        new CaseLimitsView(await limits.All(clock.Now(), cancellation), Rights.AuthorizePolicy(acting) is null)
+                        new CaseLimitsView(
+                            await limits.All(clock.Now(), cancellation),
+                            Rights.AuthorizePolicy(acting) is null
+                        )
                     )
             )
             .Shows(Shown.Office);

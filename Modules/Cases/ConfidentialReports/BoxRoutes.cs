@@ -38,7 +38,9 @@ public sealed class BoxRoutes : IRoutes
         var coded = box.MapGroup("").AddEndpointFilter(Limited(1));
         coded.MapLazyPost("/send", static async (FileDisclosure request, DisclosureBox reports) =>
             Answers.Done(
-                Receipt.TryRead(request.Receipt, out var receipt) ? await reports.File(receipt, request) : CommonRefusals.Invalid
+                Receipt.TryRead(request.Receipt, out var receipt)
+                    ? await reports.File(receipt, request)
+                    : CommonRefusals.Invalid
             )
         );
         coded.MapLazyPost("/open", static async (OpenBox request, DisclosureBox reports) =>
@@ -46,7 +48,9 @@ public sealed class BoxRoutes : IRoutes
         );
         coded.MapLazyPost("/add", static async (AddToBox request, DisclosureBox reports) =>
             Answers.Done(
-                Receipt.TryRead(request.Receipt, out var receipt) ? await reports.Add(receipt, request) : CommonRefusals.NotFound
+                Receipt.TryRead(request.Receipt, out var receipt)
+                    ? await reports.Add(receipt, request)
+                    : CommonRefusals.NotFound
             )
         );
         coded.MapLazyPost("/picture", AddPicture);

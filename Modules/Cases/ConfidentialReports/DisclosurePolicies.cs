@@ -38,9 +38,8 @@ public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase datab
     public Task<DisclosurePolicy> Latest() => On(DateOnly.MaxValue);
 
     public Task<Refusal?> Set(Actor actor, SetDisclosurePolicy request) =>
-        commands.Run(actor.Member, request.RequestId, $"disclosure-policy {request.Version}", async now => Rights.AuthorizePolicy(actor)
-                is { } refusal
-                ? refusal
+        commands.Run(actor.Member, request.RequestId, $"disclosure-policy {request.Version}", async now =>
+            Rights.AuthorizePolicy(actor) is { } refusal ? refusal
             : Texts.Required(() => request.Reason) is not { } reason
             || Texts.Required(() => request.Source) is not { } source
                 ? CommonRefusals.PolicyReason
@@ -55,9 +54,11 @@ public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase datab
                 .Must(
                     $"""
                     insert into disclosure_policy (version, hours, years, reason, source, since)
-                    values ({request.Version + 1}, {request.Hours}, {request.Years}, {reason}, {source}, {request.Since})
+                    values ({request.Version
+                        + 1}, {request.Hours}, {request.Years}, {reason}, {source}, {request.Since})
                     """
-                ));
+                )
+        );
 }
 
 /// <summary>What the audit calls that which is done here. Nothing about a single report is ever in it.</summary>

@@ -38,22 +38,32 @@ public sealed class SealedRoutes : IRoutes
                 Answers.Ok(await reports.List(By(context)))
             )
             .Shows(Shown.Office);
-        open.MapLazyPost("/open", static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
-            Answers.Either(await reports.Open(By(context), request.Id ?? ""))
+        open.MapLazyPost(
+            "/open",
+            static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
+                Answers.Either(await reports.Open(By(context), request.Id ?? ""))
         );
-        open.MapLazyPost("/picture", static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
-            Answers.Either(await reports.Picture(By(context), request.Id ?? "", request.About))
+        open.MapLazyPost(
+            "/picture",
+            static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
+                Answers.Either(await reports.Picture(By(context), request.Id ?? "", request.About))
         );
-        open.MapLazyPost("/look", static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
-            Answers.Either(await reports.Look(By(context), request.Id ?? "", request.About))
+        open.MapLazyPost(
+            "/look",
+            static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
+                Answers.Either(await reports.Look(By(context), request.Id ?? "", request.About))
         );
         open.MapLazyPost("/step", static async (SealedStep request, HttpContext context, DisclosureHandling reports) =>
             Answers.Done(
-                request.Step is null ? CommonRefusals.Invalid : await reports.Do(By(context), request.Id ?? "", request.Step)
+                request.Step is null
+                    ? CommonRefusals.Invalid
+                    : await reports.Do(By(context), request.Id ?? "", request.Step)
             )
         );
-        open.MapLazyPost("/take-over", static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
-            Answers.Done(await reports.TakeOver(By(context), request.Id ?? ""))
+        open.MapLazyPost(
+            "/take-over",
+            static async (RequestSealed request, HttpContext context, DisclosureHandling reports) =>
+                Answers.Done(await reports.TakeOver(By(context), request.Id ?? ""))
         );
         open.MapLazyPost(
             "/hand-over",

@@ -47,7 +47,9 @@ public sealed record ConsultationFigures(
 /// Loads and founds consultations, and reads them for their parties; everything else goes through the grain and the
 /// journal.
 /// </summary>
-public sealed class ConsultationQueries(HubDatabase database, IOptions<ConsultationOptions> options) : IFeature, IWorklistSource
+public sealed class ConsultationQueries(HubDatabase database, IOptions<ConsultationOptions> options)
+    : IFeature,
+        IWorklistSource
 {
     /// <summary>Consultations of one list.</summary>
     private const int Max = 200;
@@ -288,9 +290,18 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
 
     /// <summary>Nodes whose members' questions the officer answers.</summary>
     public static string[] DesksOf(Actor officer) =>
-        [.. officer.Offices.Select(static o => o.Node).Distinct().Where(node => Rights.AuthorizeDesk(officer, node) is null)];
+        [
+            .. officer
+                .Offices.Select(static o => o.Node)
+                .Distinct()
+                .Where(node => Rights.AuthorizeDesk(officer, node) is null),
+        ];
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (await OfDesk(DesksOf(officer), officer.Member, closed: false, cancellation))
             .Where(it =>
                 it is { WaitingSince: not null, Moved: false } && (it.Officer ?? officer.Member) == officer.Member

@@ -7,13 +7,12 @@ namespace Modules.Cases;
 /// Reminds both sides of each date of their agreement, on the morning before. The reminder is a line of the thread, so
 /// it reaches a side by code too.
 /// </summary>
-public sealed class AgreementReminders(CommandRunner commands, HubDatabase database, CaseService cases)
-    : IFeature,
-        IJob
+public sealed class AgreementReminders(CommandRunner commands, HubDatabase database, CaseService cases) : IFeature, IJob
 {
     internal static readonly TimeOnly Hour = new(9, 0);
 
-    public JobInfo Info { get; } = new("agreement-reminders", "提醒履行调解协议", "Send reminders for mediation agreements");
+    public JobInfo Info { get; } =
+        new("agreement-reminders", "提醒履行调解协议", "Send reminders for mediation agreements");
 
     public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {

@@ -31,7 +31,9 @@ public sealed class MediationRoutes : IRoutes
         api.MapLazyPost(
             "/mediations/{id}/steps",
             async (string id, TakeMediationStep request, Acting acting, MediationService mediations) =>
-                Answers.Done(await mediations.Take(CaseCaller.From(acting), id, request, CaseCodes.SecretOf(request.Code)))
+                Answers.Done(
+                    await mediations.Take(CaseCaller.From(acting), id, request, CaseCodes.SecretOf(request.Code))
+                )
         );
 
         api.MapLazyPost(

@@ -80,7 +80,12 @@ public sealed class MediationService(
                 });
 
             CaseParty Side(string side, string name) =>
-                side == request.Own ? CaseParty.From(actor) with { Side = side } : new CaseParty(side, PartyRole.Party, name);
+                side == request.Own
+                    ? CaseParty.From(actor) with
+                    {
+                        Side = side,
+                    }
+                    : new CaseParty(side, PartyRole.Party, name);
         });
 
     /// <param name="secret">What is stored of <see cref="TakeMediationStep.Code"/>.</param>

@@ -36,12 +36,15 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
     private static readonly Limit Longest = Limit.Months(12);
 
     public Task<CommandOutcome> Request(Actor actor, RequestPeerHelp request) =>
-        commands.RunFor(actor.Member, request.RequestId, $"ask peer {request.Member}", async now => PeerCards.PostOf(actor)
+        commands.RunFor(actor.Member, request.RequestId, $"ask peer {request.Member}", async now => PeerCards.PostOf(
+                actor
+            )
                 is not { } post
                 ? PeerRefusals.SecretaryOnly
             : request.Member is null ? CommonRefusals.NotFound
             : await cards.NameOf(actor.Member) is null ? PeerRefusals.CardFirst
-            : request.Member == actor.Member || await cards.NameOf(request.Member) is not { } name ? CommonRefusals.NotFound
+            : request.Member == actor.Member || await cards.NameOf(request.Member) is not { } name
+                ? CommonRefusals.NotFound
             : await cases.File(
                 CaseCaller.From(actor),
                 new NewCase(

@@ -27,7 +27,8 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
     public Task<Refusal?> Set(Actor actor, SetPeerCard request) =>
         commands.Run(actor.Member, request.RequestId, "peer card", now => Task.FromResult<Changes>(
                 PostOf(actor) is not { } post ? PeerRefusals.SecretaryOnly
-                : request.Card is not { } card ? new Changes().May($"delete from peer_card where member = {actor.Member}")
+                : request.Card is not { } card
+                    ? new Changes().May($"delete from peer_card where member = {actor.Member}")
                 : !Enum.IsDefined(card.Level)
                 || (
                     Texts.Required(() => card.Industry),

@@ -39,7 +39,8 @@ public sealed class PeerRoutes : IRoutes
         Showing showing,
         CancellationToken cancellation
     ) =>
-        await cards.List(acting, q, int.TryParse(after, out var skip) ? Math.Max(0, skip) : 0, cancellation) is not { } view
+        await cards.List(acting, q, int.TryParse(after, out var skip) ? Math.Max(0, skip) : 0, cancellation)
+            is not { } view
             ? PeerRefusals.SecretaryOnly
             : showing.WithAccessLog(view, view.Items.Length > 0 ? PeerCards.PostOf(acting)!.Node : null);
 }

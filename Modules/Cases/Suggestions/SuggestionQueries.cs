@@ -43,7 +43,11 @@ public sealed class SuggestionQueries(
     private static Sql Stands => $"(c.ending is null or c.ending not in ({CaseEnding.Withdrawn}, {CaseEnding.Merged}))";
 
     /// <summary>Null where a chat message is not the member's own, is hidden, or they have left the chat.</summary>
-    public async Task<SuggestionDraft?> Draft(Actor actor, MakeSuggestion request, CancellationToken cancellation = default)
+    public async Task<SuggestionDraft?> Draft(
+        Actor actor,
+        MakeSuggestion request,
+        CancellationToken cancellation = default
+    )
     {
         if (await TextOf(actor, request) is not { } text)
         {
@@ -126,7 +130,8 @@ public sealed class SuggestionQueries(
 
     internal async Task<string?> TextOf(Actor actor, MakeSuggestion request) =>
         request.Chat is null ? PlainText.Clean(request.Text, lines: true)
-        : await sources.Message(actor.Member, request.Chat, request.Seq) is not { } message || message.Author != actor.Member
+        : await sources.Message(actor.Member, request.Chat, request.Seq) is not { } message
+        || message.Author != actor.Member
             ? null
         : message.Text is { Length: > 0 } said ? said
         : PlainText.Clean(request.Text, lines: true);

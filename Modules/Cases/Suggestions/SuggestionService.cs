@@ -25,14 +25,18 @@ public sealed class SuggestionService(
             return await suggestions.Existing(request) is not null ? SuggestionRefusals.Exists
                 : PlainText.CodePoints(text) is 0 or > CaseFile.MaxText ? CaseRefusals.Text
                 : owner is null ? SuggestionRefusals.Owner
-                : await cases.File(CaseCaller.From(actor), SuggestionQueries.Filing(actor, text, owner, node), now, file =>
-                    new Changes().Must(
-                        $"""
-                        insert into case_suggestion (file, member, at, text, chat, seq, node)
-                        values ({file.Id}, {actor.Member}, {now}, {text}, {request.Chat},
-                            {(request.Chat is null ? null : request.Seq)}, {node}) on conflict do nothing
-                        """
-                    )
+                : await cases.File(
+                    CaseCaller.From(actor),
+                    SuggestionQueries.Filing(actor, text, owner, node),
+                    now,
+                    file =>
+                        new Changes().Must(
+                            $"""
+                            insert into case_suggestion (file, member, at, text, chat, seq, node)
+                            values ({file.Id}, {actor.Member}, {now}, {text}, {request.Chat},
+                                {(request.Chat is null ? null : request.Seq)}, {node}) on conflict do nothing
+                            """
+                        )
                 );
         });
 
@@ -41,7 +45,8 @@ public sealed class SuggestionService(
         commands.Run(actor.Member, request.RequestId, $"follow {id} {request.Follows}", now =>
             cases.Change(CaseCaller.Hub, id, now, async file =>
             {
-                var follows = file.Row.Kind == CaseKind.Suggestion && file.Party(actor.Member)?.Role == PartyRole.Follower;
+                var follows =
+                    file.Row.Kind == CaseKind.Suggestion && file.Party(actor.Member)?.Role == PartyRole.Follower;
                 if (!follows && !await suggestions.IsShownTo(actor, id))
                 {
                     return CommonRefusals.NotFound;

@@ -108,7 +108,15 @@ public sealed class BaseService(
         var today = calendar.DateOf(now);
         var own = await database.Query<DuesBase>($"select * from dues_base where member = {actor.Member}");
         var reading = new TableReading(file, BaseSheet.Kind, choices);
-        var sheet = new BaseSheet(reading, people, (await directory.Map()).PolicyOf(today), today, actor, own, now).Read();
+        var sheet = new BaseSheet(
+            reading,
+            people,
+            (await directory.Map()).PolicyOf(today),
+            today,
+            actor,
+            own,
+            now
+        ).Read();
         var members = sheet.Bases.ToLookup(static it => it.Member);
         string[] listed = [.. members.Select(static it => it.Key).Union(sheet.PaidMonths.Keys)];
         await CheckPaidMonths(sheet, reading, now);

@@ -36,7 +36,8 @@ public sealed class CallbackRoutes : IRoutes
         }
 
         // The body cannot be read twice, so it is the provider that tries again.
-        return refusal is not null ? Answers.Refused(refusal == CommonRefusals.Overtaken ? CommonRefusals.Busy : refusal)
+        return refusal is not null
+                ? Answers.Refused(refusal == CommonRefusals.Overtaken ? CommonRefusals.Busy : refusal)
             : channel == PayChannel.Alipay ? Results.Text("success")
             : Results.NoContent();
     }

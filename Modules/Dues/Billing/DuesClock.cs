@@ -21,9 +21,7 @@ public sealed class DuesClock(HubDatabase database, Billing billing, BranchMoves
 
 /// <summary>Asks providers about orders, refunds and statements. A slow provider holds up no other.</summary>
 [PartOf(OptionalPart.Dues)]
-public sealed class PaymentClock(DuesClock dues, Orders orders, Refunds refunds, Statements statements)
-    : IFeature,
-        IJob
+public sealed class PaymentClock(DuesClock dues, Orders orders, Refunds refunds, Statements statements) : IFeature, IJob
 {
     private bool _hasRun;
 

@@ -64,38 +64,43 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
 
     public async Task<Refusal?> SetRate(Actor actor, SetExchangeRate request) =>
         await AuthorizeSet(actor)
-        ?? await commands.Run(actor.Member, request.RequestId, $"rate {request.Month:O} {request.Millionths}", async now =>
-        {
-            var stored = (await directory.Map()).Rates.FirstOrDefault(it =>
-                it.Currency == request.Currency && it.Month == request.Month?.FirstOfMonth()
-            );
-            if (Edits.Merge(request, request with { Millionths = stored?.Millionths }, out var edit) is { } clash)
+        ?? await commands.Run(
+            actor.Member,
+            request.RequestId,
+            $"rate {request.Month:O} {request.Millionths}",
+            async now =>
             {
-                return clash;
-            }
+                var stored = (await directory.Map()).Rates.FirstOrDefault(it =>
+                    it.Currency == request.Currency && it.Month == request.Month?.FirstOfMonth()
+                );
+                if (Edits.Merge(request, request with { Millionths = stored?.Millionths }, out var edit) is { } clash)
+                {
+                    return clash;
+                }
 
-            return
-                edit
-                    is not {
-                        Month: { Year: >= 2000 } month,
-                        Millionths: > 0 and <= 1_000_000_000,
-                        Currency: not Money.Currency
-                    }
-                || !Pricing.IsCurrency(request.Currency)
-                || month > calendar.DateOf(now).EndOfMonth(1)
-                ? DuesRefusals.Rate
-                : new Changes()
-                    .Must(
-                        $"""
-                        insert into dues_rate (currency, month, millionths, at)
-                            values ({request.Currency}, {month.FirstOfMonth()}, {edit.Millionths}, {now})
-                        on conflict (currency, month) do update set millionths = excluded.millionths
-                        where dues_rate.millionths = {stored?.Millionths ?? 0}
-                        """
-                    )
-                    .Must(Billing.Again(month.FirstOfMonth()))
-                    .Audit(DuesActions.Policy, "", request.Currency!);
-        });
+                return
+                    edit
+                        is not {
+                            Month: { Year: >= 2000 } month,
+                            Millionths: > 0 and <= 1_000_000_000,
+                            Currency: not Money.Currency
+                        }
+                    || !Pricing.IsCurrency(request.Currency)
+                    || month > calendar.DateOf(now).EndOfMonth(1)
+                    ? DuesRefusals.Rate
+                    : new Changes()
+                        .Must(
+                            $"""
+                            insert into dues_rate (currency, month, millionths, at)
+                                values ({request.Currency}, {month.FirstOfMonth()}, {edit.Millionths}, {now})
+                            on conflict (currency, month) do update set millionths = excluded.millionths
+                            where dues_rate.millionths = {stored?.Millionths ?? 0}
+                            """
+                        )
+                        .Must(Billing.Again(month.FirstOfMonth()))
+                        .Audit(DuesActions.Policy, "", request.Currency!);
+            }
+        );
 
     private async Task<Refusal?> AuthorizeSet(Actor actor) =>
         await directory.RightsOf(actor) is { Locked: true } rights ? rights.Denied : Rights.AuthorizePolicy(actor);

@@ -399,7 +399,17 @@ public sealed class DuesRequests(
 
         var channel = bill.Total() == 0 ? PayChannel.Credit : PayChannel.Cash;
         var taken = new TakenMoney(request.Way, request.ReceivedOn ?? account.Today, request.Line);
-        return await receipts.Issue(account, Orders.NewId(), books.Id, home.Id, channel, bill, account.Now, actor, taken);
+        return await receipts.Issue(
+            account,
+            Orders.NewId(),
+            books.Id,
+            home.Id,
+            channel,
+            bill,
+            account.Now,
+            actor,
+            taken
+        );
     }
 
     private async Task<bool> IsOnlyFinanceOfficer(Actor member, string branch)

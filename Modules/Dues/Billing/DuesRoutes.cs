@@ -19,8 +19,12 @@ public sealed class DuesRoutes : IRoutes
                 Answers.Ok(await dues.Price(acting, month))
             )
             .Shows(Shown.Office);
-        api.MapLazyPost("/me/dues/orders", async (PayDues request, Acting acting, DuesService dues, HttpContext context) =>
-            Answers.Either(await dues.Pay(acting, request, AddressOf(context), context.Request.Headers.Origin.ToString()))
+        api.MapLazyPost(
+            "/me/dues/orders",
+            async (PayDues request, Acting acting, DuesService dues, HttpContext context) =>
+                Answers.Either(
+                    await dues.Pay(acting, request, AddressOf(context), context.Request.Headers.Origin.ToString())
+                )
         );
         api.MapLazyPost("/me/dues/check", async (Acting acting, Orders orders, DuesService dues) =>
             {
@@ -67,14 +71,20 @@ public sealed class DuesRoutes : IRoutes
         api.MapLazyPost("/books/{id}/gifts", async (string id, Acting acting, DuesService dues) =>
             Answers.Either(await dues.LookAtGifts(acting, id))
         );
-        api.MapLazyPost("/members/{id}/dues/cash", async (string id, TakeCash request, Acting acting, DuesService dues) =>
-            Answers.Done(await dues.TakeCash(acting, id, request))
+        api.MapLazyPost(
+            "/members/{id}/dues/cash",
+            async (string id, TakeCash request, Acting acting, DuesService dues) =>
+                Answers.Done(await dues.TakeCash(acting, id, request))
         );
-        api.MapLazyPost("/members/{id}/dues/base", async (string id, EnterBase request, Acting acting, BaseService bases) =>
-            Answers.Done(await bases.Enter(acting, id, request))
+        api.MapLazyPost(
+            "/members/{id}/dues/base",
+            async (string id, EnterBase request, Acting acting, BaseService bases) =>
+                Answers.Done(await bases.Enter(acting, id, request))
         );
-        api.MapLazyPost("/dues/requests/{id}", async (string id, DecideDues request, Acting acting, DuesRequests requests) =>
-                Answers.Done(await requests.Decide(acting, id, request))
+        api.MapLazyPost(
+                "/dues/requests/{id}",
+                async (string id, DecideDues request, Acting acting, DuesRequests requests) =>
+                    Answers.Done(await requests.Decide(acting, id, request))
             )
             .AlwaysOn();
         api.MapLazyPost(
@@ -82,8 +92,10 @@ public sealed class DuesRoutes : IRoutes
             async (string id, EndDuesGrant request, Acting acting, DuesGrants grants) =>
                 Answers.Done(await grants.End(acting, id, request))
         );
-        api.MapLazyGet("/identity-checks", async (Acting acting, IdentityChecks checks, CancellationToken cancellation) =>
-                Answers.Ok(await checks.For(acting, cancellation))
+        api.MapLazyGet(
+                "/identity-checks",
+                async (Acting acting, IdentityChecks checks, CancellationToken cancellation) =>
+                    Answers.Ok(await checks.For(acting, cancellation))
             )
             .Shows(Shown.Request)
             .AlwaysOn();

@@ -160,7 +160,9 @@ public sealed class DuesService(
     }
 
     public async Task<DuesReceipt?> Receipt(Actor actor, string id) =>
-        await receipts.Find(id) is { } receipt && receipt.Member == actor.Member && !await IsLocked(actor) ? receipt : null;
+        await receipts.Find(id) is { } receipt && receipt.Member == actor.Member && !await IsLocked(actor)
+            ? receipt
+            : null;
 
     public async Task<PriceView> Price(Actor actor, DateOnly? month)
     {
@@ -170,7 +172,12 @@ public sealed class DuesService(
     }
 
     /// <param name="origin">Where the member is signed in, which is where they have to come back to.</param>
-    public async Task<(Refusal?, Checkout?)> Pay(Actor actor, PayDues request, string payerAddress, string origin = "") =>
+    public async Task<(Refusal?, Checkout?)> Pay(
+        Actor actor,
+        PayDues request,
+        string payerAddress,
+        string origin = ""
+    ) =>
         request.Host is not null && !HostsOf(actor).Contains(request.Host) ? (CommonRefusals.NotFound, null)
         : await IsLocked(actor) ? (DuesRefusals.Locked, null)
         : await checkouts.Place(
@@ -326,7 +333,10 @@ public sealed class DuesService(
                 return CardRefusals.DuesOwnCash;
             }
 
-            var (id, (refusal, bill)) = (Orders.NewId(), Bill(account, request.UpTo, request.Fen, request.Extra, request.Note));
+            var (id, (refusal, bill)) = (
+                Orders.NewId(),
+                Bill(account, request.UpTo, request.Fen, request.Extra, request.Note)
+            );
             return refusal
                 ?? (
                     await receipts.Issue(
@@ -374,8 +384,9 @@ public sealed class DuesService(
         return others.Length == 0
             ? null
             : await commands.Run(
-                others.Aggregate(DuesAccounts.Notify(others, DuesNoticeKind.Look, now, actor.Name), static (changes, it) =>
-                    changes.Audit(DuesActions.Look, "").Push(it, DuesAccounts.Place, it)
+                others.Aggregate(
+                    DuesAccounts.Notify(others, DuesNoticeKind.Look, now, actor.Name),
+                    static (changes, it) => changes.Audit(DuesActions.Look, "").Push(it, DuesAccounts.Place, it)
                 ),
                 actor.Member
             );

@@ -7,7 +7,9 @@ namespace Modules.Dues;
 /// Accounts that wait to be confirmed after a reset. They stand on the worklist of dues. But a lock also closes earlier
 /// consultations and cases, so they get a line of their own while dues are off.
 /// </summary>
-public sealed class IdentityChecks(HubDatabase database, BooksDirectory directory, PartSwitches parts) : IFeature, IWorklistSource
+public sealed class IdentityChecks(HubDatabase database, BooksDirectory directory, PartSwitches parts)
+    : IFeature,
+        IWorklistSource
 {
     /// <summary>Those that the officer may decide.</summary>
     public async Task<DuesRequest[]> For(Actor officer, CancellationToken cancellation)
@@ -23,7 +25,11 @@ public sealed class IdentityChecks(HubDatabase database, BooksDirectory director
         return [.. found.Where(it => DuesRequests.MayDecide(rights, it)).DistinctBy(static it => it.Id)];
     }
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (await parts.Read(cancellation)).IsOn(OptionalPart.Dues)
             ? []
             : (await For(officer, cancellation)).Select(static it => new WorkItem(

@@ -48,25 +48,30 @@ public sealed class DuesCollections(
 ) : IFeature
 {
     public Task<Refusal?> Collect(Actor actor, string node, CollectDues request) =>
-        commands.Run(actor.Member, request.RequestId, $"collect {node} {request.Way} {Digest(request.Lines)}", async now =>
-        {
-            var (refusal, scope) = SheetScope.Get(await directory.RightsOf(actor), node);
-            var day = request.Day ?? calendar.DateOf(now);
-            refusal ??=
-                request.Way is not (DuesPaymentMethod.Cash or DuesPaymentMethod.Transfer) ? CollectionRefusals.Way
-                : !AreDifferentPeople(request.Lines?.Select(static it => it?.Member)) ? CollectionRefusals.People
-                : request.Lines!.Any(static it => it.UpTo is null || it.Fen is null) ? DuesRefusals.Amount
-                : !IsRecent(day, calendar.DateOf(now)) ? CollectionRefusals.Day
-                : null;
-            refusal ??= request.IsAnother == false ? await ValidateBooked(scope!, request.Lines!, day) : null;
-            return refusal
-                ?? await Book(
-                    scope!,
-                    request.Way!.Value,
-                    [.. request.Lines!.Select(it => new Taking(it.Member!, it.UpTo!.Value, it.Fen!.Value, day))],
-                    now
-                );
-        });
+        commands.Run(
+            actor.Member,
+            request.RequestId,
+            $"collect {node} {request.Way} {Digest(request.Lines)}",
+            async now =>
+            {
+                var (refusal, scope) = SheetScope.Get(await directory.RightsOf(actor), node);
+                var day = request.Day ?? calendar.DateOf(now);
+                refusal ??=
+                    request.Way is not (DuesPaymentMethod.Cash or DuesPaymentMethod.Transfer) ? CollectionRefusals.Way
+                    : !AreDifferentPeople(request.Lines?.Select(static it => it?.Member)) ? CollectionRefusals.People
+                    : request.Lines!.Any(static it => it.UpTo is null || it.Fen is null) ? DuesRefusals.Amount
+                    : !IsRecent(day, calendar.DateOf(now)) ? CollectionRefusals.Day
+                    : null;
+                refusal ??= request.IsAnother == false ? await ValidateBooked(scope!, request.Lines!, day) : null;
+                return refusal
+                    ?? await Book(
+                        scope!,
+                        request.Way!.Value,
+                        [.. request.Lines!.Select(it => new Taking(it.Member!, it.UpTo!.Value, it.Fen!.Value, day))],
+                        now
+                    );
+            }
+        );
 
     internal static bool IsRecent(DateOnly day, DateOnly today) => day <= today && day >= today.AddYears(-1);
 
@@ -79,7 +84,12 @@ public sealed class DuesCollections(
     internal static string Digest<T>(IEnumerable<T>? items) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', items ?? []))));
 
-    internal async Task<Changes> Book(SheetScope scope, DuesPaymentMethod way, IReadOnlyList<Taking> takings, DateTimeOffset now)
+    internal async Task<Changes> Book(
+        SheetScope scope,
+        DuesPaymentMethod way,
+        IReadOnlyList<Taking> takings,
+        DateTimeOffset now
+    )
     {
         var (actor, id) = (scope.Officer, Ids.New("dc-"));
         var loaded = await accounts.Load([.. takings.Select(static it => it.Member).Distinct()], now, default);
@@ -113,14 +123,25 @@ public sealed class DuesCollections(
             {
                 var request = OwnRequest(account, branch, owed.Lines[0].Month, owed.UpTo);
                 booked.Then(
-                    await CollectNow(account, request with { Fen = it.Fen, Way = way, ReceivedOn = it.Day, Line = it.Line })
+                    await CollectNow(
+                        account,
+                        request with
+                        {
+                            Fen = it.Fen,
+                            Way = way,
+                            ReceivedOn = it.Day,
+                            Line = it.Line,
+                        }
+                    )
                 );
                 continue;
             }
 
             var channel = it.Fen == 0 ? PayChannel.Credit : PayChannel.Cash;
             var bill = new DuesBill(owed.Lines, it.Extra);
-            booked.Then(Receipts.Book(account, Orders.NewId(), scope.Books.Id, branch, channel, bill, now, taken, actor));
+            booked.Then(
+                Receipts.Book(account, Orders.NewId(), scope.Books.Id, branch, channel, bill, now, taken, actor)
+            );
             paid.Add(it.Member);
             nodes.UnionWith(owed.Lines.Select(line => account.Months[line.Month].Node).Append(branch));
         }

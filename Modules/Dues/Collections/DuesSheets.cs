@@ -106,7 +106,12 @@ public sealed class DuesSheets(
     }
 
     /// <summary>Every look is audited. Each person hears of it once a day, however often the sheet is read again.</summary>
-    internal async Task<Refusal?> RecordLook(Actor actor, IEnumerable<string> members, string action, DateTimeOffset now)
+    internal async Task<Refusal?> RecordLook(
+        Actor actor,
+        IEnumerable<string> members,
+        string action,
+        DateTimeOffset now
+    )
     {
         string[] others = [.. members.Except([actor.Member])];
         var told = await database.Query<string>(
@@ -144,7 +149,10 @@ public sealed class DuesSheets(
             return (unrecorded, null);
         }
 
-        var hints = await namesakes.Among(new ListReader(actor, scope.Node.Path), people.Select(static it => it.Payer.Id));
+        var hints = await namesakes.Among(
+            new ListReader(actor, scope.Node.Path),
+            people.Select(static it => it.Payer.Id)
+        );
         DateOnly[] months = [.. Enumerable.Range(1 - YearMonths, YearMonths).Select(month.AddMonths)];
         return (
             null,

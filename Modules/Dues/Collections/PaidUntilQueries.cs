@@ -14,7 +14,12 @@ public sealed class PaidUntilQueries(
 ) : IFeature
 {
     /// <summary>Null for a reader who may not see who has paid. Somebody of whom nothing is known has no line.</summary>
-    public async Task<Dictionary<string, PaidUntilLine>?> Find(Actor actor, string branch, string[] members, DateOnly upTo)
+    public async Task<Dictionary<string, PaidUntilLine>?> Find(
+        Actor actor,
+        string branch,
+        string[] members,
+        DateOnly upTo
+    )
     {
         var rights = await directory.RightsOf(actor);
         return rights.Leads(branch) || rights.Serves(branch) ? await Read(members, upTo) : null;

@@ -107,7 +107,11 @@ public sealed class PaidUntilService(
     }
 
     /// <summary>Notes who entered it, ends the objections that were upheld, and tells the members.</summary>
-    internal static async Task<Changes> Record(BooksDirectory directory, Actor actor, IReadOnlyList<DuesAccount> changed)
+    internal static async Task<Changes> Record(
+        BooksDirectory directory,
+        Actor actor,
+        IReadOnlyList<DuesAccount> changed
+    )
     {
         var changes = new Changes();
         foreach (var account in changed)

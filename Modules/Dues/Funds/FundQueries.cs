@@ -278,7 +278,8 @@ public sealed class FundQueries(
         if (
             rights.Map.Branch(id) is not { } node
             || !(
-                rights.Oversees(id) || (Rights.IsPartyMember(actor.Category) && rights.Map.Upwards(actor.Node).Contains(node))
+                rights.Oversees(id)
+                || (Rights.IsPartyMember(actor.Category) && rights.Map.Upwards(actor.Node).Contains(node))
             )
         )
         {
@@ -298,7 +299,9 @@ public sealed class FundQueries(
             books is not null && rights.Oversees(id)
                 ? [.. Enumerable.Range(books.FirstMonth.Year, Math.Max(1, Today.Year - books.FirstMonth.Year + 1))]
                 : closed;
-        var year = years.Contains(requested ?? 0) ? requested!.Value : closed.LastOrDefault(years.LastOrDefault(Today.Year));
+        var year = years.Contains(requested ?? 0)
+            ? requested!.Value
+            : closed.LastOrDefault(years.LastOrDefault(Today.Year));
         var reports = new List<FundReport>();
         // A branch's secretary gets the committee's figures only once the year is closed, like any member.
         foreach (
@@ -346,7 +349,11 @@ public sealed class FundQueries(
         );
     }
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var (rights, items) = (await directory.RightsOf(officer), new List<WorkItem>());
         foreach (var node in rights.Desks.Where(_ => rights.Map.FirstMonth is not null))
@@ -358,7 +365,13 @@ public sealed class FundQueries(
             items.AddRange(
                 waiting
                     .Where(it => it.WaitsFor(rights))
-                    .Select(it => new WorkItem(WorkItemKind.Funds, node.Id, null, it.At, it.SentAt?.AddDays(TransitDays)))
+                    .Select(it => new WorkItem(
+                        WorkItemKind.Funds,
+                        node.Id,
+                        null,
+                        it.At,
+                        it.SentAt?.AddDays(TransitDays)
+                    ))
             );
             var year = Today.Year - 1;
             if (
@@ -490,7 +503,9 @@ public sealed class FundQueries(
     }
 
     private async Task<bool> Keeps(Actor actor, string id) =>
-        await directory.RightsOf(actor) is var rights && rights.Serves(id) && rights.Map.Find(id)?.FirstMonth is not null;
+        await directory.RightsOf(actor) is var rights
+        && rights.Serves(id)
+        && rights.Map.Find(id)?.FirstMonth is not null;
 
     private async Task<BooksState?> MergedBooks(FundRights rights, string id) =>
         rights.Map.MergedBooks(id) is not null && rights.Serves(id)

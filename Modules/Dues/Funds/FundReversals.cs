@@ -34,7 +34,13 @@ public sealed class FundReversals(HubDatabase database, FundQueries queries, Ord
         : FundsRefusals.State;
 
     /// <summary>The receiver says that the money did not come, or is not theirs.</summary>
-    internal async Task<Changes> Refuse(BooksState books, FundEntry sent, Actor actor, string reason, DateTimeOffset now)
+    internal async Task<Changes> Refuse(
+        BooksState books,
+        FundEntry sent,
+        Actor actor,
+        string reason,
+        DateTimeOffset now
+    )
     {
         var reversal = sent with { Id = Ids.New("e-"), Memo = reason };
         return new Changes()

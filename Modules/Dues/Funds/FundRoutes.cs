@@ -27,8 +27,10 @@ public sealed class FundRoutes : IRoutes
             )
             .Shows(Shown.Office);
         api.MapLazyPost("/nodes/{id}/funds/entries", Make).Creates();
-        api.MapLazyPost("/funds/entries/{id}", async (string id, SignFundEntry request, Acting acting, FundService funds) =>
-            Answers.Done(await funds.Sign(acting, id, request))
+        api.MapLazyPost(
+            "/funds/entries/{id}",
+            async (string id, SignFundEntry request, Acting acting, FundService funds) =>
+                Answers.Done(await funds.Sign(acting, id, request))
         );
         api.MapLazyGet("/nodes/{id}/funds/report", async (string id, int? year, Acting acting, FundQueries funds) =>
             Answers.Found(await funds.Report(acting, id, year))
@@ -51,8 +53,10 @@ public sealed class FundRoutes : IRoutes
         api.MapLazyPost("/books/{id}/statements", async (string id, Acting acting, Statements statements) =>
             Answers.Done(await statements.Fetch(acting, id))
         );
-        api.MapLazyPost("/books/{id}/close", async (string id, CloseBooksMonth request, Acting acting, Closing closing) =>
-            Answers.Done(await closing.Close(acting, id, request))
+        api.MapLazyPost(
+            "/books/{id}/close",
+            async (string id, CloseBooksMonth request, Acting acting, Closing closing) =>
+                Answers.Done(await closing.Close(acting, id, request))
         );
         api.MapLazyGet("/books/{id}/closed", async (string id, DateOnly? month, Acting acting, Closing closing) =>
                 await closing.File(acting, id, month ?? default) is { } bytes
@@ -102,7 +106,12 @@ public sealed class FundRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<MadeEntryView>> Make(string id, MakeFundEntry request, Acting acting, FundService funds)
+    private static async Task<Answer<MadeEntryView>> Make(
+        string id,
+        MakeFundEntry request,
+        Acting acting,
+        FundService funds
+    )
     {
         var (refusal, entry) = await funds.Make(acting, id, request);
         return refusal ?? Answers.Created(new MadeEntryView(entry));

@@ -42,7 +42,8 @@ public sealed class SpendingEvidence(
 
     /// <summary>An entry's upload, for the officers who can read the entry.</summary>
     public async Task<MediaRow?> Document(Actor actor, string entry) =>
-        await queries.Entry(entry) is { Attachment: { } upload } it && (await directory.RightsOf(actor)).Oversees(it.Node)
+        await queries.Entry(entry) is { Attachment: { } upload } it
+        && (await directory.RightsOf(actor)).Oversees(it.Node)
             ? await media.FindAsync(upload)
             : null;
 

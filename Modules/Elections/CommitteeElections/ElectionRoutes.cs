@@ -101,7 +101,9 @@ public sealed class ElectionRoutes : IRoutes
     )
     {
         var waiting = await Task.WhenAll(
-            desks.Where((await parts.Read(cancellation)).Runs).Select(desk => desk.GetWorkItems(acting, clock.Now(), cancellation))
+            desks
+                .Where((await parts.Read(cancellation)).Runs)
+                .Select(desk => desk.GetWorkItems(acting, clock.Now(), cancellation))
         );
         return waiting
             .SelectMany(static it => it)

@@ -93,7 +93,8 @@ public static class ElectionRules
     }
 
     public static bool MayStand(Constituency unit, Actor person) =>
-        (unit with { Actor = person }).IsOnRoster && Rights.Authorize(person.Category, person.Relation, Right.Stand) is null;
+        (unit with { Actor = person }).IsOnRoster
+        && Rights.Authorize(person.Category, person.Relation, Right.Stand) is null;
 
     /// <summary>
     /// Nobody approves their own election. The root's officers only record a decision that was made outside the hub.

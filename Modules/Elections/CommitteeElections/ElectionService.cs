@@ -66,7 +66,9 @@ public sealed class ElectionService(
             ElectionStage.Nominating,
             static (unit, _) => unit.IsMember ? null : RightRefusals.NotMember,
             async (election, unit, _) =>
-                await People(request.Members, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person))
+                await People(request.Members, ElectionRules.MaxCandidates, person =>
+                    ElectionRules.MayStand(unit, person)
+                )
                     is not { } names
                     ? ElectionRefusals.Eligible
                     : new Changes()
@@ -78,41 +80,54 @@ public sealed class ElectionService(
         );
 
     public Task<Refusal?> Propose(Actor actor, string id, ProposeCandidates request) =>
-        Step(actor, id, request.RequestId, "propose", ElectionStage.Nominating, ValidateOrganiser, async (election, unit, now) =>
-        {
-            var races = new List<Race>();
-            foreach (var race in election.Races)
+        Step(
+            actor,
+            id,
+            request.RequestId,
+            "propose",
+            ElectionStage.Nominating,
+            ValidateOrganiser,
+            async (election, unit, now) =>
             {
-                if (race.Vacant == 0)
+                var races = new List<Race>();
+                foreach (var race in election.Races)
                 {
-                    races.Add(race);
-                    continue;
-                }
-
-                var ids = request.Candidates?.Where(it => it?.Role == race.Role).Select(static it => it.Member).ToArray();
-                if (
-                    await People(ids, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person))
-                    is not { } people
-                )
-                {
-                    return ElectionRefusals.Eligible;
-                }
-
-                races.Add(
-                    race with
+                    if (race.Vacant == 0)
                     {
-                        Candidates =
-                            race.Role == Role.CommitteeMember ? StrokeOrder.Sort(people, static it => it.Name) : people,
+                        races.Add(race);
+                        continue;
                     }
-                );
-            }
 
-            var next = election.Enter(ElectionStage.Proposed, now) with { Races = [.. races], Note = "" };
-            return ElectionRules.ValidateCandidates(next.Races)
-                ?? Save(next, ElectionActions.Propose)
-                    .May(ElectionNotices.Withdraw(id))
-                    .Then(await store.NotifyAbove(next, unit.Node.Path, now));
-        });
+                    var ids = request
+                        .Candidates?.Where(it => it?.Role == race.Role)
+                        .Select(static it => it.Member)
+                        .ToArray();
+                    if (
+                        await People(ids, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person))
+                        is not { } people
+                    )
+                    {
+                        return ElectionRefusals.Eligible;
+                    }
+
+                    races.Add(
+                        race with
+                        {
+                            Candidates =
+                                race.Role == Role.CommitteeMember
+                                    ? StrokeOrder.Sort(people, static it => it.Name)
+                                    : people,
+                        }
+                    );
+                }
+
+                var next = election.Enter(ElectionStage.Proposed, now) with { Races = [.. races], Note = "" };
+                return ElectionRules.ValidateCandidates(next.Races)
+                    ?? Save(next, ElectionActions.Propose)
+                        .May(ElectionNotices.Withdraw(id))
+                        .Then(await store.NotifyAbove(next, unit.Node.Path, now));
+            }
+        );
 
     public Task<Refusal?> Consent(Actor actor, string id, ConsentToCandidates request) =>
         Step(
@@ -124,7 +139,10 @@ public sealed class ElectionService(
             Approver(request.Version),
             async (election, unit, now) =>
             {
-                if (Texts.Read(() => request.Note, required: !request.Consents || unit.Node.Parent is null) is not { } note)
+                if (
+                    Texts.Read(() => request.Note, required: !request.Consents || unit.Node.Parent is null)
+                    is not { } note
+                )
                 {
                     return ElectionRefusals.Reason;
                 }
@@ -151,44 +169,54 @@ public sealed class ElectionService(
         );
 
     public Task<Refusal?> SetMethod(Actor actor, string id, ProposeMethod request) =>
-        Step(actor, id, request.RequestId, "method", ElectionStage.Voting, ValidateOrganiser, async (election, unit, now) =>
-            Edits.Merge(
-                request,
-                request with
+        Step(
+            actor,
+            id,
+            request.RequestId,
+            "method",
+            ElectionStage.Voting,
+            ValidateOrganiser,
+            async (election, unit, now) =>
+                Edits.Merge(
+                    request,
+                    request with
+                    {
+                        OnPhones = election.Method?.OnPhones ?? false,
+                        Scrutineers = election.Method?.Scrutineers.Select(static it => it.Member).ToArray(),
+                    },
+                    out var edit
+                )
+                ?? await People(edit.Scrutineers, MaxScrutineers, person =>
+                    (unit with { Actor = person }).IsMember && !Approval.Bars(person, election.Named)
+                ) switch
                 {
-                    OnPhones = election.Method?.OnPhones ?? false,
-                    Scrutineers = election.Method?.Scrutineers.Select(static it => it.Member).ToArray(),
-                },
-                out var edit
-            )
-            ?? await People(edit.Scrutineers, MaxScrutineers, person =>
-                (unit with { Actor = person }).IsMember && !Approval.Bars(person, election.Named)
-            ) switch
-            {
-                null or { Length: < Voting.FewestScrutineers } => ElectionRefusals.Scrutineers,
-                _ when edit.OnPhones && !await phones.Allows(election.Node, calendar.DateOf(now)) =>
-                    VoteRefusals.Phones,
-                var scrutineers => await accounts.Check(scrutineers.Select(static it => it.Member))
-                    ?? await ValidateNoOpenVote(id)
-                    ?? Save(
-                        election with
-                        {
-                            Method = new ElectionMethod(edit.OnPhones, scrutineers, AdoptedIn: null),
-                        },
-                        ElectionActions.Method
-                    ),
-            }
+                    null or { Length: < Voting.FewestScrutineers } => ElectionRefusals.Scrutineers,
+                    _ when edit.OnPhones && !await phones.Allows(election.Node, calendar.DateOf(now)) =>
+                        VoteRefusals.Phones,
+                    var scrutineers => await accounts.Check(scrutineers.Select(static it => it.Member))
+                        ?? await ValidateNoOpenVote(id)
+                        ?? Save(
+                            election with
+                            {
+                                Method = new ElectionMethod(edit.OnPhones, scrutineers, AdoptedIn: null),
+                            },
+                            ElectionActions.Method
+                        ),
+                }
         );
 
     public Task<Refusal?> Share(Actor actor, string id, SharePortfolios request) =>
-        Step(actor, id, request.RequestId, "share", ElectionStage.Elected, ValidateOrganiser, (election, _, _) => Task.FromResult(
-                Edits.Merge(request, request with { Portfolios = election.Portfolios }, out var edit) is { } clash ? clash
+        Step(actor, id, request.RequestId, "share", ElectionStage.Elected, ValidateOrganiser, (election, _, _) =>
+            Task.FromResult(
+                Edits.Merge(request, request with { Portfolios = election.Portfolios }, out var edit) is { } clash
+                    ? clash
                 : edit.Portfolios is { } shares
                 && shares.All(it => IsPortfolio(election, it))
                 && shares.DistinctBy(static it => it.Role).Count() == shares.Length
                     ? Save(election with { Portfolios = shares }, ElectionActions.Share)
                 : ElectionRefusals.Portfolios
-            ));
+            )
+        );
 
     public Task<Refusal?> Confirm(Actor actor, string id, ConfirmElection request) =>
         Step(
@@ -249,7 +277,8 @@ public sealed class ElectionService(
     // An approval holds for what the officer has read, not for what was sent in since.
     private static Func<Constituency, Election, Refusal?> Approver(long version) =>
         (unit, election) =>
-            ElectionRules.ValidateAbove(unit, election) ?? (election.Version == version ? null : ElectionRefusals.Version);
+            ElectionRules.ValidateAbove(unit, election)
+            ?? (election.Version == version ? null : ElectionRefusals.Version);
 
     private async Task<Refusal?> ValidateNoOpenVote(string id) =>
         (await votes.About(id)).Any(static vote => vote.State == VoteState.Open) ? VoteRefusals.Running : null;

@@ -42,7 +42,9 @@ public sealed class ElectionStore(HubDatabase database, Constituencies constitue
     /// <summary>Null for anybody but the organisation's Party members, its committee and the levels above.</summary>
     internal async Task<(Election Election, Constituency Unit)?> Open(Actor actor, string id, bool onRecord = false) =>
         await Where($"id = {id}") is [var election]
-        && await (onRecord ? constituencies.FindOnRecord(actor, election.Node) : constituencies.Find(actor, election.Node))
+        && await (
+            onRecord ? constituencies.FindOnRecord(actor, election.Node) : constituencies.Find(actor, election.Node)
+        )
             is { } unit
         && (unit.IsMember || unit.Organises)
             ? (election, unit)

@@ -93,7 +93,8 @@ public sealed class EvaluationPeople(HubDatabase database, HubCalendar calendar)
                 !file.Branch.HasEnded && !staying.Contains(row.Id)
             )
             {
-                JoinedOn = row.Id == actor.Member || DataRights.AuthorizeRolls(actor, row.Path) is null ? row.JoinedOn : null,
+                JoinedOn =
+                    row.Id == actor.Member || DataRights.AuthorizeRolls(actor, row.Path) is null ? row.JoinedOn : null,
                 Posts = [.. posts.Where(it => it.Member == row.Id).Select(static it => it.Role).Order()],
             };
     }

@@ -63,7 +63,8 @@ internal sealed record EvaluationFile(Evaluation Evaluation, Constituency Branch
     /// The level above can grade too, because a secretary without a committee can't grade themselves.
     /// </summary>
     public Refusal? ValidateGrader(GradeLine line) =>
-        ValidateHands(line) ?? (EvaluationRules.IsOpen(Evaluation, line) ? CheckReleased(line) : ElectionRefusals.Stage);
+        ValidateHands(line)
+        ?? (EvaluationRules.IsOpen(Evaluation, line) ? CheckReleased(line) : ElectionRefusals.Stage);
 
     /// <summary>While a grade can still be set, it needs no new version.</summary>
     public Refusal? ValidateReviser(GradeLine line) =>
@@ -209,7 +210,11 @@ public sealed class EvaluationQueries(
     /// <summary>
     /// Grades to set and disputes to answer. One that nobody on the committee may decide waits for the level above.
     /// </summary>
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         string[] own =
         [
@@ -222,7 +227,9 @@ public sealed class EvaluationQueries(
             from node n join evaluation e on e.node = n.id join evaluation_grade g on g.evaluation = e.id
             where n.dissolved_at is null and g.member <> {Flow.Grade.Barred(officer)} and (e.stage = 'Grading'
                 or (g.dispute is not null and g.answered_at is null))
-                and (n.id in {own} or (n.id in ({OfficerScope.Near(OfficerScope.NodesOf(officer))}) and (g.reason is null
+                and (n.id in {own} or (n.id in ({OfficerScope.Near(
+                OfficerScope.NodesOf(officer)
+            )}) and (g.reason is null
                     or g.dispute is not null) and not exists (
                     select 1 from office o where o.node = n.id and o.member <> g.member and o.role in {committee}
                         and o.ended_at is null)))
@@ -239,7 +246,9 @@ public sealed class EvaluationQueries(
         if (
             await database.First<Evaluation>($"select * from evaluation where id = {id}") is not { } evaluation
             || await (
-                onRecord ? constituencies.FindOnRecord(actor, evaluation.Node) : constituencies.Find(actor, evaluation.Node)
+                onRecord
+                    ? constituencies.FindOnRecord(actor, evaluation.Node)
+                    : constituencies.Find(actor, evaluation.Node)
             )
                 is not { } branch
         )
@@ -261,7 +270,9 @@ public sealed class EvaluationQueries(
             StandsIn = branch.Organises && await StandsIn(branch),
         };
         return
-            branch.Organises || (branch.Sees && Rights.IsPartyMember(actor.Category)) || file.LineOf(actor.Member) is not null
+            branch.Organises
+            || (branch.Sees && Rights.IsPartyMember(actor.Category))
+            || file.LineOf(actor.Member) is not null
             ? file
             : null;
     }

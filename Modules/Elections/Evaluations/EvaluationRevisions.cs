@@ -37,7 +37,10 @@ public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQuerie
                 return refusal;
             }
 
-            if (Edits.Merge(request, request with { Grade = line.Grade, Reason = line.Reason }, out var edit) is { } clash)
+            if (
+                Edits.Merge(request, request with { Grade = line.Grade, Reason = line.Reason }, out var edit) is
+                { } clash
+            )
             {
                 return clash;
             }

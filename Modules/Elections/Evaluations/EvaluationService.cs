@@ -62,7 +62,8 @@ public sealed class EvaluationService(
                 null or { Sees: false } => CommonRefusals.NotFound,
                 { IsOnCommittee: false } => ElectionRefusals.Committee,
                 { IsBranch: false } => ElectionRefusals.Branch,
-                var branch when !(await queries.OpenYears(branch.Node)).Contains(request.Year) => EvaluationRefusals.Year,
+                var branch when !(await queries.OpenYears(branch.Node)).Contains(request.Year) =>
+                    EvaluationRefusals.Year,
                 var branch => await HandOut(branch, request, now),
             }
         );
@@ -132,7 +133,8 @@ public sealed class EvaluationService(
                         ?? changes;
                 }
 
-                var result = request.Forms >= EvaluationRules.MinForms ? JsonSerializer.Serialize(request.Counts) : null;
+                var result =
+                    request.Forms >= EvaluationRules.MinForms ? JsonSerializer.Serialize(request.Counts) : null;
                 return actor.CheckOwner()
                     ?? EvaluationRules.ValidateCount(request, (await boxes.Find(id))!.Voters, file.Lines.Count)
                     ?? changes.Must(SecretBoxes.CountedOnPaper(id, request.Forms, result, now));

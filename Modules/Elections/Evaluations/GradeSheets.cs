@@ -81,7 +81,9 @@ public sealed class GradeSheets(CommandRunner commands, EvaluationQueries querie
         }
 
         return members
-            .Select(it => shown.TryGetValue(it, out var line) ? file.ValidateGrader(line) : EvaluationRefusals.NotListed)
+            .Select(it =>
+                shown.TryGetValue(it, out var line) ? file.ValidateGrader(line) : EvaluationRefusals.NotListed
+            )
             .FirstOrDefault(static it => it is not null);
     }
 

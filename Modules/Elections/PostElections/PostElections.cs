@@ -88,7 +88,10 @@ public sealed class PostElections(
                 return CommonRefusals.NotFound;
             }
 
-            if ((ValidateStage(election, PostStage.Nominating, now) ?? PostRules.ValidateStand(branch, election)) is { } refusal)
+            if (
+                (ValidateStage(election, PostStage.Nominating, now) ?? PostRules.ValidateStand(branch, election)) is
+                { } refusal
+            )
             {
                 return refusal;
             }

@@ -81,7 +81,9 @@ public sealed class PostQueries(HubDatabase database, Constituencies constituenc
         bool onRecord = false
     ) =>
         await database.First<PostElection>($"select * from post_election where id = {id}") is { } election
-        && await (onRecord ? constituencies.FindOnRecord(actor, election.Node) : constituencies.Find(actor, election.Node))
+        && await (
+            onRecord ? constituencies.FindOnRecord(actor, election.Node) : constituencies.Find(actor, election.Node)
+        )
             is { } branch
         && (branch.Sees || await boxes.Own(election.Box, actor.Member) != OwnBallot.None)
             ? (election, branch)

@@ -32,7 +32,11 @@ public sealed class BackfillEntries(
 {
     private static readonly TimeSpan FirstDays = TimeSpan.FromDays(90);
 
-    public async Task<(Refusal? Refusal, PastMeetingEntered? Entered)> Enter(Actor actor, string node, EnterLate request)
+    public async Task<(Refusal? Refusal, PastMeetingEntered? Entered)> Enter(
+        Actor actor,
+        string node,
+        EnterLate request
+    )
     {
         if (request.Ledger is null && LateEntries.IsRecent(request.HeldAt, clock.Now()))
         {
@@ -72,7 +76,10 @@ public sealed class BackfillEntries(
 
             var reason = Texts.Required(() => request.Reason);
             if (
-                (batch.Approval.Check(actor) ?? (request.Agree || reason is not null ? null : BackfillRefusals.Reason)) is
+                (
+                    batch.Approval.Check(actor)
+                    ?? (request.Agree || reason is not null ? null : BackfillRefusals.Reason)
+                ) is
                 { } refusal
             )
             {
@@ -118,7 +125,12 @@ public sealed class BackfillEntries(
         );
 
     /// <summary>Whether the level above has to agree to these meetings of a branch, or of its groups.</summary>
-    internal async Task<bool> NeedsAbove(Actor actor, NodeRow place, IEnumerable<PastMeeting> meetings, DateTimeOffset now)
+    internal async Task<bool> NeedsAbove(
+        Actor actor,
+        NodeRow place,
+        IEnumerable<PastMeeting> meetings,
+        DateTimeOffset now
+    )
     {
         if (meetings.All(it => LateEntries.IsRecent(it.Entry.HeldAt, now)))
         {
@@ -141,7 +153,12 @@ public sealed class BackfillEntries(
     }
 
     /// <summary>Answers the batch's id.</summary>
-    internal async Task<Changes> Batch(Actor actor, NodeRow place, IReadOnlyList<PastMeeting> meetings, DateTimeOffset now)
+    internal async Task<Changes> Batch(
+        Actor actor,
+        NodeRow place,
+        IReadOnlyList<PastMeeting> meetings,
+        DateTimeOffset now
+    )
     {
         var (id, branch) = (Ids.New("bf-"), BranchOf(place));
         var waits = await NeedsAbove(actor, place, meetings, now);

@@ -182,7 +182,10 @@ public sealed class BackfillQueries(
 
     internal async Task<BatchRow?> Find(Actor actor, string id) =>
         await database.First<BatchRow>($"{Select} where b.id = {id}") is { } batch
-        && (Rights.AuthorizeOfficer(actor, batch.Path) is null || (batch.EnteredBy == actor.Member && actor.Offices.Length > 0))
+        && (
+            Rights.AuthorizeOfficer(actor, batch.Path) is null
+            || (batch.EnteredBy == actor.Member && actor.Offices.Length > 0)
+        )
             ? batch
             : null;
 

@@ -38,8 +38,10 @@ public sealed class BackfillRoutes : IRoutes
             async (string id, DecideBackfill request, Acting acting, BackfillEntries entries) =>
                 Answers.Done(await entries.Decide(acting, id, request))
         );
-        api.MapLazyPost("/backfills/{id}/sign", async (string id, bool? doubtful, Acting acting, BackfillBatches batches) =>
-            Answers.Done(await batches.Sign(acting, id, doubtful))
+        api.MapLazyPost(
+            "/backfills/{id}/sign",
+            async (string id, bool? doubtful, Acting acting, BackfillBatches batches) =>
+                Answers.Done(await batches.Sign(acting, id, doubtful))
         );
         api.MapLazyPost(
             "/backfills/{id}/void",

@@ -99,10 +99,21 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         await summoning.Find(actor, node) is { } place && !OutsideTree.IsOutside(place.Path) ? place : null;
 
     /// <summary>Everything but the people.</summary>
-    internal async Task<Refusal?> Validate(Actor actor, NodeRow place, EnterLate request, bool isBackfill, DateTimeOffset now) =>
+    internal async Task<Refusal?> Validate(
+        Actor actor,
+        NodeRow place,
+        EnterLate request,
+        bool isBackfill,
+        DateTimeOffset now
+    ) =>
         (
             await Caller(actor, place) is { } caller
-                ? await summoning.AuthorizePast(AsOfficer(caller, place), place, request.Type, MomentInReach(request.HeldAt, now))
+                ? await summoning.AuthorizePast(
+                    AsOfficer(caller, place),
+                    place,
+                    request.Type,
+                    MomentInReach(request.HeldAt, now)
+                )
                 : AgendaRefusals.NoChair
         )
         ?? Check(request)
@@ -266,7 +277,9 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         ).ByKind();
 
     private static IEnumerable<RecordField> FieldsOf(EnterLate request) =>
-        (request.Fields ?? []).Select(static it => RecordKeys.Cleaned(it?.Key, it?.Text)).DistinctBy(static it => it.Key);
+        (request.Fields ?? [])
+            .Select(static it => RecordKeys.Cleaned(it?.Key, it?.Text))
+            .DistinctBy(static it => it.Key);
 
     private static Refusal? ValidateFields(EnterLate request)
     {
@@ -308,7 +321,9 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
 
     private static Changes Notify(IEnumerable<string> members, GatheringInfo info) =>
         members.Aggregate(new Changes().NotifyWorklist(info.Node), (changes, member) =>
-            changes.May(new Notification(member, Urgency.Soon, info.SummonedAt).Line).Push(member, NoticeKinds.Life, member)
+            changes
+                .May(new Notification(member, Urgency.Soon, info.SummonedAt).Line)
+                .Push(member, NoticeKinds.Life, member)
         );
 
     private static Refusal? Check(EnterLate request) =>
@@ -349,9 +364,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             new RoomOptions()
         );
         room.Attendance.Load(roster);
-        Array.ForEach(present, member =>
-            room.Attendance.Apply(new AttendanceMark(member, Inside: true, info.OpensAt))
-        );
+        Array.ForEach(present, member => room.Attendance.Apply(new AttendanceMark(member, Inside: true, info.OpensAt)));
         foreach (var (nth, text) in (request.Decisions ?? []).Index())
         {
             room.Log.Load(

@@ -114,8 +114,12 @@ public sealed class NodeRoutes : IRoutes
 }
 
 /// <summary>A member's gatherings, with the own branch.</summary>
-public sealed class OwnGatherings(GatheringAccess gatherings, GatheringQueries queries, NodeAccess access, NodeReader nodes)
-    : IWebFeature
+public sealed class OwnGatherings(
+    GatheringAccess gatherings,
+    GatheringQueries queries,
+    NodeAccess access,
+    NodeReader nodes
+) : IWebFeature
 {
     private const int Recent = 10;
 

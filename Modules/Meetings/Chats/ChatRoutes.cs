@@ -26,7 +26,11 @@ public sealed class ChatRoutes : IRoutes
             .Shows(Shown.Speech);
         api.MapLazyGet(
                 "/chats/matters",
-                async Task<Answer<ChatWorkItemsView>> (Acting acting, ChatQueries chats, CancellationToken cancellation) =>
+                async Task<Answer<ChatWorkItemsView>> (
+                    Acting acting,
+                    ChatQueries chats,
+                    CancellationToken cancellation
+                ) =>
                     new ChatWorkItemsView(
                         Array.ConvertAll(await chats.Above(acting, cancellation: cancellation), ChatWorkItemView.From)
                     )
@@ -46,7 +50,9 @@ public sealed class ChatRoutes : IRoutes
                 (await chats.Above(acting, id, request.Seq, cancellation)).Length == 0
                     ? CommonRefusals.NotFound
                     : Answers.Done(
-                        await grains.GetGrain<IChatGrain>(id).Judge(acting, request.Seq, request.Stands, request.Reason ?? "")
+                        await grains
+                            .GetGrain<IChatGrain>(id)
+                            .Judge(acting, request.Seq, request.Stands, request.Reason ?? "")
                     )
         );
         api.MapLazyGet("/chats/unread", Unread);

@@ -28,7 +28,9 @@ public sealed class UnreadChats(HubDatabase database, ChatQueries chats, LogQuer
             var own = await chats.OfMember(member, cancellation);
             var marks = (await state).Read.ToDictionary(static it => it.Place, static it => it.Seq);
             return new UnreadView(
-                await Task.WhenAll(own.Select(chat => Get(chat, member, marks.GetValueOrDefault(chat.Id), cancellation)))
+                await Task.WhenAll(
+                    own.Select(chat => Get(chat, member, marks.GetValueOrDefault(chat.Id), cancellation))
+                )
             );
         });
 

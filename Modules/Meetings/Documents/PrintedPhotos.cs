@@ -14,7 +14,11 @@ public sealed class PrintedPhotos(PrintMaker maker) : IWebFeature
     private static string FileIsFull => $"一个文件最多收入{MaxPictures}张图片";
 
     /// <param name="room">How many of <see cref="MaxPictures"/> the file has left.</param>
-    public async Task<List<DrawnPhoto>> GetAll(IEnumerable<MinutesPhoto> photos, int room, CancellationToken cancellation)
+    public async Task<List<DrawnPhoto>> GetAll(
+        IEnumerable<MinutesPhoto> photos,
+        int room,
+        CancellationToken cancellation
+    )
     {
         var drawn = new List<DrawnPhoto>();
         foreach (var photo in photos)

@@ -121,8 +121,15 @@ public sealed class RecordFormRoutes : IRoutes
         Acting acting,
         IOrganisationStore organisation,
         RecordForms forms
-    ) => Answers.Done(await Kept(acting, id, organisation) is { } node ? await forms.Remove(acting, node) : CommonRefusals.NotFound);
+    ) =>
+        Answers.Done(
+            await Kept(acting, id, organisation) is { } node
+                ? await forms.Remove(acting, node)
+                : CommonRefusals.NotFound
+        );
 
     private static async Task<NodeRow?> Kept(Actor actor, string id, IOrganisationStore organisation) =>
-        await organisation.Node(id, default) is { } node && RecordForms.AuthorizeChange(actor, node) is null ? node : null;
+        await organisation.Node(id, default) is { } node && RecordForms.AuthorizeChange(actor, node) is null
+            ? node
+            : null;
 }

@@ -59,7 +59,8 @@ public sealed class RecordForms(CommandRunner commands, HubDatabase database, Me
         });
 
     public async Task<Refusal?> Remove(Actor actor, NodeRow node) =>
-        AuthorizeChange(actor, node) ?? await commands.Run(Drop(node).Audit(DocumentActions.RemoveForm, node.Id), actor.Member);
+        AuthorizeChange(actor, node)
+        ?? await commands.Run(Drop(node).Audit(DocumentActions.RemoveForm, node.Id), actor.Member);
 
     private static Changes Drop(NodeRow node) =>
         new Changes().May(MediaStore.Remove(FileOf(node))).May($"delete from record_form where node = {node.Id}");

@@ -69,7 +69,9 @@ public sealed class FilmMaker(
             return (refusal, null);
         }
 
-        return await access.Find(caller, id) is { } film ? (null, access.ViewOf(caller, film)) : (CommonRefusals.Conflict, null);
+        return await access.Find(caller, id) is { } film
+            ? (null, access.ViewOf(caller, film))
+            : (CommonRefusals.Conflict, null);
     }
 
     private async Task<Refusal?> Take(

@@ -122,8 +122,12 @@ public sealed class BreakoutRoutes : IRoutes
     private static async Task<Answer> Call(string id, GroupCallRequest request, Acting acting, GroupCommands groups) =>
         Answers.Done(await groups.Call(id, acting, request));
 
-    private static async Task<Answer> Summarise(string id, SummaryRequest request, Acting acting, GroupCommands groups) =>
-        Answers.Done(await groups.Summarise(id, acting, request));
+    private static async Task<Answer> Summarise(
+        string id,
+        SummaryRequest request,
+        Acting acting,
+        GroupCommands groups
+    ) => Answers.Done(await groups.Summarise(id, acting, request));
 
     private static async Task<Answer<LogView>> Log(
         string id,

@@ -71,7 +71,10 @@ public sealed class HallScreens(
             }
 
             // A screen shows pinned messages, so in a 生活会 only its caller or somebody inside may add one.
-            if (actor.Member != meeting.Info.Summoner && await logs.Authorize(meeting.Info.Id, actor.Member) is { } outside)
+            if (
+                actor.Member != meeting.Info.Summoner
+                && await logs.Authorize(meeting.Info.Id, actor.Member) is { } outside
+            )
             {
                 return outside;
             }

@@ -71,7 +71,8 @@ public sealed class LifecycleRoutes : IRoutes
         }
 
         var standing = await voids.Standing(actor, meeting);
-        var mayReopen = ReopenRules.Validate(actor, meeting.Info, meeting.Terms, meeting.IsEnteredLate, clock.Now()) is null;
+        var mayReopen =
+            ReopenRules.Validate(actor, meeting.Info, meeting.Terms, meeting.IsEnteredLate, clock.Now()) is null;
         return new RemediesView(
             mayReopen ? ReopenRules.Until(meeting.Terms) : null,
             standing.Note,

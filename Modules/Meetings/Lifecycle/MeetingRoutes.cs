@@ -53,22 +53,17 @@ public sealed class MeetingRoutes : IRoutes
         var words = PlainText.Clean(request.Words).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var found = new List<FoundMinutes>();
         foreach (
-            var entrance in await access.Among(acting, [.. await search.Candidates(acting, words, cancellation)], cancellation)
+            var entrance in await access.Among(
+                acting,
+                [.. await search.Candidates(acting, words, cancellation)],
+                cancellation
+            )
         )
         {
             if (await search.Passage(entrance.Gathering, words) is { } passage)
             {
                 var info = entrance.Gathering.Info;
-                found.Add(
-                    new FoundMinutes(
-                        info.Id,
-                        info.Topic,
-                        info.Type,
-                        info.NodeName,
-                        info.OpensAt,
-                        passage
-                    )
-                );
+                found.Add(new FoundMinutes(info.Id, info.Topic, info.Type, info.NodeName, info.OpensAt, passage));
             }
         }
 

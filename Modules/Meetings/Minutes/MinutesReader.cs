@@ -309,9 +309,7 @@ public sealed class MinutesReader(
             EarlierWording = record.SaysNotActivated == true ? null : true,
             CountsOnly = record.CountsOnly,
             Discussion = discussion,
-            ForYear = (
-                version.SignedBy is null ? info : info with { ForYear = record.Served?.ForYear }
-            ).EarlierYear(),
+            ForYear = (version.SignedBy is null ? info : info with { ForYear = record.Served?.ForYear }).EarlierYear(),
         };
     }
 

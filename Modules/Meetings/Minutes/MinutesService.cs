@@ -57,7 +57,9 @@ public sealed class MinutesService(
     /// <summary>The room writes every decision of its log into a version. Those that were withdrawn are left out here.</summary>
     private async Task<MinutesVersion[]> WithoutWithdrawn(string gathering, params MinutesVersion[] versions)
     {
-        var withdrawn = versions.Any(static it => it.Body.Decisions.Length > 0) ? await amendments.GetAll(gathering) : [];
+        var withdrawn = versions.Any(static it => it.Body.Decisions.Length > 0)
+            ? await amendments.GetAll(gathering)
+            : [];
         return Array.ConvertAll(versions, version =>
         {
             var decisions = version.Body.Decisions.ToList();
@@ -83,7 +85,13 @@ public sealed class MinutesService(
             return new SignAnswer(MinutesRefusals.NotClosed, null);
         }
 
-        var (refusal, served) = await proofs.Confirm(actor, meeting.Info, request.Type, request.Duties, request.ForYear);
+        var (refusal, served) = await proofs.Confirm(
+            actor,
+            meeting.Info,
+            request.Type,
+            request.Duties,
+            request.ForYear
+        );
         var quotes = await Pick(meeting.Info, latest, request.Messages);
         if (refusal is not null || quotes is null)
         {
@@ -100,7 +108,8 @@ public sealed class MinutesService(
         var (id, reason) = (meeting.Info.Id, PlainText.Clean(request.Reason));
         if (
             latest.SignedBy is not null
-            && Signing.ValidateSign(latest, request.Version, PlainText.Clean(request.Remarks, lines: true), reason) is null
+            && Signing.ValidateSign(latest, request.Version, PlainText.Clean(request.Remarks, lines: true), reason)
+                is null
         )
         {
             var (refused, changed) = await marks.Apply(actor, meeting, reason);

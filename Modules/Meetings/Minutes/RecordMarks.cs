@@ -42,7 +42,8 @@ public sealed class RecordMarks(
         RecordEditing.Validate(actor, meeting)
         ?? (
             !PlanRules.MayArrange(meeting.Info, actor) ? RightRefusals.OfficerOnly
-            : RosterScope.AuthorizeRoster(meeting.Info, actor) is { } hidden && !RosterScope.Prepares(meeting.Info, actor)
+            : RosterScope.AuthorizeRoster(meeting.Info, actor) is { } hidden
+            && !RosterScope.Prepares(meeting.Info, actor)
                 ? hidden
             : meeting.Terms.State == GatheringState.Open ? RecordRefusals.MarksLive
             : null

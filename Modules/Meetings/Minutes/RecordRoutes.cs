@@ -55,8 +55,14 @@ public sealed class RecordRoutes : IRoutes
         );
     }
 
-    private static async Task<Answer<RecordField>> Edit(EditRecord request, Entrance? entrance, RecordEditing editing) =>
-        entrance is null ? CommonRefusals.NotFound : Answers.Either(await editing.Edit(entrance.Actor, entrance.Id, request));
+    private static async Task<Answer<RecordField>> Edit(
+        EditRecord request,
+        Entrance? entrance,
+        RecordEditing editing
+    ) =>
+        entrance is null
+            ? CommonRefusals.NotFound
+            : Answers.Either(await editing.Edit(entrance.Actor, entrance.Id, request));
 
     private static async Task<Answer<RecordLinesView>> Marks(Entrance? entrance, RecordMarks marks, int after = 0)
     {
@@ -65,7 +71,10 @@ public sealed class RecordRoutes : IRoutes
             return CommonRefusals.NotFound;
         }
 
-        if ((after < 0 ? CommonRefusals.Invalid : RecordMarks.Validate(entrance.Actor, entrance.Gathering)) is { } refusal)
+        if (
+            (after < 0 ? CommonRefusals.Invalid : RecordMarks.Validate(entrance.Actor, entrance.Gathering)) is
+            { } refusal
+        )
         {
             return refusal;
         }

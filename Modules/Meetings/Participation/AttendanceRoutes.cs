@@ -66,7 +66,9 @@ public sealed class AttendanceRoutes : IRoutes
         for (var page = first; page is not null; )
         {
             rows.AddRange(page.Rows);
-            page = page.Next is null ? null : (await sheets.Read(acting, id, first!.Year, page.Next, cancellation)).Sheet;
+            page = page.Next is null
+                ? null
+                : (await sheets.Read(acting, id, first!.Year, page.Next, cancellation)).Sheet;
         }
 
         // Spooled: a fault in the middle is then a refusal and never half a table.

@@ -66,7 +66,12 @@ public sealed class MemberFiles(
     TimeProvider clock
 ) : IWebFeature
 {
-    public async Task<Answer<MemberFileView>> Read(Actor actor, string id, int? askedYear, CancellationToken cancellation)
+    public async Task<Answer<MemberFileView>> Read(
+        Actor actor,
+        string id,
+        int? askedYear,
+        CancellationToken cancellation
+    )
     {
         var isOwn = actor.Member == id;
         if (

@@ -108,14 +108,16 @@ public sealed class AgendaProposals(
     }
 
     public Task<IReadOnlyList<AgendaProposal>> GetAll(GatheringInfo info, Actor reader) =>
-        Read(
-            $"p.gathering = {info.Id} and (p.member = {reader.Member} or {PlanRules.MayArrange(info, reader)} = 1)"
-        );
+        Read($"p.gathering = {info.Id} and (p.member = {reader.Member} or {PlanRules.MayArrange(info, reader)} = 1)");
 
     public Task<IReadOnlyList<AgendaProposal>> Answered(string member, DateTimeOffset since) =>
         Read($"p.member = {member} and p.decided_at > {since}");
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         string[] paths = [.. officer.Offices.Select(static office => office.Path)];
         Sql own = $"select id from gathering where node_path in {paths} and state <> 'Cancelled'";

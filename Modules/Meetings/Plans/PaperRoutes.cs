@@ -28,7 +28,9 @@ public sealed class PaperRoutes : IRoutes
             "/gatherings/{id}/papers/{file}",
             async (string file, Entrance? entrance, MeetingPapers papers) =>
                 Answers.Done(
-                    entrance is null ? CommonRefusals.NotFound : await papers.Remove(entrance.Actor, entrance.Gathering, file)
+                    entrance is null
+                        ? CommonRefusals.NotFound
+                        : await papers.Remove(entrance.Actor, entrance.Gathering, file)
                 )
         );
     }

@@ -51,9 +51,7 @@ public sealed class PlanQueries(HubDatabase database) : IFeature
 
     public async Task<MeetingReplies> Replies(GatheringInfo info, Actor officer)
     {
-        var (all, excused) = await database.First<(int, int)>(
-            $"select count(*), count(e.reason) {Answered(info.Id)}"
-        );
+        var (all, excused) = await database.First<(int, int)>($"select count(*), count(e.reason) {Answered(info.Id)}");
         return new MeetingReplies(
             all - excused,
             excused,

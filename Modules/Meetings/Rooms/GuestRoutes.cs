@@ -163,14 +163,20 @@ public sealed class GuestRoutes : IRoutes
                     ? CommonRefusals.NotFound
                     : Answers.Done(
                         (
-                            await guest.Submit(actor => request.Up ? new RaiseHand(actor, Order: false) : new LowerHand(actor, ""))
+                            await guest.Submit(actor =>
+                                request.Up ? new RaiseHand(actor, Order: false) : new LowerHand(actor, "")
+                            )
                         ).Refusal
                     )
             )
             .AllowAnonymous();
     }
 
-    private static async Task<Answer<GuestLinkView>> Link(GuestLinkRequest request, Entrance? entrance, Guests guests) =>
+    private static async Task<Answer<GuestLinkView>> Link(
+        GuestLinkRequest request,
+        Entrance? entrance,
+        Guests guests
+    ) =>
         entrance switch
         {
             null => CommonRefusals.NotFound,

@@ -108,7 +108,11 @@ public sealed class MentionQueries(HubDatabase database, NameRule names, Namesak
             cancellation
         );
 
-    private async Task<(string Member, string Name)[]> Listed(Actor actor, Sql takesPart, CancellationToken cancellation)
+    private async Task<(string Member, string Name)[]> Listed(
+        Actor actor,
+        Sql takesPart,
+        CancellationToken cancellation
+    )
     {
         var people = await database.Query<(string Member, string Name)>(
             $"""

@@ -18,11 +18,15 @@ public sealed partial class SummonRoutes : IRoutes
     {
         api.MapLazyGet("/nodes/{id}/meeting-kinds", Offer).Shows(Shown.Office);
         api.MapLazyGet("/nodes/{id}/meeting-preview", Preview).Shows(Shown.Attendance, RosterActions.Look);
-        api.MapLazyPost("/nodes/{id}/stand-ins", async (string id, NameStandIn request, Acting acting, Summoning summoning) =>
-            Answers.Done(await summoning.Name(acting, id, request))
+        api.MapLazyPost(
+            "/nodes/{id}/stand-ins",
+            async (string id, NameStandIn request, Acting acting, Summoning summoning) =>
+                Answers.Done(await summoning.Name(acting, id, request))
         );
-        api.MapLazyPost("/nodes/{id}/centre", async (string id, NameCentre request, Acting acting, Summoning summoning) =>
-            Answers.Done(await summoning.Name(acting, id, request))
+        api.MapLazyPost(
+            "/nodes/{id}/centre",
+            async (string id, NameCentre request, Acting acting, Summoning summoning) =>
+                Answers.Done(await summoning.Name(acting, id, request))
         );
         api.MapLazyPost("/gatherings", Summon).Shows(Shown.Office).Creates();
     }
@@ -45,7 +49,9 @@ public sealed partial class SummonRoutes : IRoutes
             return new MeetingOffer((await summoning.Offer(caller, node)).Kinds, null, null);
         }
 
-        return Summoning.Calls(acting, node.Path) ? await summoning.Offer(acting, node) : Rights.AuthorizeSummon(acting, node.Path)!;
+        return Summoning.Calls(acting, node.Path)
+            ? await summoning.Offer(acting, node)
+            : Rights.AuthorizeSummon(acting, node.Path)!;
     }
 
     private static async Task<Answer<MeetingPreview>> Preview(
@@ -81,7 +87,13 @@ public sealed partial class SummonRoutes : IRoutes
             return refusal;
         }
 
-        var info = (summoning.BuildInfo(acting, node!, kind) with { Subtree = subtree, Activists = activists }).ByKind();
+        var info = (
+            summoning.BuildInfo(acting, node!, kind) with
+            {
+                Subtree = subtree,
+                Activists = activists,
+            }
+        ).ByKind();
         if (
             heldAt is { } past
             && !(backfill ? LateEntries.IsInReach(past, info.OpensAt) : LateEntries.IsRecent(past, info.OpensAt))
@@ -182,7 +194,11 @@ public sealed partial class SummonRoutes : IRoutes
             .Check("node", request.Node is { Length: > 0 }, CommonRefusals.Invalid)
             .Check("type", request.Type is { } type && Enum.IsDefined(type), CommonRefusals.Invalid)
             .Check("voice", request.Voice is null || Enum.IsDefined(request.Voice.Value), CommonRefusals.Invalid)
-            .Check("emergency", request.Emergency is null || Enum.IsDefined(request.Emergency.Value), CommonRefusals.Invalid)
+            .Check(
+                "emergency",
+                request.Emergency is null || Enum.IsDefined(request.Emergency.Value),
+                CommonRefusals.Invalid
+            )
             .Check("topic", Texts.Required(() => request.Topic) is not null, GatheringRefusals.TopicMissing)
             .Check("place", Texts.Optional(() => request.Place) is not null, GatheringRefusals.MeetingPlace)
             .Check("agenda", AgendaItem.Checked(request.Agenda ?? []) is not null, AgendaRefusals.Agenda)
@@ -196,7 +212,9 @@ public sealed partial class SummonRoutes : IRoutes
             .Check(
                 "opensAt",
                 request.OpensAt is null
-                    || (request.OpensAt > 0 && request.OpensAt <= (now + RoomLimits.PlanAhead).ToUnixTimeMilliseconds()),
+                    || (
+                        request.OpensAt > 0 && request.OpensAt <= (now + RoomLimits.PlanAhead).ToUnixTimeMilliseconds()
+                    ),
                 GatheringRefusals.OpensAtPast
             );
 

@@ -42,7 +42,10 @@ public sealed class TokenPostRoutes : IRoutes
     private static async Task<Answer<Posted>> Post(IRoomGrain room, Actor actor, PostText request)
     {
         var answer = (
-            await room.Submit(node: "", [new Post(actor, request.ClientId ?? "", Shape.Short(request.Text), null, null)])
+            await room.Submit(
+                node: "",
+                [new Post(actor, request.ClientId ?? "", Shape.Short(request.Text), null, null)]
+            )
         )[0]
             .Noted();
         return answer.Refusal ?? Answers.Ok(new Posted(answer.Seq));

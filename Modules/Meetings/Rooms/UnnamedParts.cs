@@ -15,10 +15,7 @@ public sealed class UnnamedParts(HubDatabase database, NameRule rule) : IFeature
     /// <summary>Whom this reader may not see in such a part, now or later in the meeting. Null if that is nobody.</summary>
     public async ValueTask<IReadOnlySet<string>?> For(GatheringInfo info, Proceedings? proceedings, Actor reader)
     {
-        if (
-            !RoomId.IsMeeting(info.Id)
-            || !RosterScope.IsOpenTo(info.Type, info.NodePath, info.Summoner, reader)
-        )
+        if (!RoomId.IsMeeting(info.Id) || !RosterScope.IsOpenTo(info.Type, info.NodePath, info.Summoner, reader))
         {
             return null;
         }
@@ -27,10 +24,7 @@ public sealed class UnnamedParts(HubDatabase database, NameRule rule) : IFeature
             $"select p.member from roster_line r join privacy p on p.member = r.member where r.gathering = {info.Id}"
         );
         string?[] named = [proceedings?.Recorder?.Member, proceedings?.Lecturer?.Member];
-        var withheld = await rule.Withheld(
-            RosterScope.ReaderOf(info, reader),
-            choosers.Union(named.OfType<string>())
-        );
+        var withheld = await rule.Withheld(RosterScope.ReaderOf(info, reader), choosers.Union(named.OfType<string>()));
         return withheld.Count == 0 ? null : withheld;
     }
 

@@ -9,7 +9,11 @@ namespace Modules.Meetings;
 /// <summary>A disputed hiding waits for the gathering's other officers and for the level above.</summary>
 public sealed class DisputedOpinions(HubDatabase database) : IFeature, IWorklistSource
 {
-    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var gatherings = await database.Query<Row>(
             $"""

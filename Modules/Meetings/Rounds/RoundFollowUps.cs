@@ -6,9 +6,15 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>What past rounds need from their officers: a new owner for a promise, or an amendment of a signed order.</summary>
-public sealed class RoundFollowUps(HubDatabase database, MinutesService minutes, SignedOrders orders) : IFeature, IWorklistSource
+public sealed class RoundFollowUps(HubDatabase database, MinutesService minutes, SignedOrders orders)
+    : IFeature,
+        IWorklistSource
 {
-    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         if (OfficerScope.NodesOf(officer, Rights.AuthorizeOfficer) is not [_, ..] nodes)
         {

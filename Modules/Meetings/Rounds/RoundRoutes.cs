@@ -97,7 +97,9 @@ public sealed class RoundRoutes : IRoutes
             return entrance is null ? CommonRefusals.NotFound : RightRefusals.OfficerOnly;
         }
 
-        return after < 0 ? CommonRefusals.Invalid : Answers.Found(await results.Alike(entrance.Id, round, after, opinion));
+        return after < 0
+            ? CommonRefusals.Invalid
+            : Answers.Found(await results.Alike(entrance.Id, round, after, opinion));
     }
 
     private static async Task<Answer<FoundOpinion>> Find(

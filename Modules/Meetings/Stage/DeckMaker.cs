@@ -61,7 +61,10 @@ public sealed class DeckMaker(
 
     public async Task<(Refusal?, DeckView?)> FromPaper(StageCaller caller, string id, string paper)
     {
-        if (!(await papers.GetAll(caller.Id)).Any(it => it.Media == paper) || await media.FindAsync(paper) is not { } row)
+        if (
+            !(await papers.GetAll(caller.Id)).Any(it => it.Media == paper)
+            || await media.FindAsync(paper) is not { } row
+        )
         {
             return (CommonRefusals.NotFound, null);
         }
@@ -128,7 +131,11 @@ public sealed class DeckMaker(
             }
 
             var refusal = await decks.Begin(id, caller.Id, caller.Actor.Member, Shortened(name))
-                ?? (await decks.Find(caller.Id, id) is { } begun ? await Fill(begun, file, fill) : CommonRefusals.NotFound);
+                ?? (
+                    await decks.Find(caller.Id, id) is { } begun
+                        ? await Fill(begun, file, fill)
+                        : CommonRefusals.NotFound
+                );
             if (refusal is not null)
             {
                 return (refusal, null);
@@ -139,7 +146,9 @@ public sealed class DeckMaker(
             SentContent.Note(Repeat.Unknown);
         }
 
-        return await access.Find(caller, id) is { } deck ? (null, access.ViewOf(caller, deck)) : (CommonRefusals.Conflict, null);
+        return await access.Find(caller, id) is { } deck
+            ? (null, access.ViewOf(caller, deck))
+            : (CommonRefusals.Conflict, null);
     }
 
     private async Task<Refusal?> Fill(Deck deck, Stream? file, Func<Deck, Task<Refusal?>> fill)

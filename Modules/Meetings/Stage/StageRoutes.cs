@@ -34,7 +34,12 @@ public sealed class StageRoutes : IRoutes
     private static async Task<Answer<StageView>> Read(StageCaller? caller, StageAccess access) =>
         caller is null ? CommonRefusals.NotFound : await access.Read(caller);
 
-    private static async Task<Answer> Show(ShowRequest request, StageCaller? caller, StageAccess access, ILiveRooms rooms)
+    private static async Task<Answer> Show(
+        ShowRequest request,
+        StageCaller? caller,
+        StageAccess access,
+        ILiveRooms rooms
+    )
     {
         if (caller is null)
         {

@@ -82,7 +82,10 @@ public sealed class MeetingVoids(
         Run(actor, request.RequestId, "restore", id, async (meeting, now) =>
         {
             var voiding = await Find(id);
-            if (VoidRules.AuthorizeRestore(actor, meeting, await HasVote(meeting, VoteState.Closed), voiding) is { } refusal)
+            if (
+                VoidRules.AuthorizeRestore(actor, meeting, await HasVote(meeting, VoteState.Closed), voiding) is
+                { } refusal
+            )
             {
                 return refusal;
             }
@@ -221,9 +224,8 @@ public sealed class MeetingVoids(
         );
 
     private async Task<bool> HasVote(GatheringSummary meeting, VoteState state) =>
-        await database.First<long>(
-            $"select count(*) from vote where gathering = {meeting.Info.Id} and state = {state}"
-        ) > 0;
+        await database.First<long>($"select count(*) from vote where gathering = {meeting.Info.Id} and state = {state}")
+        > 0;
 
     private async Task<bool> WasEnteredAgain(string id) =>
         await database.First<long>(

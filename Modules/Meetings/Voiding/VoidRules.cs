@@ -23,7 +23,8 @@ internal static class VoidRules
             : null
         );
 
-    public static bool IsAbove(Actor actor, GatheringInfo info) => Rights.AuthorizeSuperior(actor, info.NodePath) is null;
+    public static bool IsAbove(Actor actor, GatheringInfo info) =>
+        Rights.AuthorizeSuperior(actor, info.NodePath) is null;
 
     private static Refusal? AuthorizeOfficer(Actor actor, GatheringSummary meeting, bool hasResult)
     {

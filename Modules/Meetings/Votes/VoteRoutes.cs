@@ -97,7 +97,11 @@ public sealed class VoteRoutes : IRoutes
 
     private static int Whole(Fields fields, string name, double? typed)
     {
-        fields.Check(name, typed is >= 0 and <= VoteThresholds.MaxVoters && double.IsInteger(typed.Value), VoteRefusals.Number);
+        fields.Check(
+            name,
+            typed is >= 0 and <= VoteThresholds.MaxVoters && double.IsInteger(typed.Value),
+            VoteRefusals.Number
+        );
         return (int)(typed ?? 0);
     }
 }

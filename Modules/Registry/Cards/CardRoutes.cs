@@ -40,8 +40,10 @@ public sealed class CardRoutes : IRoutes
                 ) => await cards.End(acting, id, request) ?? await Page(id, acting, cards, dues, clock, cancellation)
             )
             .Shows(Shown.Request);
-        api.MapLazyPost("/cards/{id}/dues/remove", async (string id, RemoveCardDues request, Acting acting, CardDues dues) =>
-            Answers.Done(await dues.Remove(acting, id, request))
+        api.MapLazyPost(
+            "/cards/{id}/dues/remove",
+            async (string id, RemoveCardDues request, Acting acting, CardDues dues) =>
+                Answers.Done(await dues.Remove(acting, id, request))
         );
         api.MapLazyPost(
                 "/cards/{id}/dues",
@@ -58,7 +60,11 @@ public sealed class CardRoutes : IRoutes
             .Shows(Shown.Request);
     }
 
-    private static async Task<Answer<CardsView>> Desk(Acting acting, CardService cards, CancellationToken cancellation) =>
+    private static async Task<Answer<CardsView>> Desk(
+        Acting acting,
+        CardService cards,
+        CancellationToken cancellation
+    ) =>
         TransferRights.NodesOf(acting) is { Length: > 0 } nodes
             ? new CardsView(await cards.OfNodes(nodes, cancellation))
             : RightRefusals.OfficerOnly;
@@ -70,7 +76,11 @@ public sealed class CardRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         await cards.Request(acting, request)
-        ?? (await cards.Open(acting, request.Id!, cancellation) is { } card ? Answers.Created(card) : CommonRefusals.NotFound);
+        ?? (
+            await cards.Open(acting, request.Id!, cancellation) is { } card
+                ? Answers.Created(card)
+                : CommonRefusals.NotFound
+        );
 
     private static async Task<Answer<CardPageView>> Page(
         string id,

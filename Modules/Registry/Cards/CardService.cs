@@ -207,7 +207,8 @@ public sealed class CardService(
         });
 
     public Task<Refusal?> Give(Actor actor, string id, GiveCard request) =>
-        Decide(actor, id, request.RequestId, nameof(GiveCard), async (card, now) => ApprovalOf(card).Check(actor) is { } barred
+        Decide(actor, id, request.RequestId, nameof(GiveCard), async (card, now) => ApprovalOf(card).Check(actor)
+                is { } barred
                 ? barred
             : card.State == CardState.Running ? new Changes()
             : card.State != CardState.Requested || card.Until <= now ? CardRefusals.State

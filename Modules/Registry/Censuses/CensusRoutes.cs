@@ -52,7 +52,8 @@ public sealed class CensusRoutes : IRoutes
         CancellationToken cancellation
     ) =>
         !Shape.Id(request.Node) ? CommonRefusals.Invalid
-        : await access.OpenAsync(request.Node, context.User.Member(), cancellation) is not { } place ? CommonRefusals.NotFound
+        : await access.OpenAsync(request.Node, context.User.Member(), cancellation) is not { } place
+            ? CommonRefusals.NotFound
         : await censuses.Open(place.Actor, place.Node, request) is { } refusal ? refusal
         : Answers.Created((await censuses.Find(request.Id, cancellation))!);
 

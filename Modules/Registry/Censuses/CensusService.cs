@@ -224,7 +224,11 @@ public sealed class CensusService(
         }
 
         var now = clock.Now();
-        if (!Enum.IsDefined(request.Answer) || !Enum.IsDefined(evidence) || (own && evidence == CensusEvidence.Verified))
+        if (
+            !Enum.IsDefined(request.Answer)
+            || !Enum.IsDefined(evidence)
+            || (own && evidence == CensusEvidence.Verified)
+        )
         {
             return CommonRefusals.Invalid;
         }
@@ -304,7 +308,8 @@ public sealed class CensusService(
                     // Who is registered votes: to give or take that is for an office above the branch, and never one's own, as in any correction.
                     || (
                         (answer == Relation.Registered || standing.Relation == Relation.Registered)
-                        && DataRights.AuthorizeCorrection(actor, member, node.Kind, node.Path, standing: true) is not null
+                        && DataRights.AuthorizeCorrection(actor, member, node.Kind, node.Path, standing: true)
+                            is not null
                     )
                 )
                 {
@@ -388,7 +393,11 @@ public sealed class CensusService(
         ];
 
     /// <summary>A census of the officer's node or of one above it asks the node's members too.</summary>
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         string[] line =
         [

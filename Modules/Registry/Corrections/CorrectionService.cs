@@ -40,7 +40,8 @@ public sealed class CorrectionService(
     /// <summary>Reminded of at one turn of the clock; the others wait for the next.</summary>
     private const int RemindedAtOnce = 200;
 
-    public JobInfo Info { get; } = new("correction-reminders", "提醒处理更正申请", "Remind officers of correction requests");
+    public JobInfo Info { get; } =
+        new("correction-reminders", "提醒处理更正申请", "Remind officers of correction requests");
 
     /// <summary>Answers the id of the new correction.</summary>
     public Task<CommandOutcome> File(string member, FileCorrection request) =>
@@ -397,7 +398,13 @@ public sealed class CorrectionService(
         );
 
     private static Refusal? Rule(Actor actor, Correction correction) =>
-        DataRights.AuthorizeCorrection(actor, correction.MemberId, correction.Kind, correction.Path, IsAbove(correction))
+        DataRights.AuthorizeCorrection(
+            actor,
+            correction.MemberId,
+            correction.Kind,
+            correction.Path,
+            IsAbove(correction)
+        )
         ?? (Approval.Bars(actor, correction.Barred.Split(' ')) ? CorrectionRefusals.Entered : null)
         ?? (correction.About.Length > 0 && Names(correction.Reason, actor) ? CorrectionRefusals.Named : null)
         ?? (correction.DecidedIn is { } path ? DataRights.AuthorizeStanding(actor, NodeKind.Committee, path) : null);
@@ -458,7 +465,11 @@ public sealed class CorrectionService(
             );
     }
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (
             await Query(
                 $"""

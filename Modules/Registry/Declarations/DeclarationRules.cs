@@ -45,7 +45,8 @@ public static class DeclarationRules
             : Texts.Optional(() => request.Employer) is null || Texts.Optional(() => request.Note) is null
                 ? DeclarationRefusals.Text
             : said.Phone is { } phone && !IsPlainPhone(phone) ? DeclarationRefusals.Phone
-            : !Enum.IsDefined(said.Category) || (said.Region is not null && !IsRegion(said.Region)) ? CommonRefusals.Invalid
+            : !Enum.IsDefined(said.Category) || (said.Region is not null && !IsRegion(said.Region))
+                ? CommonRefusals.Invalid
             : actor is null && Rights.IsPartyMember(said.Category) && joined is null ? DeclarationRefusals.Joined
             : joined < First || joined > today ? DeclarationRefusals.Joined
             : actor is not null ? ValidateMember(actor.Category, actor.Relation)
@@ -70,19 +71,27 @@ public static class DeclarationRules
 
     /// <summary>Null: the officer may settle the declaration.</summary>
     public static Refusal? AuthorizeSettle(Actor actor, Declaration? declaration) =>
-        declaration?.NodePath is not { } desk || Rights.AuthorizePersonnel(actor, desk) is not null ? CommonRefusals.NotFound
+        declaration?.NodePath is not { } desk || Rights.AuthorizePersonnel(actor, desk) is not null
+            ? CommonRefusals.NotFound
         : declaration.State != DeclarationState.Waiting ? DeclarationRefusals.Settled
         : null;
 
     /// <summary>Null: the officer may take the person into this branch, in this standing.</summary>
-    public static Refusal? ValidateAccept(Actor actor, AcceptDeclaration request, Declaration declaration, NodeRow? branch) =>
+    public static Refusal? ValidateAccept(
+        Actor actor,
+        AcceptDeclaration request,
+        Declaration declaration,
+        NodeRow? branch
+    ) =>
         branch is null
         || Rights.AuthorizePersonnel(actor, branch.Path) is not null
         || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group)
             ? DeclarationRefusals.Branch
         : !Enum.IsDefined(request.Category) || !Enum.IsDefined(request.Relation) ? CommonRefusals.Invalid
         // A formal relation is moved by a transfer, with both branches asked; a word of the person's own moves none.
-        : declaration.Member is null && Rights.IsPartyMember(request.Category) && request.Relation == Relation.Registered
+        : declaration.Member is null
+        && Rights.IsPartyMember(request.Category)
+        && request.Relation == Relation.Registered
             ? DeclarationRefusals.Relation
         : null;
 

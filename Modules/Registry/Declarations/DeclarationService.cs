@@ -290,7 +290,11 @@ public sealed class DeclarationService(
             ),
         ];
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var lines = await Waiting(OfficerScope.Near(OfficerScope.NodesOf(officer)), cancellation);
         var desks =

@@ -73,7 +73,10 @@ public sealed class AdmissionReviews(
     public Task<Refusal?> Record(Actor actor, string member, RecordReview request) =>
         Change(actor, member, request.RequestId, DevelopmentActions.Review, async (person, now) =>
         {
-            if (PhonePermissions.AuthorizeAbove(actor, await organisation.Node(person.Branch.Id, default)) is { } refusal)
+            if (
+                PhonePermissions.AuthorizeAbove(actor, await organisation.Node(person.Branch.Id, default)) is
+                { } refusal
+            )
             {
                 return refusal;
             }

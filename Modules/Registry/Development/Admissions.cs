@@ -109,7 +109,13 @@ public sealed class Admissions(
     public async Task<bool> SpeaksForApprover(Actor actor, string path, DateOnly day)
     {
         var node = (await Approver(path, day))?.Id ?? Steps(path)[0];
-        return Rights.AuthorizePersonnel(actor with { Offices = [.. actor.Offices.Where(office => office.Node == node)] }, path)
+        return Rights.AuthorizePersonnel(
+            actor with
+            {
+                Offices = [.. actor.Offices.Where(office => office.Node == node)],
+            },
+            path
+        )
             is null;
     }
 
@@ -126,7 +132,13 @@ public sealed class Admissions(
             : WaitsFor.Nobody(Flow.Admission);
 
     /// <summary>Tells those who keep the files of the person's branch.</summary>
-    internal async Task<Changes> NotifyBranch(Actor person, Flow flow, bool isGranted, string actorId, DateTimeOffset now)
+    internal async Task<Changes> NotifyBranch(
+        Actor person,
+        Flow flow,
+        bool isGranted,
+        string actorId,
+        DateTimeOffset now
+    )
     {
         var branch = person.Branch.Id;
         var name = await database.First<string>($"select name from node where id = {branch}");
@@ -137,7 +149,11 @@ public sealed class Admissions(
         );
     }
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var items = new List<WorkItem>();
         foreach (

@@ -143,11 +143,10 @@ public sealed class BranchVotes(
                 vote.Subject == person.Member && vote.State == VoteState.Closed && (vote.Topic == topic || vote.Passed)
             )
             // A meeting entered later must not be dated before a vote that it would overrule or follow.
-            || (
-                meeting.Late
-                && await votes.VotedSince(person.Member, meeting.Info.OpensAt, except: meeting.Info.Id)
+            || (meeting.Late && await votes.VotedSince(person.Member, meeting.Info.OpensAt, except: meeting.Info.Id))
+            || (await admissions.GetAll(person.Member, meeting.Day)).Any(static one =>
+                one.State == AdmissionState.Waiting
             )
-            || (await admissions.GetAll(person.Member, meeting.Day)).Any(static one => one.State == AdmissionState.Waiting)
         )
         {
             return DevelopmentRefusals.AdmissionDecided;

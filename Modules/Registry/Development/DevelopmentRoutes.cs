@@ -17,8 +17,10 @@ public sealed class DevelopmentRoutes : IRoutes
                 Answers.Found(await people.Below(acting, id))
             )
             .Shows(Shown.Admission, DevelopmentActions.Look, "awaited");
-        api.MapLazyGet("/nodes/{id}/admission-authority", async (string id, Acting acting, OutsideApprovals approvals) =>
-            Answers.Found(await approvals.Authority(acting, id))
+        api.MapLazyGet(
+            "/nodes/{id}/admission-authority",
+            async (string id, Acting acting, OutsideApprovals approvals) =>
+                Answers.Found(await approvals.Authority(acting, id))
         );
         api.MapLazyPost(
             "/nodes/{id}/admission-authority",
@@ -46,8 +48,10 @@ public sealed class DevelopmentRoutes : IRoutes
             async (string id, RecordReview request, Acting acting, AdmissionReviews reviews) =>
                 Answers.Done(await reviews.Record(acting, id, request))
         );
-        api.MapLazyGet("/me/development", async (Acting acting, DevelopmentFiles files, CancellationToken cancellation) =>
-                Answers.Ok(await files.Read(acting, acting, cancellation))
+        api.MapLazyGet(
+                "/me/development",
+                async (Acting acting, DevelopmentFiles files, CancellationToken cancellation) =>
+                    Answers.Ok(await files.Read(acting, acting, cancellation))
             )
             .Shows(Shown.Office);
     }
@@ -78,12 +82,7 @@ public sealed class DevelopmentRoutes : IRoutes
         var lines = (await development.Board(place.Node.Path, cancellation))
             .Select(line => line with { ApproveBy = waiting.GetValueOrDefault(line.Member)?.Due })
             .ToList();
-        return new DevelopmentBoardView(
-            today,
-            place.Node.Name,
-            [.. lines],
-            lines.Count == DevelopmentService.MaxBoard
-        );
+        return new DevelopmentBoardView(today, place.Node.Name, [.. lines], lines.Count == DevelopmentService.MaxBoard);
     }
 
     private static async Task<Answer<DevelopmentFileView>> File(
@@ -124,7 +123,8 @@ public sealed class DevelopmentFiles(
         var (today, node) = (calendar.DateOf(clock.Now()), (await organisation.Node(person.Node, cancellation))!);
         var file = await development.File(person.Member, person.Category, cancellation);
         var dates = await development.Dates(person.Member);
-        var above = reader.Member != person.Member && DataRights.AuthorizeStanding(reader, node.Kind, node.Path) is null;
+        var above =
+            reader.Member != person.Member && DataRights.AuthorizeStanding(reader, node.Kind, node.Path) is null;
         return new DevelopmentFileView(
             person.Member,
             person.Name,

@@ -365,7 +365,11 @@ public sealed class DevelopmentService(
         );
 
     // A cross join begins with those who are due, not with everybody in the subtree.
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (
             await database.Query<DueRow>(
                 $"""

@@ -35,14 +35,16 @@ public sealed class OutsideApprovals(
 {
     /// <summary>Null unless it is a 党委 whose own files the reader keeps.</summary>
     public async Task<AuthorityView?> Authority(Actor actor, string node) =>
-        OfficerScope.NodesOf(actor).Contains(node) && await organisation.Node(node, default) is { Kind: NodeKind.Committee }
+        OfficerScope.NodesOf(actor).Contains(node)
+        && await organisation.Node(node, default) is { Kind: NodeKind.Committee }
             ? new AuthorityView(
                 await database.First<bool?>($"select approves from admission_authority where node = {node}")
             )
             : null;
 
     public Task<Refusal?> State(Actor actor, string node, StateAuthority request) =>
-        commands.Run(actor.Member, request.RequestId, $"authority {node}", async _ => await Authority(actor, node) is null
+        commands.Run(actor.Member, request.RequestId, $"authority {node}", async _ => await Authority(actor, node)
+                is null
                 ? CommonRefusals.NotFound
             : request.Approves is not { } approves ? CommonRefusals.Invalid
             : new Changes()

@@ -87,7 +87,11 @@ public sealed class StepWithdrawals(
             var known = await database.First<DateTimeOffset>(
                 $"select created_at from member where id = {member.Member}"
             );
-            return DevelopmentRules.ValidateBranch(before, new TakeStep(null, step.Step, step.Day), calendar.DateOf(known))
+            return DevelopmentRules.ValidateBranch(
+                before,
+                new TakeStep(null, step.Step, step.Day),
+                calendar.DateOf(known)
+            )
                 is null;
         }
 

@@ -51,8 +51,10 @@ public sealed class OutreachRoutes : IRoutes
             )
             .Shows(Shown.Office);
         api.MapLazyGet("/transfers/pocket/namesakes", Namesakes).Shows(Shown.Roster, TransferActions.PocketLook);
-        api.MapLazyPost("/members/{id}/apart", async (string id, TellApart request, Acting acting, Namesakes namesakes) =>
-            Answers.Done(await namesakes.TellApart(acting, id, request))
+        api.MapLazyPost(
+            "/members/{id}/apart",
+            async (string id, TellApart request, Acting acting, Namesakes namesakes) =>
+                Answers.Done(await namesakes.TellApart(acting, id, request))
         );
         api.MapLazyPost(
             "/members/{id}/outreach/withdraw",
@@ -100,7 +102,12 @@ public sealed class OutreachRoutes : IRoutes
                 return new NamesakesView(
                     [
                         .. lines.Select(it =>
-                            Rights.AuthorizePersonnel(acting, it.OtherPath) is not null ? it with { OtherNodeName = null } : it
+                            Rights.AuthorizePersonnel(acting, it.OtherPath) is not null
+                                ? it with
+                                {
+                                    OtherNodeName = null,
+                                }
+                                : it
                         ),
                     ],
                     ListMark.Next(lines, static it => new ListMark(it.Path, it.Member!))

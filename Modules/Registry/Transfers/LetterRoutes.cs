@@ -19,7 +19,10 @@ public sealed class LetterRoutes : IRoutes
                 TransferQueries transfers,
                 Letters letters,
                 CancellationToken cancellation
-            ) => await transfers.Open(acting, id, cancellation) is { } it ? await letters.Get(it) : CommonRefusals.NotFound
+            ) =>
+                await transfers.Open(acting, id, cancellation) is { } it
+                    ? await letters.Get(it)
+                    : CommonRefusals.NotFound
         );
         api.MapLazyPost(
             "/transfers/{id}/letter",

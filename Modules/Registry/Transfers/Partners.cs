@@ -92,7 +92,10 @@ public sealed class Partners(
     }
 
     public Task<Refusal?> Remove(Operator caller, string id) =>
-        commands.Run(new Changes().May($"delete from partner where id = {id}").Audit(PartnerActions.Remove, id), caller.Id);
+        commands.Run(
+            new Changes().May($"delete from partner where id = {id}").Audit(PartnerActions.Remove, id),
+            caller.Id
+        );
 
     /// <summary>A link that opens the message at the partner. It follows the #, so no server's log gets it.</summary>
     public async Task<string> Sign(Partner to, LetterMessage message)

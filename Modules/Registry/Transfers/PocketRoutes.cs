@@ -17,8 +17,10 @@ public sealed class PocketRoutes : IRoutes
     {
         api.MapLazyGet("/transfers/pocket", Read).Shows(Shown.Roster, TransferActions.PocketLook);
         api.MapLazyGet("/transfers/pocket/people", People).Shows(Shown.Roster, TransferActions.PocketLook);
-        api.MapLazyPost("/members/{id}/outreach", async (string id, ReachOut request, Acting acting, PocketService pockets) =>
-            Answers.Done(await pockets.Seek(acting, id, request))
+        api.MapLazyPost(
+            "/members/{id}/outreach",
+            async (string id, ReachOut request, Acting acting, PocketService pockets) =>
+                Answers.Done(await pockets.Seek(acting, id, request))
         );
     }
 

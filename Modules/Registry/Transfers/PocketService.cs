@@ -139,7 +139,8 @@ public sealed class PocketService(
             }
 
             var note = Texts.Optional(() => request.Note);
-            return request.Way is not { } way || !Enum.IsDefined(way) || way == OutreachMethod.Invitation ? CommonRefusals.Invalid
+            return request.Way is not { } way || !Enum.IsDefined(way) || way == OutreachMethod.Invitation
+                    ? CommonRefusals.Invalid
                 : note is null ? TransferRefusals.Text
                 : !Rights.IsPartyMember(standing.Category) || !Relations.Contains(standing.Relation)
                     ? TransferRefusals.Pocket
@@ -164,7 +165,9 @@ public sealed class PocketService(
         $"""
             insert into outreach (id, transfer, member, node, way, note, made_by, made_by_name, at, counts_until,
                 target)
-            select {actor.Member + "/" + request}, {transfer}, {member}, {node}, {way}, {note}, {actor.Member}, {actor.Name},
+            select {actor.Member
+                + "/"
+                + request}, {transfer}, {member}, {node}, {way}, {note}, {actor.Member}, {actor.Name},
                 {at}, {at.AddMonths(TransferLimits.FoundWithinMonths)}, {target}
             where not exists ({SoughtLately(member, at)})
             """;

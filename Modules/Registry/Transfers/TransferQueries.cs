@@ -68,7 +68,11 @@ public sealed class TransferQueries(HubDatabase database, IOrganisationStore org
             )
         );
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (await Waiting(officer, TransferRights.NodesOf(officer), cancellation)).Select(static it => new WorkItem(
             WorkItemKind.Transfer,
             it.Id,

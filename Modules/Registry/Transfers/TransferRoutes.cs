@@ -47,7 +47,9 @@ public sealed class TransferRoutes : IRoutes
                     TransferService transfers,
                     TransferQueries queries,
                     CancellationToken cancellation
-                ) => await transfers.BeginUnit(acting, request) ?? await Opened(request.Id!, acting, queries, cancellation)
+                ) =>
+                    await transfers.BeginUnit(acting, request)
+                    ?? await Opened(request.Id!, acting, queries, cancellation)
             )
             .Shows(Shown.Request)
             .Creates();
@@ -56,9 +58,13 @@ public sealed class TransferRoutes : IRoutes
         api.MapLazyPost("/transfers/{id}/papers", Paper).Shows(Shown.Request);
         api.MapLazyPost("/transfers/{id}/submit", ([AsParameters] CaseCall on, SendTransfer request) => on.Do(request))
             .Shows(Shown.Request);
-        api.MapLazyPost("/transfers/{id}/advance", ([AsParameters] CaseCall on, AdvanceTransfer request) => on.Do(request))
+        api.MapLazyPost("/transfers/{id}/advance", ([AsParameters] CaseCall on, AdvanceTransfer request) =>
+                on.Do(request)
+            )
             .Shows(Shown.Request);
-        api.MapLazyPost("/transfers/{id}/return", ([AsParameters] CaseCall on, ReturnTransfer request) => on.Do(request))
+        api.MapLazyPost("/transfers/{id}/return", ([AsParameters] CaseCall on, ReturnTransfer request) =>
+                on.Do(request)
+            )
             .Shows(Shown.Request);
         api.MapLazyPost("/transfers/{id}/withdraw", ([AsParameters] CaseCall on, WithdrawTransfer request) =>
                 on.Do(request)
@@ -69,7 +75,9 @@ public sealed class TransferRoutes : IRoutes
             async (string id, UndoAcceptance request, Acting acting, AcceptanceUndo acceptance) =>
                 Answers.Done(await acceptance.Undo(acting, id, request))
         );
-        api.MapLazyPost("/transfers/{id}/papers/check", ([AsParameters] CaseCall on, CheckPaper request) => on.Do(request))
+        api.MapLazyPost("/transfers/{id}/papers/check", ([AsParameters] CaseCall on, CheckPaper request) =>
+                on.Do(request)
+            )
             .Shows(Shown.Request);
         api.MapLazyPost("/transfers/{id}/outreach", ([AsParameters] CaseCall on, ReachOut request) => on.Do(request))
             .Shows(Shown.Request);

@@ -174,7 +174,11 @@ internal sealed partial class TransferRules(
             TransferPath.IsClosed(it.State) || HasExpired ? TransferRefusals.Closed
             : from != it.State ? TransferRefusals.State
             : AuthorizeHands(actor)
-                ?? (Approval.Bars(actor, map.Agreed) && map.HasAnother(it.Desk, it.Member) ? TransferRefusals.Twice : null)
+                ?? (
+                    Approval.Bars(actor, map.Agreed) && map.HasAnother(it.Desk, it.Member)
+                        ? TransferRefusals.Twice
+                        : null
+                )
                 ?? (
                     letter.Length > TransferLimits.LetterLength
                     || letter.Any(char.IsControl)
@@ -199,7 +203,9 @@ internal sealed partial class TransferRules(
                 : it;
         var place = it.Above is not null && !TransferRights.Holds(actor, it.Desk) ? it.AboveName! : it.DeskName ?? "";
         var yes = TransferPath.Yes(it.Kind, it.State, letter.Length > 0);
-        return yes[^1] == TransferState.TargetBranchAccepted ? Accept(next, actor, place) : Pass(next, actor, place, yes);
+        return yes[^1] == TransferState.TargetBranchAccepted
+            ? Accept(next, actor, place)
+            : Pass(next, actor, place, yes);
     }
 
     private Changes Return(Actor actor, string? why) =>

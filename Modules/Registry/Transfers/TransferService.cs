@@ -43,7 +43,8 @@ public sealed class TransferService(
     /// withdraw it.
     /// </summary>
     public async Task<Refusal?> BeginFor(Actor officer, string member, BeginTransfer request) =>
-        await organisation.Actor(member, default) is { } person && DataRights.AuthorizeRolls(officer, person.Path) is null
+        await organisation.Actor(member, default) is { } person
+        && DataRights.AuthorizeRolls(officer, person.Path) is null
             ? await Begin(officer, person, request with { Submit = true, Contact = null })
             : CommonRefusals.NotFound;
 

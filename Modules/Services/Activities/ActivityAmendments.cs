@@ -69,7 +69,9 @@ public sealed class ActivityAmendments(CommandRunner commands, HubDatabase datab
             return await CheckRestore(actor, row, now) is null ? [AmendmentKind.ActivityRestored] : [];
         }
 
-        return row.IsOrganiser(actor) && await CheckWithdrawAward(row, now) is null ? [AmendmentKind.AwardWithdrawn] : [];
+        return row.IsOrganiser(actor) && await CheckWithdrawAward(row, now) is null
+            ? [AmendmentKind.AwardWithdrawn]
+            : [];
     }
 
     private static DecisionRecord Record(AmendmentKind kind, AmendmentKind earlier, ActivityRow row) =>

@@ -60,7 +60,9 @@ public sealed class ActivityPlaces(
                 : row.Lock()
                     .Must($"update activity set version = version where id = {id} and revision = {row.Revision}")
                     .Then(
-                        own is null || own.Option == request.Option ? new Changes() : await Drop(row, actor.Member, own, now)
+                        own is null || own.Option == request.Option
+                            ? new Changes()
+                            : await Drop(row, actor.Member, own, now)
                     )
                     .May(
                         $"""
@@ -74,7 +76,8 @@ public sealed class ActivityPlaces(
         });
 
     public Task<Refusal?> Leave(Actor actor, string id, ActivityRequest request) =>
-        commands.Run(actor.Member, request.RequestId, $"leave {id}", async now => await store.Visible(actor, id) is not { } row
+        commands.Run(actor.Member, request.RequestId, $"leave {id}", async now => await store.Visible(actor, id)
+                is not { } row
                 ? CommonRefusals.NotFound
             : await Find(actor.Member, id) is not { } own ? new Changes()
             : !row.Runs(now) || (await Options(id))[own.Option].EndsAt <= now ? ActivityRefusals.Over

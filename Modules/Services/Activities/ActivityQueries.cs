@@ -217,7 +217,11 @@ public sealed class ActivityQueries(
             and state = 'Active' and registered_at > {now - New}
             """;
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var units = Hosts.UnitsOf(officer);
         Sql unmarked = $"""

@@ -35,11 +35,15 @@ public sealed class ActivityRoutes : IRoutes
             async (string id, ChangeActivity request, Acting acting, ActivityService activities) =>
                 Answers.Done(await activities.Change(acting, id, request))
         );
-        one.MapLazyPost("/cancel", async (string id, ReasonedRequest request, Acting acting, ActivityService activities) =>
-            Answers.Done(await activities.Cancel(acting, id, request))
+        one.MapLazyPost(
+            "/cancel",
+            async (string id, ReasonedRequest request, Acting acting, ActivityService activities) =>
+                Answers.Done(await activities.Cancel(acting, id, request))
         );
-        one.MapLazyPost("/restore", async (string id, TakeStepBack request, Acting acting, ActivityAmendments amendments) =>
-            Answers.Done(await amendments.Restore(acting, id, request))
+        one.MapLazyPost(
+            "/restore",
+            async (string id, TakeStepBack request, Acting acting, ActivityAmendments amendments) =>
+                Answers.Done(await amendments.Restore(acting, id, request))
         );
         one.MapLazyPost(
             "/withdraw-award",
@@ -56,7 +60,9 @@ public sealed class ActivityRoutes : IRoutes
                 Looked(await places.Roster(acting, id), id, showing)
             )
             .Shows(Shown.SignUp, ActivityActions.Look);
-        one.MapLazyPost("/room", async (string id, Acting acting, ActivityRooms rooms) => Made(await rooms.Open(acting, id)))
+        one.MapLazyPost("/room", async (string id, Acting acting, ActivityRooms rooms) =>
+                Made(await rooms.Open(acting, id))
+            )
             .Creates();
 
         one.MapLazyPost("/seek", async (string id, SeekHost request, Acting acting, HostSearch hosting) =>

@@ -16,10 +16,7 @@ internal static partial class ActivityRules
     /// <summary>The plan with its texts cleaned, or what is wrong with it.</summary>
     public static (ActivityPlan Plan, Refusal? Refusal) Check(ActivityPlan? plan, DateTimeOffset now)
     {
-        if (
-            plan is not { Options: { Length: >= 1 and <= MaxOptions } options }
-            || options.Any(static it => it is null)
-        )
+        if (plan is not { Options: { Length: >= 1 and <= MaxOptions } options } || options.Any(static it => it is null))
         {
             return (plan!, ActivityRefusals.Options);
         }

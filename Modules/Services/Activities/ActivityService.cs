@@ -139,7 +139,11 @@ public sealed class ActivityService(
                     .Then(
                         row.State == ActivityState.Proposed
                             ? new Changes()
-                            : new DecisionRecord(AmendmentKind.ActivityCancelled, id, row.Title).Store(actor, reason, now)
+                            : new DecisionRecord(AmendmentKind.ActivityCancelled, id, row.Title).Store(
+                                actor,
+                                reason,
+                                now
+                            )
                     )
                     .Then(
                         await notices.Send(

@@ -28,7 +28,10 @@ public sealed class HostSearch(
     private const int MaxJoint = 6;
 
     public Task<Refusal?> Seek(Actor actor, string id, SeekHost request) =>
-        commands.Run(actor.Member, request.RequestId, $"seek {id} {request.Way}", async now => await store.Organised(actor, id)
+        commands.Run(actor.Member, request.RequestId, $"seek {id} {request.Way}", async now => await store.Organised(
+                actor,
+                id
+            )
                 is not { } row
                 ? CommonRefusals.NotFound
             : !row.Runs(now) ? ActivityRefusals.Over
@@ -62,7 +65,11 @@ public sealed class HostSearch(
     public Task<Refusal?> Accept(Actor actor, string id, UnitRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"host {id} {request.Unit}", async now =>
         {
-            if (await store.Visible(actor, id) is not { } row || request.Unit is not { } unit || !Hosts.ActsFor(actor, unit))
+            if (
+                await store.Visible(actor, id) is not { } row
+                || request.Unit is not { } unit
+                || !Hosts.ActsFor(actor, unit)
+            )
             {
                 return CommonRefusals.NotFound;
             }

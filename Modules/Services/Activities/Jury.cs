@@ -81,7 +81,8 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
                     ? CommonRefusals.NotFound
                 : row.State != ActivityState.Judging || row.DueAt <= now ? ActivityRefusals.BidClosed
                 : contest.Bids.All(it => it.Node != request.Unit) ? ActivityRefusals.BidUnknown
-                : contest.Marks.Any(it => it.Unit == request.Unit && it.Juror == actor.Member) ? ActivityRefusals.BidMarked
+                : contest.Marks.Any(it => it.Unit == request.Unit && it.Juror == actor.Member)
+                    ? ActivityRefusals.BidMarked
                 : request.Marks?.Length != contest.Criteria.Count
                 || request.Marks.Any(static it => it is < 0 or > BidRules.MaxMark)
                     ? ActivityRefusals.BidMarkRange

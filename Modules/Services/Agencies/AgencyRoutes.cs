@@ -18,8 +18,10 @@ public sealed class AgencyRoutes : IRoutes
             Answers.Ok(await directory.For(acting, cancellation))
         );
         api.MapLazyPost("/agencies", Add);
-        api.MapLazyPost("/agencies/{id}", async (string id, ChangeAgency request, Acting acting, AgencyService agencies) =>
-            Answers.Done(await agencies.Change(acting, id, request))
+        api.MapLazyPost(
+            "/agencies/{id}",
+            async (string id, ChangeAgency request, Acting acting, AgencyService agencies) =>
+                Answers.Done(await agencies.Change(acting, id, request))
         );
         api.MapLazyPost(
             "/agencies/{id}/services",

@@ -58,7 +58,11 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
                 return AgencyRefusals.Keeper;
             }
 
-            if (request.Kind is not { } kind || !Enum.IsDefined(kind) || Texts.Required(() => request.Name) is not { } name)
+            if (
+                request.Kind is not { } kind
+                || !Enum.IsDefined(kind)
+                || Texts.Required(() => request.Name) is not { } name
+            )
             {
                 return AgencyRefusals.Values;
             }

@@ -72,7 +72,10 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
                 )
             ).Take(Paging.Max),
         ];
-        var (services, own) = (await Services([.. rows.Select(static it => it.Agency)]), await GetAll(actor.Member, now));
+        var (services, own) = (
+            await Services([.. rows.Select(static it => it.Agency)]),
+            await GetAll(actor.Member, now)
+        );
         return new AppointmentsView(
             [.. rows.Select(it => Brief(it, services, now))],
             [.. own.Where(it => IsShown(it, now)).Select(View)],

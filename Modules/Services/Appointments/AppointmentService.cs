@@ -82,18 +82,15 @@ public sealed class AppointmentService(
         });
 
     public Task<Refusal?> Wait(Actor actor, string duty, WaitForSlot request) =>
-        commands.Run(actor.Member, request.RequestId, $"wait {duty} {request.Waits}", async now => await appointments.Visible(
-                actor,
-                duty
-            )
-                is not { } day
-                ? CommonRefusals.NotFound
+        commands.Run(actor.Member, request.RequestId, $"wait {duty} {request.Waits}", async now =>
+            await appointments.Visible(actor, duty) is not { } day ? CommonRefusals.NotFound
             : !request.Waits
                 ? new Changes().May($"delete from appointment_wait where duty = {duty} and member = {actor.Member}")
             : !day.IsOpenAt(now) ? AppointmentRefusals.DutyOver
             : new Changes().May(
                 $"insert into appointment_wait (duty, member, at) values ({duty}, {actor.Member}, {now}) on conflict do nothing"
-            ));
+            )
+        );
 
     public Task<Refusal?> Tick(Actor actor, string id, TickPapers request) =>
         commands.Run(actor.Member, request.RequestId, $"tick {id}", async _ =>

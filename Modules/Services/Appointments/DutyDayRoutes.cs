@@ -27,14 +27,18 @@ public sealed class DutyDayRoutes : IRoutes
         api.MapLazyPost("/duty-days", async (AddDutyDay request, Acting acting, DutyDays days) =>
             Answers.Done(await days.Add(DutyCaller.From(acting), request))
         );
-        api.MapLazyPost("/duty-days/{id}/cancel", async (string id, ReasonedRequest request, Acting acting, DutyDays days) =>
-            Answers.Done(await days.Cancel(DutyCaller.From(acting), id, request))
+        api.MapLazyPost(
+            "/duty-days/{id}/cancel",
+            async (string id, ReasonedRequest request, Acting acting, DutyDays days) =>
+                Answers.Done(await days.Cancel(DutyCaller.From(acting), id, request))
         );
         api.MapLazyPost("/duty-days/{id}/swap", async (string id, SwapDuty request, Acting acting, DutyDays days) =>
             Answers.Done(await days.Swap(DutyCaller.From(acting), id, request))
         );
-        api.MapLazyGet("/duty-days/{id}/visitors", async (string id, Acting acting, NoShows noShows, AccessLog accessLog) =>
-                Answers.Found(await Visitors(DutyCaller.From(acting), id, noShows, accessLog))
+        api.MapLazyGet(
+                "/duty-days/{id}/visitors",
+                async (string id, Acting acting, NoShows noShows, AccessLog accessLog) =>
+                    Answers.Found(await Visitors(DutyCaller.From(acting), id, noShows, accessLog))
             )
             .Shows(Shown.SignUp);
         api.MapLazyPost(
@@ -81,7 +85,9 @@ public sealed class DutyDayRoutes : IRoutes
         Func<DutyCaller, string, T, Task<Refusal?>> act
     ) =>
         access.Act(context, sent.Code, async contact =>
-            sent.Asked is { } requested ? await act(DutyCaller.From(contact), sent.Id ?? "", requested) : CommonRefusals.Invalid
+            sent.Asked is { } requested
+                ? await act(DutyCaller.From(contact), sent.Id ?? "", requested)
+                : CommonRefusals.Invalid
         );
 
     /// <summary>No names are shown unless the look is on record.</summary>

@@ -165,7 +165,11 @@ public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments
         && await database.First<string>($"select media from project_picture where media = {picture} and project = {id}")
             is not null;
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         Hosts.UnitsOf(officer) is not { Length: > 0 } units
             ? []
             : (

@@ -18,7 +18,9 @@ public sealed class ProjectRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/projects", async (Acting acting, ProjectQueries projects) => Answers.Ok(await projects.List(acting)));
+        api.MapLazyGet("/projects", async (Acting acting, ProjectQueries projects) =>
+            Answers.Ok(await projects.List(acting))
+        );
         api.MapLazyPost("/projects", async (OfferProject request, Acting acting, ProjectService projects) =>
                 ActivityRoutes.Made(await projects.Offer(acting, request))
             )
@@ -41,8 +43,10 @@ public sealed class ProjectRoutes : IRoutes
         one.MapLazyPost("/decide", async (string id, DecideProject request, Acting acting, ProjectService projects) =>
             Answers.Done(await projects.Decide(acting, id, request))
         );
-        one.MapLazyPost("/withdraw", async (string id, ReasonedRequest request, Acting acting, ProjectService projects) =>
-            Answers.Done(await projects.Withdraw(acting, id, request))
+        one.MapLazyPost(
+            "/withdraw",
+            async (string id, ReasonedRequest request, Acting acting, ProjectService projects) =>
+                Answers.Done(await projects.Withdraw(acting, id, request))
         );
         one.MapLazyPost("/join", async (string id, JoinProject request, Acting acting, ProjectService projects) =>
             Answers.Done(await projects.Join(acting, id, request))

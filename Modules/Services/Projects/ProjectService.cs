@@ -153,13 +153,8 @@ public sealed class ProjectService(
                 .Then(await due.Notify(row, ActivityNews.ProjectReturned, now, reason)));
 
     public Task<Refusal?> Decide(Actor actor, string id, DecideProject request) =>
-        commands.Run(actor.Member, request.RequestId, $"decide {id} {request.Free}", async now => await projects.Visible(
-                actor,
-                id
-            )
-                is not { } row
-            || !row.IsAbove(actor)
-                ? CommonRefusals.NotFound
+        commands.Run(actor.Member, request.RequestId, $"decide {id} {request.Free}", async now =>
+            await projects.Visible(actor, id) is not { } row || !row.IsAbove(actor) ? CommonRefusals.NotFound
             : row.State != ProjectState.Overdue ? ProjectRefusals.Changed
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
             : (
@@ -169,7 +164,8 @@ public sealed class ProjectService(
                     : await RunOn(row, ProjectEntryKind.Kept, reason, now)
             )
                 .NotifyWorklist(row.Node)
-                .Audit(ProjectActions.Decide, row.Node, id));
+                .Audit(ProjectActions.Decide, row.Node, id)
+        );
 
     public Task<Refusal?> Withdraw(Actor actor, string id, ReasonedRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now => await projects.Visible(actor, id)
@@ -188,7 +184,8 @@ public sealed class ProjectService(
         {
             var changes = new Changes().NotifyOpenPages(ActivityNotices.Project, id);
             return await projects.Visible(actor, id) is not { } row ? CommonRefusals.NotFound
-                : !request.Joins ? changes.May($"delete from project_place where project = {id} and member = {actor.Member}")
+                : !request.Joins
+                    ? changes.May($"delete from project_place where project = {id} and member = {actor.Member}")
                 : await projects.HasPlace(actor.Member, id) ? new Changes()
                 : !row.IsHeld ? ActivityRefusals.NotOpen
                 : row.Taken >= row.Places ? ProjectRefusals.Full

@@ -50,7 +50,9 @@ public sealed class Brokering(
         }
 
         var agencies =
-            file.Row.IsRunning && file.AuthorizeHandle() is null ? await directory.Serving(request.Node, cancellation) : null;
+            file.Row.IsRunning && file.AuthorizeHandle() is null
+                ? await directory.Serving(request.Node, cancellation)
+                : null;
         return new ServiceRequestView(
             AgencyDirectory.Lines(request.Papers),
             !file.Party(CaseParty.Filer)!.IsUnnamed,

@@ -47,7 +47,11 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
                     .NotifyWorklist(pool.Node)
         );
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         AgencyDirectory.KeptBy(officer) is []
             ? []
             : (await GetAll(officer, cancellation)).Select(static it => new WorkItem(

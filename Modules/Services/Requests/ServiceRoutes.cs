@@ -16,21 +16,23 @@ public sealed class ServiceRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyPost("/service-requests", async (FileServiceRequest request, Acting acting, ServiceRequests requests) =>
-            CaseRoutes.Filed(
-                await requests.File(
-                    acting,
-                    request with
-                    {
-                        Visitor = request.Visitor is { } visitor
-                            ? visitor with
-                            {
-                                Secret = CaseCodes.SecretOf(visitor.Code),
-                            }
-                            : null,
-                    }
+        api.MapLazyPost(
+            "/service-requests",
+            async (FileServiceRequest request, Acting acting, ServiceRequests requests) =>
+                CaseRoutes.Filed(
+                    await requests.File(
+                        acting,
+                        request with
+                        {
+                            Visitor = request.Visitor is { } visitor
+                                ? visitor with
+                                {
+                                    Secret = CaseCodes.SecretOf(visitor.Code),
+                                }
+                                : null,
+                        }
+                    )
                 )
-            )
         );
         api.MapLazyPost("/service-requests/preview", Preview);
         api.MapLazyGet(
@@ -95,8 +97,10 @@ public sealed class ServiceRoutes : IRoutes
         api.MapLazyGet("/service-pools", async (Acting acting, Pools pools, CancellationToken cancellation) =>
             Answers.Ok(new PoolsView(await pools.GetAll(acting, cancellation)))
         );
-        api.MapLazyPost("/service-pools/{id}/settle", async (string id, SettlePool request, Acting acting, Pools pools) =>
-            Answers.Done(await pools.Settle(acting, id, request.RequestId))
+        api.MapLazyPost(
+            "/service-pools/{id}/settle",
+            async (string id, SettlePool request, Acting acting, Pools pools) =>
+                Answers.Done(await pools.Settle(acting, id, request.RequestId))
         );
     }
 

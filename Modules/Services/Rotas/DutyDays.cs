@@ -74,7 +74,8 @@ public sealed class DutyDays(
         });
 
     public Task<Refusal?> Cancel(DutyCaller by, string id, ReasonedRequest request) =>
-        commands.Run(by.Id, request.RequestId, $"cancel {id}", async now => await duties.SpokenFor(by, id) is not { } row
+        commands.Run(by.Id, request.RequestId, $"cancel {id}", async now => await duties.SpokenFor(by, id)
+                is not { } row
                 ? CommonRefusals.NotFound
             : !row.IsOpenAt(now) ? AppointmentRefusals.DutyOver
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason

@@ -170,9 +170,8 @@ public sealed class Circle(
 
     /// <summary>It applies from the first day of the next month.</summary>
     public Task<Refusal?> Set(Actor actor, SetCirclePolicy request) =>
-        commands.Run(actor.Member, request.RequestId, $"circle-policy {request.Version}", async now => Rights.AuthorizePolicy(actor)
-                is { } refusal
-                ? refusal
+        commands.Run(actor.Member, request.RequestId, $"circle-policy {request.Version}", async now =>
+            Rights.AuthorizePolicy(actor) is { } refusal ? refusal
             : request.Metres is < MinMetres or > MaxMetres || Texts.Required(() => request.Source) is not { } source
                 ? VenueRefusals.Circle
             : request.Version != (await Policies()).Count ? VenueRefusals.Changed
@@ -185,7 +184,8 @@ public sealed class Circle(
                         {calendar.DateOf(now).AddDays(1 - calendar.DateOf(now).Day).AddMonths(1)}, {request.Metres},
                         {source})
                     """
-                ));
+                )
+        );
 
     public static Changes Place(string node, string address, Position at) =>
         new Changes().Must(

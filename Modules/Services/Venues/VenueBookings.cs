@@ -113,11 +113,8 @@ public sealed class VenueBookings(
         });
 
     public Task<Refusal?> Decide(Actor actor, string id, DecideBooking request) =>
-        commands.Run(actor.Member, request.RequestId, $"decide {id} {request.Approve}", async now => await venues.Bookings(
-                $"b.id = {id}"
-            )
-                is not [var row]
-                ? CommonRefusals.NotFound
+        commands.Run(actor.Member, request.RequestId, $"decide {id} {request.Approve}", async now =>
+            await venues.Bookings($"b.id = {id}") is not [var row] ? CommonRefusals.NotFound
             : row.Approval.Check(actor) is { } refusal ? refusal
             : row.State != BookingState.Held || row.HeldUntil <= now ? VenueRefusals.Decided.After(row.DeciderName)
             : Texts.Read(() => request.Reason, required: !request.Approve) is not { } reason ? ActivityRefusals.Reason
@@ -131,17 +128,22 @@ public sealed class VenueBookings(
                         reason,
                         now
                     )
-                ));
+                )
+        );
 
     public Task<Refusal?> Cancel(Actor actor, string id, CancelBooking request) =>
         commands.Run(actor.Member, request.RequestId, $"cancel {id} {request.From}", async now =>
         {
-            if (await venues.Bookings($"b.id = {id}") is not [var row] || !(row.IsOurs(actor) || row.Approval.Admits(actor)))
+            if (
+                await venues.Bookings($"b.id = {id}") is not [var row]
+                || !(row.IsOurs(actor) || row.Approval.Admits(actor))
+            )
             {
                 return CommonRefusals.NotFound;
             }
 
-            return Texts.Read(() => request.Reason, required: !row.IsOurs(actor)) is not { } reason ? ActivityRefusals.Reason
+            return Texts.Read(() => request.Reason, required: !row.IsOurs(actor)) is not { } reason
+                    ? ActivityRefusals.Reason
                 : await Release(
                     row,
                     it => it.From > now && it.From.Ms() == (request.From ?? it.From.Ms()),

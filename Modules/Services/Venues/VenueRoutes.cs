@@ -25,16 +25,24 @@ public sealed class VenueRoutes : IRoutes
         api.MapLazyPost("/venues/{id}", async (string id, ChangeVenue request, Acting acting, VenueService venues) =>
             Answers.Done(await venues.Change(acting, id, request))
         );
-        api.MapLazyPost("/venues/{id}/close", async (string id, CloseVenue request, Acting acting, VenueService venues) =>
-            Answers.Done(await venues.Close(acting, id, request))
+        api.MapLazyPost(
+            "/venues/{id}/close",
+            async (string id, CloseVenue request, Acting acting, VenueService venues) =>
+                Answers.Done(await venues.Close(acting, id, request))
         );
-        api.MapLazyPost("/venues/{id}/book", async (string id, BookVenue request, Acting acting, VenueBookings bookings) =>
-                ActivityRoutes.Made(await bookings.Book(acting, id, request))
+        api.MapLazyPost(
+                "/venues/{id}/book",
+                async (string id, BookVenue request, Acting acting, VenueBookings bookings) =>
+                    ActivityRoutes.Made(await bookings.Book(acting, id, request))
             )
             .Creates();
 
-        api.MapLazyGet("/me/centre", async (Acting acting, VenueQueries venues) => Answers.Ok(await venues.CentreOf(acting)));
-        api.MapLazyGet("/venue-bookings", async (Acting acting, VenueQueries venues) => Answers.Ok(await venues.Own(acting)));
+        api.MapLazyGet("/me/centre", async (Acting acting, VenueQueries venues) =>
+            Answers.Ok(await venues.CentreOf(acting))
+        );
+        api.MapLazyGet("/venue-bookings", async (Acting acting, VenueQueries venues) =>
+            Answers.Ok(await venues.Own(acting))
+        );
         api.MapLazyPost(
             "/venue-bookings/{id}/decide",
             async (string id, DecideBooking request, Acting acting, VenueBookings bookings) =>
@@ -75,7 +83,9 @@ public sealed class VenueRoutes : IRoutes
             .FirstOrDefault(it => $"{it}".Equals(system, StringComparison.OrdinalIgnoreCase));
         return VenueSheet.Validate(acting, id, named)
             ?? await TableUpload.Take<VenuesImported>(context, MaxFile, VenueRefusals.File, async (file, choices) =>
-                Answers.Either(await sheet.Import(acting, requestId, id, named!.Value, file, choices, write: check != true))
+                Answers.Either(
+                    await sheet.Import(acting, requestId, id, named!.Value, file, choices, write: check != true)
+                )
             );
     }
 }

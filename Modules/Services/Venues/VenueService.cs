@@ -55,7 +55,10 @@ public sealed class VenueService(
 
     /// <summary>Bookings that were made stay, also outside the new hours.</summary>
     public Task<Refusal?> Change(Actor actor, string id, ChangeVenue request) =>
-        commands.Run(actor.Member, request.RequestId, $"change {id} {request.Version}", async _ => await venues.Visible(actor, id)
+        commands.Run(actor.Member, request.RequestId, $"change {id} {request.Version}", async _ => await venues.Visible(
+                actor,
+                id
+            )
                 is not { } row
             || !row.IsKeptBy(actor)
                 ? CommonRefusals.NotFound

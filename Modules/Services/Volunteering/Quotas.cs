@@ -78,7 +78,11 @@ public sealed class Quotas(
         {
             if (
                 await organisation.Node(request.Node ?? "", default) is not { Kind: not NodeKind.Group } node
-                || (Rights.IsRoot(node.Path) ? Rights.AuthorizePersonnel(actor, node.Path) : Rights.AuthorizeSuperior(actor, node.Path))
+                || (
+                    Rights.IsRoot(node.Path)
+                        ? Rights.AuthorizePersonnel(actor, node.Path)
+                        : Rights.AuthorizeSuperior(actor, node.Path)
+                )
                     is not null
             )
             {
@@ -104,9 +108,8 @@ public sealed class Quotas(
         });
 
     public Task<Refusal?> Set(Actor actor, SetStintPolicy request) =>
-        commands.Run(actor.Member, request.RequestId, $"stint-policy {request.Version}", async now => Rights.AuthorizePolicy(actor)
-                is { } refusal
-                ? refusal
+        commands.Run(actor.Member, request.RequestId, $"stint-policy {request.Version}", async now =>
+            Rights.AuthorizePolicy(actor) is { } refusal ? refusal
             : request.Minutes is < MinMinutes or > MaxMinutes || Texts.Required(() => request.Source) is not { } source
                 ? StintRefusals.QuotaFigures
             : request.Year != calendar.DateOf(now).Year + 1 ? StintRefusals.QuotaYear
@@ -115,7 +118,8 @@ public sealed class Quotas(
                 .Audit(VolunteeringActions.Policy, actor.Offices.First(static it => Rights.IsRoot(it.Path)).Node)
                 .Must(
                     $"insert into volunteer_policy (version, year, minutes, source) values ({request.Version + 1}, {request.Year}, {request.Minutes}, {source})"
-                ));
+                )
+        );
 
     /// <summary>
     /// ⌊quota × months ÷ 12⌋ for each of the people, with the months that count. A month belongs to the branch where the person is at
@@ -153,7 +157,9 @@ public sealed class Quotas(
     {
         string[] posts =
         [
-            .. actor.Offices.Where(it => Rights.AuthorizePersonnel(actor, it.Path) is null).Select(static it => it.Node),
+            .. actor
+                .Offices.Where(it => Rights.AuthorizePersonnel(actor, it.Path) is null)
+                .Select(static it => it.Node),
         ];
         return database.Query<HostUnit>(
             $"""

@@ -100,11 +100,7 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
     /// </summary>
     public async Task<ShortBranch[]> Short(Actor actor)
     {
-        var (year, min, branches) = (
-            Today.Year,
-            (await quotas.PolicyOf(Today.Year)).Minutes,
-            new List<ShortBranch>()
-        );
+        var (year, min, branches) = (Today.Year, (await quotas.PolicyOf(Today.Year)).Minutes, new List<ShortBranch>());
         string[] own =
         [
             .. actor

@@ -104,7 +104,10 @@ public sealed class Stints(
         commands.Run(actor.Member, request.RequestId, $"stints {request.Subject}", async now =>
         {
             if (
-                (await places.Roster(actor, request.Subject ?? "") ?? await projects.Roster(actor, request.Subject ?? ""))
+                (
+                    await places.Roster(actor, request.Subject ?? "")
+                    ?? await projects.Roster(actor, request.Subject ?? "")
+                )
                 is not { } roster
             )
             {
@@ -143,7 +146,9 @@ public sealed class Stints(
         });
 
     public Task<Refusal?> Decide(Actor actor, string id, DecideStint request) =>
-        commands.Run(actor.Member, request.RequestId, $"decide {id} {request.Confirm}", async now => await stints.One(id)
+        commands.Run(actor.Member, request.RequestId, $"decide {id} {request.Confirm}", async now => await stints.One(
+                id
+            )
                 is not { } stint
                 ? CommonRefusals.NotFound
             : ApprovalOf(stint).Check(actor) is { } refusal ? refusal
@@ -198,7 +203,8 @@ public sealed class Stints(
         new(Flow.Stint, StintRefusals.Own)
         {
             Concerned = [stint.Member],
-            Officer = actor => Hosts.ActsFor(actor, stint.Host) || Hosts.ActsFor(actor, stint.Desk) ? null : CommonRefusals.NotFound,
+            Officer = actor =>
+                Hosts.ActsFor(actor, stint.Host) || Hosts.ActsFor(actor, stint.Desk) ? null : CommonRefusals.NotFound,
         };
 
     // Certificates keep the name of the unit that issued them; what still waits goes to whoever can confirm it.

@@ -32,8 +32,10 @@ public sealed class VolunteeringRoutes : IRoutes
         all.MapLazyPost("/stints/{id}/decide", async (string id, DecideStint request, Acting acting, Stints stints) =>
             Answers.Done(await stints.Decide(acting, id, request))
         );
-        all.MapLazyPost("/stints/{id}/withdraw", async (string id, ActivityRequest request, Acting acting, Stints stints) =>
-            Answers.Done(await stints.Withdraw(acting, id, request))
+        all.MapLazyPost(
+            "/stints/{id}/withdraw",
+            async (string id, ActivityRequest request, Acting acting, Stints stints) =>
+                Answers.Done(await stints.Withdraw(acting, id, request))
         );
         all.MapLazyGet("/hosted", async (Acting acting, StintQueries stints, Showing showing) =>
             {
@@ -49,7 +51,9 @@ public sealed class VolunteeringRoutes : IRoutes
                 return Answers.Ok(new ShortfallView(branches));
             })
             .Shows(Shown.Attendance, VolunteeringActions.ShortLook);
-        all.MapLazyGet("/quotas", async (string? q, Acting acting, Quotas quotas) => Answers.Ok(await quotas.View(acting, q)));
+        all.MapLazyGet("/quotas", async (string? q, Acting acting, Quotas quotas) =>
+            Answers.Ok(await quotas.View(acting, q))
+        );
         all.MapLazyPost("/quotas", async (SetQuota request, Acting acting, Quotas quotas) =>
             Answers.Done(await quotas.Set(acting, request))
         );

@@ -11,7 +11,10 @@ namespace Modules.Study;
 /// with the rules of a room.
 /// </summary>
 [PartOf(OptionalPart.Study)]
-public sealed class Topics(CommandRunner commands, HubDatabase database, WorkingDays days) : IFeature, IWorklistSource, INodeEnds
+public sealed class Topics(CommandRunner commands, HubDatabase database, WorkingDays days)
+    : IFeature,
+        IWorklistSource,
+        INodeEnds
 {
     private const int MaxDaily = 5;
 
@@ -88,17 +91,21 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
     /// <summary>
     /// Null: it is not for them. Officers above its node don't have it in their list, but can come to moderate.
     /// </summary>
-    internal async Task<ThreadDoor?> Enter(Actor actor, string id) =>
+    internal async Task<ThreadEntry?> Enter(Actor actor, string id) =>
         await database.First<(string Node, string Path)?>(
             $"select n.id, n.path from forum_topic t join node n on n.id = t.node where t.id = {id}"
         )
             is var (node, path)
         && (Rights.AuthorizeOfficer(actor, path) is null) is var officer
         && (officer || actor.Member == LateAppeals.Hub.Member || PlacesOf(actor).Contains(node))
-            ? new ThreadDoor(officer) { Path = path }
+            ? new ThreadEntry(officer) { Path = path }
             : null;
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var own = OfficerScope.NodesOf(officer, Rights.AuthorizeOfficer);
         // A late appeal waits for the level above alone.

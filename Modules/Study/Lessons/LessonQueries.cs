@@ -139,7 +139,11 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
         return [.. shares.DistinctBy(static share => share.Lesson).Take(Few)];
     }
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (await ForOfficer(officer, waiting: true, null, cancellation)).Items.Select(static it => new WorkItem(
             WorkItemKind.Lesson,
             it.Id,
@@ -190,7 +194,8 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     internal async Task<string> BranchOf(Actor actor) => (await database.First<string>(Branches([PlaceOf(actor)])))!;
 
     /// <summary>Every organisation that publishes for the member.</summary>
-    internal async Task<string[]> Levels(Actor actor) => [.. (await readers.Get(actor, new OwnStudy([], [], []))).Nodes];
+    internal async Task<string[]> Levels(Actor actor) =>
+        [.. (await readers.Get(actor, new OwnStudy([], [], []))).Nodes];
 
     private static string PlaceOf(Actor actor) =>
         actor.Memberships.FirstOrDefault(static it => it.Kind == MembershipKind.Card)?.Node ?? actor.Branch.Id;

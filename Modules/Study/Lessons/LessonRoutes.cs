@@ -61,8 +61,10 @@ public sealed class LessonRoutes : IRoutes
         api.MapLazyGet("/lessons/{id}", Read).Shows(Shown.Published);
         api.MapLazyGet("/lessons/{id}/pages/{page}", ReadSlide);
         api.MapLazyGet("/lessons/{id}/recording", Play).Produces<Stream>(contentType: "application/octet-stream");
-        api.MapLazyPost("/lessons/{id}/share", async (string id, ShareLesson request, Acting acting, LessonShares shares) =>
-            Answers.Done(await shares.Share(acting, id, request))
+        api.MapLazyPost(
+            "/lessons/{id}/share",
+            async (string id, ShareLesson request, Acting acting, LessonShares shares) =>
+                Answers.Done(await shares.Share(acting, id, request))
         );
         api.MapLazyPost(
             "/lessons/{id}/review",

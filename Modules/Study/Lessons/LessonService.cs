@@ -36,7 +36,12 @@ public sealed class LessonService(
     /// <summary>The same for a recording that the hub has made.</summary>
     /// <param name="slides">Called once the lesson is accepted.</param>
     public Task<Refusal?> Send(Actor actor, string? id, string? title, Stream recording, Func<Task<Changes>> slides) =>
-        Publish(actor, new SendLesson(id, title, recording.Length, null, null), () => Store(actor.Member, recording), slides);
+        Publish(
+            actor,
+            new SendLesson(id, title, recording.Length, null, null),
+            () => Store(actor.Member, recording),
+            slides
+        );
 
     private Task<Refusal?> Publish(
         Actor actor,

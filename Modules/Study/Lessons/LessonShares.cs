@@ -24,7 +24,8 @@ public sealed class LessonShares(
                 var listener = await Load(id, actor.Member);
                 if (
                     await lessons.Find(actor, id) is not { WithdrawnAt: null } lesson
-                    || (await lessons.Targets(actor, id)).FirstOrDefault(it => it.Node == request.Node) is not { } target
+                    || (await lessons.Targets(actor, id)).FirstOrDefault(it => it.Node == request.Node)
+                        is not { } target
                 )
                 {
                     return CommonRefusals.NotFound;

@@ -69,7 +69,11 @@ public sealed class MonthRoutes : IRoutes
                     await corrections.Deciding(acting, id) is not { Field: CorrectionField.Figure } found
                         ? CommonRefusals.NotFound
                         : showing.WithAccessLog(
-                            await lines.Get(found.MemberId, Month.Parse(found.About.Split('/')[0])!.Value, cancellation),
+                            await lines.Get(
+                                found.MemberId,
+                                Month.Parse(found.About.Split('/')[0])!.Value,
+                                cancellation
+                            ),
                             found.MemberId,
                             found.About.Split('/')[0]
                         )

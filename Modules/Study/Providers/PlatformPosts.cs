@@ -49,7 +49,8 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
 
     /// <summary>Changes nothing while an earlier post may still be there.</summary>
     public Task<Refusal?> Post(Actor actor, string id, OnPlatform request) =>
-        Run(actor, id, request, StudyActions.Post, async (item, platform, now) => await AuthorizePost(actor, item) is { } refusal
+        Run(actor, id, request, StudyActions.Post, async (item, platform, now) => await AuthorizePost(actor, item)
+                is { } refusal
                 ? refusal
                 : new Changes()
                     .May(
@@ -74,7 +75,11 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
                 );
         });
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         string[] own =
         [
@@ -122,12 +127,10 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
         OnPlatform request,
         string action,
         Func<WorkingItem, ContentPlatform, DateTimeOffset, Task<Changes>> decide
-    ) => commands.Run(actor.Member, request.RequestId, $"{action} {id} {request.Platform}", async now => await study.Open(
-                actor,
-                id
-            )
-                is not { } item
-                ? CommonRefusals.NotFound
+    ) =>
+        commands.Run(actor.Member, request.RequestId, $"{action} {id} {request.Platform}", async now =>
+            await study.Open(actor, id) is not { } item ? CommonRefusals.NotFound
             : request.Platform is not { } platform || !Enum.IsDefined(platform) ? CommonRefusals.Invalid
-            : await study.Told((await decide(item, platform, now)).Audit(action, id, $"{platform}"), item));
+            : await study.Told((await decide(item, platform, now)).Audit(action, id, $"{platform}"), item)
+        );
 }

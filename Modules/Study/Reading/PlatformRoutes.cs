@@ -25,8 +25,10 @@ public sealed class PlatformRoutes : IRoutes
         api.MapLazyPost(Platforms, async (string id, OnPlatform request, Acting acting, PlatformPosts posts) =>
             Answers.Done(await posts.Post(acting, id, request))
         );
-        api.MapLazyPost(Platforms + "/removed", async (string id, OnPlatform request, Acting acting, PlatformPosts posts) =>
-            Answers.Done(await posts.ConfirmRemoved(acting, id, request))
+        api.MapLazyPost(
+            Platforms + "/removed",
+            async (string id, OnPlatform request, Acting acting, PlatformPosts posts) =>
+                Answers.Done(await posts.ConfirmRemoved(acting, id, request))
         );
     }
 }

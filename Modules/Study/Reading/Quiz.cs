@@ -127,7 +127,9 @@ public sealed class Quiz(
 
             // Another device may have been first. If it has finished the round meanwhile, the clock settles that.
             sheet =
-                refusal is null && PointsOf(after.FirstRound) is null ? after : await sheets.Get(actor.Member, request.Day);
+                refusal is null && PointsOf(after.FirstRound) is null
+                    ? after
+                    : await sheets.Get(actor.Member, request.Day);
             if (PointsOf(sheet.FirstRound) is not null)
             {
                 await Award(actor.Member, request.Day, sheet);
@@ -203,7 +205,11 @@ public sealed class Quiz(
             .Mistakes.Where(it => it.Due <= today && !requested.Contains(it.Question))
             .Take(AtOnce)
             .ToList();
-        var readable = await readers.Readable(actor, [.. mistakes.Select(static it => it.Item).Distinct()], cancellation);
+        var readable = await readers.Readable(
+            actor,
+            [.. mistakes.Select(static it => it.Item).Distinct()],
+            cancellation
+        );
         string[] again = [.. mistakes.Where(it => readable.ContainsKey(it.Item)).Select(static it => it.Question)];
         var usual = await readers.Recent(actor, followed: false, cancellation);
         var others = await Reads.Together(async () =>

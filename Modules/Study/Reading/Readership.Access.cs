@@ -42,7 +42,8 @@ public sealed partial class Readership
         return places
             .GroupBy(static place => place.Id)
             .Where(item =>
-                item.Any(place => reading.Opens(place, now)) || StudyRules.AuthorizeOversee(actor, item.First().Path) is null
+                item.Any(place => reading.Opens(place, now))
+                || StudyRules.AuthorizeOversee(actor, item.First().Path) is null
             )
             .ToDictionary(static item => item.Key, static item => item.ToArray());
     }

@@ -111,7 +111,8 @@ public sealed partial class Readership(
         var found = await Find(actor, await Get(actor, OwnStudy.None), id, now)
             ?? await Find(actor, await Get(actor, await Own(actor, default)), id, now);
         return found is not { Item: { WithdrawnAt: null, Text: var text } } ? CommonRefusals.NotFound
-            : request.Place is < 0 or > MaxPlace || request.Version < 1 || request.Version > text.Version ? CommonRefusals.Invalid
+            : request.Place is < 0 or > MaxPlace || request.Version < 1 || request.Version > text.Version
+                ? CommonRefusals.Invalid
             : await commands.Run(
                 new Changes()
                     .Row(ReadingRows.Opened, actor.Member, id, request.Version, request.Place, now)
@@ -144,7 +145,10 @@ public sealed partial class Readership(
 
     public async Task<Refusal?> Choose(Actor actor, ChooseStudy request)
     {
-        var (topics, follows) = ((request.Topics ?? []).Distinct().ToArray(), (request.Follows ?? []).Distinct().ToArray());
+        var (topics, follows) = (
+            (request.Topics ?? []).Distinct().ToArray(),
+            (request.Follows ?? []).Distinct().ToArray()
+        );
         if (topics.Length > StudyRules.MaxTopics || follows.Length > StudyRules.MaxFollows)
         {
             return StudyRefusals.Choices;
@@ -276,7 +280,12 @@ public sealed partial class Readership(
                 .ThenBy(static it => it.Id, StringComparer.Ordinal),
         ];
 
-    private async Task<(Placed Place, Opened Item)?> Find(Actor actor, Reading reading, string id, DateTimeOffset now) =>
+    private async Task<(Placed Place, Opened Item)?> Find(
+        Actor actor,
+        Reading reading,
+        string id,
+        DateTimeOffset now
+    ) =>
         await shelves.Open(id) is { } item
         && item
             .Places.Where(place => reading.Opens(place, now) || StudyRules.AuthorizeOversee(actor, place.Path) is null)

@@ -70,7 +70,8 @@ internal sealed class ReflectionThread : ITalk
             : !isTopic && PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? CommonRefusals.PostTooLong
             // A thread shows replies under what they answer, so nobody would find this one.
             : post.ReplyTo is { } target && Posting.IsHidden(target) ? PostRefusals.Target
-            : Posting.ValidateTarget(post.ReplyTo) ?? Posting.Spend(post.Actor.Member, slowSeconds: 0, officer, draft.At);
+            : Posting.ValidateTarget(post.ReplyTo)
+                ?? Posting.Spend(post.Actor.Member, slowSeconds: 0, officer, draft.At);
         if (refusal is not null)
         {
             return new RoomAnswer(refusal, ClientId: post.ClientId);
@@ -94,7 +95,15 @@ internal sealed class ReflectionThread : ITalk
         _worths[entry.Seq] = worth;
         Write(draft, entry);
         draft.Add(
-            new ReflectionWrite(entry.Seq, post.Actor.Member, ++own.Count, post.ReplyTo, _roots[entry.Seq], worth, draft.At)
+            new ReflectionWrite(
+                entry.Seq,
+                post.Actor.Member,
+                ++own.Count,
+                post.ReplyTo,
+                _roots[entry.Seq],
+                worth,
+                draft.At
+            )
         );
         if (post.ReplyTo is { } to && Posting.AuthorOf(to) is { } answered && answered != post.Actor.Member)
         {

@@ -37,7 +37,7 @@ public sealed class Reflections(HubDatabase database, ThreadAccessRules access) 
         CancellationToken cancellation = default
     )
     {
-        if (await access.Enter(actor, item) is not { } door)
+        if (await access.Enter(actor, item) is not { } entry)
         {
             return null;
         }
@@ -66,7 +66,7 @@ public sealed class Reflections(HubDatabase database, ThreadAccessRules access) 
                     """,
                     cancellation
                 );
-        return new ReflectionPage(door.Officer, views, own, groups.Count > shown);
+        return new ReflectionPage(entry.Officer, views, own, groups.Count > shown);
     }
 
     /// <summary>Whether somebody judges what stands below an item; null: for them it is not there.</summary>
@@ -107,9 +107,15 @@ public sealed class Reflections(HubDatabase database, ThreadAccessRules access) 
     /// Whether somebody may hear a recording below an item: not after it was taken back, and a hidden one only who
     /// judges it.
     /// </summary>
-    public async Task<bool> MayHear(Actor actor, string item, string owner, string media, CancellationToken cancellation)
+    public async Task<bool> MayHear(
+        Actor actor,
+        string item,
+        string owner,
+        string media,
+        CancellationToken cancellation
+    )
     {
-        if (await access.Enter(actor, item) is not { } door)
+        if (await access.Enter(actor, item) is not { } entry)
         {
             return false;
         }
@@ -122,10 +128,14 @@ public sealed class Reflections(HubDatabase database, ThreadAccessRules access) 
             """,
             cancellation
         );
-        return gone.All(fate => door.Officer && fate == Gone.Hidden.ToString());
+        return gone.All(fate => entry.Officer && fate == Gone.Hidden.ToString());
     }
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         string[] own =
         [

@@ -30,13 +30,13 @@ internal sealed class ReflectionsGrain(
 
     public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id)
     {
-        var doors = new Dictionary<string, ThreadDoor?>(StringComparer.Ordinal);
+        var doors = new Dictionary<string, ThreadEntry?>(StringComparer.Ordinal);
         foreach (var actor in commands.Select(static command => command.Actor).DistinctBy(static actor => actor.Member))
         {
             doors[actor.Member] = await threads.Enter(actor, Id);
         }
 
-        if (doors.Values.FirstOrDefault(static door => door is not null) is not { } item)
+        if (doors.Values.FirstOrDefault(static entry => entry is not null) is not { } item)
         {
             return Array.ConvertAll(commands, static _ => new RoomAnswer(CommonRefusals.NotFound));
         }
@@ -99,7 +99,7 @@ internal sealed class ReflectionsGrain(
     private async ValueTask<Func<RoomCommand, Draft, RoomAnswer>> Prepare(
         ReflectionThread thread,
         RoomCommand[] commands,
-        Dictionary<string, ThreadDoor?> doors
+        Dictionary<string, ThreadEntry?> doors
     )
     {
         var own = await Own([.. commands.OfType<Post>().Select(static post => post.Actor.Member).Distinct()]);
@@ -110,13 +110,15 @@ internal sealed class ReflectionsGrain(
         }
 
         return (command, draft) =>
-            doors[command.Actor.Member] is { } door ? Decide(command, door, draft) : new RoomAnswer(CommonRefusals.NotFound);
+            doors[command.Actor.Member] is { } entry
+                ? Decide(command, entry, draft)
+                : new RoomAnswer(CommonRefusals.NotFound);
 
-        RoomAnswer Decide(RoomCommand command, ThreadDoor door, Draft draft) =>
+        RoomAnswer Decide(RoomCommand command, ThreadEntry entry, Draft draft) =>
             command switch
             {
-                IOrder when !door.Officer => new RoomAnswer(RightRefusals.OfficerOnly),
-                Post post => thread.Say(post, _article.Pairs, own[post.Actor.Member], door.Officer, draft),
+                IOrder when !entry.Officer => new RoomAnswer(RightRefusals.OfficerOnly),
+                Post post => thread.Say(post, _article.Pairs, own[post.Actor.Member], entry.Officer, draft),
                 TakeBack back => thread.Moderation.TakeBack(back, draft),
                 Flag flag => thread.Moderation.Flag(flag, draft),
                 Hide hide => thread.Moderation.Hide(hide, draft),
@@ -125,7 +127,7 @@ internal sealed class ReflectionsGrain(
                 EscalateAppeal escalate => thread.Moderation.Escalate(escalate, draft),
                 DecideAppeal decide
                     when thread.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
-                        && Rights.AuthorizeSuperior(decide.Actor, door.Path) is not null => new RoomAnswer(
+                        && Rights.AuthorizeSuperior(decide.Actor, entry.Path) is not null => new RoomAnswer(
                     ModerationRefusals.AppealAbove
                 ),
                 DecideAppeal decide => thread.Moderation.Decide(decide, draft),

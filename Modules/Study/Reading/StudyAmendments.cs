@@ -22,7 +22,10 @@ public sealed class StudyAmendments(CommandRunner commands, HubDatabase database
     public Task<Refusal?> Correct(Actor actor, string id, CorrectStudio request) =>
         OnStudio(actor, id, request.RequestId, StudyActions.CorrectStudio, studio =>
         {
-            if (Edits.Merge(request, request with { Name = studio.Name, About = studio.About }, out var edit) is { } clash)
+            if (
+                Edits.Merge(request, request with { Name = studio.Name, About = studio.About }, out var edit) is
+                { } clash
+            )
             {
                 return Task.FromResult<Changes>(clash);
             }

@@ -40,7 +40,8 @@ internal static class StudyAudience
 [PartOf(OptionalPart.Study)]
 public sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase database) : IFeature, IJob
 {
-    public JobInfo Info { get; } = new("unsigned-emergencies", "上报未补签的紧急发布", "Escalate unsigned emergency posts");
+    public JobInfo Info { get; } =
+        new("unsigned-emergencies", "上报未补签的紧急发布", "Escalate unsigned emergency posts");
 
     public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {

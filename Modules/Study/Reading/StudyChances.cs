@@ -14,13 +14,17 @@ public sealed class StudyChances(
 {
     public async Task<IReadOnlyList<PointChance>> Today(Actor actor, DateOnly today, CancellationToken cancellation)
     {
-        var chances = new List<PointChance> { new(PointRules.Quiz, await quiz.PointsInReach(actor, today, cancellation)) };
+        var chances = new List<PointChance>
+        {
+            new(PointRules.Quiz, await quiz.PointsInReach(actor, today, cancellation)),
+        };
         var items = await readers.OnOffer(actor, cancellation);
         await grains.GetGrain<IReadingGrain>(actor.Member).StoreTotals();
         var read = await database.Query<string>(
             $"""
             select coalesce(item, cleared_item, '') from reading
-            where member = {actor.Member} and day = {today} and read_ms >= {(long)ReadingState.MinRead.TotalMilliseconds}
+            where member = {actor.Member} and day = {today} and read_ms >= {(long)
+                ReadingState.MinRead.TotalMilliseconds}
             """,
             cancellation
         );

@@ -11,7 +11,8 @@ public sealed class StudyMedia(IOrganisationStore organisation, Reflections refl
     public bool Owns(MediaPlace place) => RoomId.IsStudyItem(place.Gathering);
 
     public async Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
-        await organisation.Actor(member, cancellation) is { } actor && await reflections.Officer(actor, place.Id) is not null
+        await organisation.Actor(member, cancellation) is { } actor
+        && await reflections.Officer(actor, place.Id) is not null
             ? null
             : CommonRefusals.NotFound;
 

@@ -25,7 +25,8 @@ public sealed class StudyRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     StudyRules.ValidateWeek(week) is { } refusal ? refusal
-                    : await actors.Find(context.User.Member()) is { } actor ? await readers.Week(actor, week, cancellation)
+                    : await actors.Find(context.User.Member()) is { } actor
+                        ? await readers.Week(actor, week, cancellation)
                     : CommonRefusals.NotFound
             )
             .Shows(Shown.Published);

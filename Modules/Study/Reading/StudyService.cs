@@ -218,7 +218,10 @@ public sealed class StudyService(
 
     /// <summary>Asks somebody else to release it.</summary>
     public Task<Refusal?> Submit(Actor actor, string id, StepItem request) =>
-        Step(actor, id, request.RequestId, request.Revision, async (item, now) => StudyRules.AuthorizePublish(actor, item.Node)
+        Step(actor, id, request.RequestId, request.Revision, async (item, now) => StudyRules.AuthorizePublish(
+                actor,
+                item.Node
+            )
                 is { } refusal
                 ? refusal
             : item.Stage != StudyStage.Writing || item.IsClosed ? StudyRefusals.Stage
@@ -240,7 +243,9 @@ public sealed class StudyService(
             var needed = await Reviewers(item.Node, item.Kind);
             return approval.Check(actor) is { } refusal ? refusal
                 : isLast
-                    ? (await Publish(item, actor, now, urgent: null)).Then(await NotifyWriters(item, actor, now, why: null))
+                    ? (await Publish(item, actor, now, urgent: null)).Then(
+                        await NotifyWriters(item, actor, now, why: null)
+                    )
                 // If another approval arrives first and makes this one the last, it is decided again and releases the item.
                 : Change(item, StudyActions.Approve)
                     .Must(
@@ -370,9 +375,8 @@ public sealed class StudyService(
         });
 
     public Task<Refusal?> Pick(Actor actor, string node, PickItem request) =>
-        Do(actor, request.RequestId, $"pick {request.Item} {node} {request.Day}", async now => StudyRules.AuthorizePublish(actor, node)
-                is { } refusal
-                ? refusal
+        Do(actor, request.RequestId, $"pick {request.Item} {node} {request.Day}", async now =>
+            StudyRules.AuthorizePublish(actor, node) is { } refusal ? refusal
             : request.Day is not { } day ? CommonRefusals.Invalid
             : await Find(request.Item ?? "") is not { Version: > 0, WithdrawnAt: null } item ? CommonRefusals.NotFound
             : Seen(
@@ -384,7 +388,8 @@ public sealed class StudyService(
                         """
                     ),
                 item.Id
-            ));
+            )
+        );
 
     public Task<Refusal?> Policy(Actor actor, NodeRow node, SetReviewers request) =>
         Do(actor, request.RequestId, $"policy {node.Id} {request.Reviewers}", async _ =>
@@ -597,7 +602,9 @@ public sealed class StudyService(
             Officer = actor =>
                 StudyRules.AuthorizeOversee(actor, item.Path)
                 ?? (
-                    !isOpen || (approvers.Length < needed && approvers.Contains(actor.Member)) ? StudyRefusals.Stage : null
+                    !isOpen || (approvers.Length < needed && approvers.Contains(actor.Member))
+                        ? StudyRefusals.Stage
+                        : null
                 ),
         };
         return (approval, approvers.Length + 1 >= needed);
@@ -762,7 +769,9 @@ public sealed class StudyService(
         var writers = await database.Query<string>($"select member from study_writer where item = {item.Id}");
         return notice
             .Send([item.Member], actor.Member, now)
-            .Then((notice with { Page = "/org/study" }).Send(writers.Where(it => it != item.Member), actor.Member, now));
+            .Then(
+                (notice with { Page = "/org/study" }).Send(writers.Where(it => it != item.Member), actor.Member, now)
+            );
     }
 
     private static Changes NotifyAuthor(Changes changes, WorkingItem item) =>

@@ -102,7 +102,10 @@ public sealed class StudyTogether(
     public async Task<StudiedItem> ItemOf(Actor actor, string gathering, CancellationToken cancellation = default) =>
         await database.First<string>($"select item from study_gathering where gathering = {gathering}", cancellation)
             is { } item
-            ? new StudiedItem(true, await readers.Item(actor, item, cancellation) is { Text: not null } page ? page : null)
+            ? new StudiedItem(
+                true,
+                await readers.Item(actor, item, cancellation) is { Text: not null } page ? page : null
+            )
             : new StudiedItem(false, null);
 
     private static IEnumerable<(string Node, string Path)> OwnGroups(Actor actor) =>

@@ -2,7 +2,7 @@ namespace Modules.Study;
 
 /// <summary>How somebody comes to a thread.</summary>
 /// <param name="Officer">They judge what is said there.</param>
-internal sealed record ThreadDoor(bool Officer)
+internal sealed record ThreadEntry(bool Officer)
 {
     /// <summary>The study item that it stands below.</summary>
     public StudyText? Article { get; init; }
@@ -15,8 +15,8 @@ internal sealed record ThreadDoor(bool Officer)
 public sealed class ThreadAccessRules(Readership readers, Topics topics) : IFeature
 {
     /// <summary>Null: there is nothing for them.</summary>
-    internal async ValueTask<ThreadDoor?> Enter(Actor actor, string id) =>
+    internal async ValueTask<ThreadEntry?> Enter(Actor actor, string id) =>
         RoomId.IsTopic(id) ? await topics.Enter(actor, id)
-        : await readers.Enter(actor, id) is { } item ? new ThreadDoor(item.Officer) { Article = item.Text }
+        : await readers.Enter(actor, id) is { } item ? new ThreadEntry(item.Officer) { Article = item.Text }
         : null;
 }

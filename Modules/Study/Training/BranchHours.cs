@@ -107,7 +107,8 @@ public sealed class BranchHours(
         {
             if (
                 !TrainingRights.HasPostAt(actor, node)
-                || (await classes.OpenTo(actor, node)).FirstOrDefault(it => it.Id == request.Class) is not { Id: var id }
+                || (await classes.OpenTo(actor, node)).FirstOrDefault(it => it.Id == request.Class)
+                    is not { Id: var id }
             )
             {
                 return CommonRefusals.NotFound;
@@ -132,10 +133,9 @@ public sealed class BranchHours(
 
     // The ground is health data, so it stays out of the audit.
     public Task<Refusal?> Exempt(Actor actor, string node, ExemptMember request) =>
-        commands.Run(actor.Member, request.RequestId, $"exempt {request.Member}", async now => !TrainingRights.HasPostAt(
-                actor,
-                node
-            ) || await database.First<string>($"{Members(node)} and m.id = {request.Member ?? ""}") is not { } member
+        commands.Run(actor.Member, request.RequestId, $"exempt {request.Member}", async now =>
+            !TrainingRights.HasPostAt(actor, node)
+            || await database.First<string>($"{Members(node)} and m.id = {request.Member ?? ""}") is not { } member
                 ? CommonRefusals.NotFound
             : Approval.Bars(actor, member) ? TrainingRefusals.Own
             : new Changes()
@@ -147,7 +147,8 @@ public sealed class BranchHours(
                     values ({member}, {calendar.DateOf(now).Year}, {request.Ground}, {now})
                     on conflict (member, year) do update set ground = excluded.ground, at = excluded.at
                     """
-                ));
+                )
+        );
 
     private static Sql Nodes(string node) =>
         $"select id from node where id = {node} or (parent = {node} and kind = {NodeKind.Group})";

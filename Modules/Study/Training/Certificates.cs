@@ -66,12 +66,8 @@ public sealed class Certificates(
             : null;
 
     public Task<Refusal?> Revoke(Actor actor, string id, RevokeCertificate request) =>
-        commands.Run(actor.Member, request.RequestId, $"revoke {id} {request.Member}", async now => await store.Organised(
-                actor,
-                id
-            )
-                is null
-                ? CommonRefusals.NotFound
+        commands.Run(actor.Member, request.RequestId, $"revoke {id} {request.Member}", async now =>
+            await store.Organised(actor, id) is null ? CommonRefusals.NotFound
             : Texts.Required(() => request.Reason) is not { } reason ? TrainingRefusals.Reason
             : await Query($"t.class = {id} and t.member = {request.Member ?? ""}") is not [var certificate]
                 ? CommonRefusals.NotFound
@@ -81,7 +77,8 @@ public sealed class Certificates(
                 .Must(
                     $"update training_certificate set revoked_at = {now}, revoke_reason = {reason}, remind_at = null where id = {certificate.Id} and revoked_at is null"
                 )
-                .Audit(TrainingActions.Revoke, certificate.Member, id));
+                .Audit(TrainingActions.Revoke, certificate.Member, id)
+        );
 
     /// <summary>Reminds each holder once before the certificate expires.</summary>
     public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>

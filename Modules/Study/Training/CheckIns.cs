@@ -79,14 +79,19 @@ public sealed class CheckIns(
             $"check in {id} {request.Member} {request.HalfDay} {request.Present}",
             async now =>
                 await store.Organised(actor, id) is not { } row ? CommonRefusals.NotFound
-                : request.Member is not { } member || await store.IsPlaced(id, member) != true ? TrainingRefusals.NoPlace
+                : request.Member is not { } member || await store.IsPlaced(id, member) != true
+                    ? TrainingRefusals.NoPlace
                 : Approval.Bars(actor, member) ? TrainingRefusals.Own
                 : row.State != ClassState.Open
                 || row.HalfDays.ElementAtOrDefault(request.HalfDay) is not { } halfDay
                 || !ClassRules.CheckInHasOpened(halfDay, now)
                     ? TrainingRefusals.CheckInTime
                 : request.Present
-                    ? (await Add(row, member, request.HalfDay, actor.Member, now)).Audit(TrainingActions.CheckIn, member, id)
+                    ? (await Add(row, member, request.HalfDay, actor.Member, now)).Audit(
+                        TrainingActions.CheckIn,
+                        member,
+                        id
+                    )
                 : await Undo(id, member, request.HalfDay)
         );
 

@@ -192,7 +192,10 @@ public sealed class ClassQueries(
 
     public async Task<ClassList?> List(Actor caller, string node, int offset = 0)
     {
-        if (await archive.Open(caller, node) is not ({ Path: var path }, var actor) || !TrainingRights.Organises(actor, path))
+        if (
+            await archive.Open(caller, node) is not ({ Path: var path }, var actor)
+            || !TrainingRights.Organises(actor, path)
+        )
         {
             return null;
         }
@@ -228,7 +231,12 @@ public sealed class ClassQueries(
             )
         )!;
 
-    private Task<IReadOnlyList<ClassBrief>> Briefs(Actor actor, Sql condition, int limit = Paging.Max, int offset = 0) =>
+    private Task<IReadOnlyList<ClassBrief>> Briefs(
+        Actor actor,
+        Sql condition,
+        int limit = Paging.Max,
+        int offset = 0
+    ) =>
         database.Query<ClassBrief>(
             $"""
             select c.id, c.title, n.name as node_name, c.online, c.state, c.starts_at, c.ends_at, c.course_minutes,

@@ -29,7 +29,8 @@ public sealed class Classes(
         commands.RunFor(actor.Member, request.RequestId, $"create class {node}", async now =>
         {
             var id = Ids.New("tc-");
-            return await organisation.Node(node, default) is not { } found || !TrainingRights.Organises(actor, found.Path)
+            return
+                await organisation.Node(node, default) is not { } found || !TrainingRights.Organises(actor, found.Path)
                 ? CommonRefusals.NotFound
                 : await Validate(node, request, now, (plan, questions) =>
                     Task.FromResult(
@@ -45,7 +46,8 @@ public sealed class Classes(
     /// then on.
     /// </summary>
     public Task<Refusal?> Save(Actor actor, string id, SaveClass request) =>
-        commands.Run(actor.Member, request.RequestId, $"save {id}", async now => await store.Organised(actor, id) is not { } row
+        commands.Run(actor.Member, request.RequestId, $"save {id}", async now => await store.Organised(actor, id)
+                is not { } row
                 ? CommonRefusals.NotFound
             : !row.IsEditable ? TrainingRefusals.Started
             : request.Version != row.Version ? TrainingRefusals.Version
@@ -85,7 +87,8 @@ public sealed class Classes(
             : row.Lock().May(AddExaminer(id, actor.Member)));
 
     public Task<Refusal?> Open(Actor actor, string id, TrainingRequest request) =>
-        commands.Run(actor.Member, request.RequestId, $"open {id}", async now => await store.Organised(actor, id) is not { } row
+        commands.Run(actor.Member, request.RequestId, $"open {id}", async now => await store.Organised(actor, id)
+                is not { } row
                 ? CommonRefusals.NotFound
             : row.State != ClassState.Draft ? TrainingRefusals.Version
             : ClassRules.ValidateOpen(row.Plan, QuizRules.Read(row.Questions), now) is { } refusal ? refusal

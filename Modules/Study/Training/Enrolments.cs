@@ -48,19 +48,16 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
         );
 
     public Task<Refusal?> SetPlaces(Actor actor, string id, SetClassPlaces request) =>
-        commands.Run(actor.Member, request.RequestId, $"places {id} {request.Places}", async now => await store.Organised(
-                actor,
-                id
-            )
-                is not { Online: false } row
-                ? CommonRefusals.NotFound
+        commands.Run(actor.Member, request.RequestId, $"places {id} {request.Places}", async now =>
+            await store.Organised(actor, id) is not { Online: false } row ? CommonRefusals.NotFound
             : !row.IsOpen(now) ? TrainingRefusals.Closed
             : Edits.Merge(request, request with { Places = row.Places }, out var edit) is { } clash ? clash
             : edit.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
             : row.Lock()
                 .Must($"update training_class set places = places where id = {id} and places = {row.Places}")
                 .Audit(TrainingActions.Save, row.Node, id)
-                .Then(await Resize(id, edit.Places, now)));
+                .Then(await Resize(id, edit.Places, now))
+        );
 
     /// <summary>Nobody loses a place when a class shrinks.</summary>
     internal async Task<Changes> Resize(string id, int places, DateTimeOffset now) =>

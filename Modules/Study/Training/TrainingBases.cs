@@ -205,7 +205,8 @@ public sealed class TrainingBases(
         {
             Sql others =
                 $"select cast(coalesce(sum(people), 0) as bigint) from training_booking where visit = {id} and member <> {actor.Member}";
-            return await FindVisit(id) is not { } visit || await Find(actor, visit.Base) is null ? CommonRefusals.NotFound
+            return await FindVisit(id) is not { } visit || await Find(actor, visit.Base) is null
+                    ? CommonRefusals.NotFound
                 : request.People < 0 ? CommonRefusals.Invalid
                 : visit.StartsAt <= now ? TrainingRefusals.Closed
                 : await database.First<long>(others) + request.People > visit.Places ? TrainingRefusals.VisitFull

@@ -51,9 +51,8 @@ public sealed class TrainingPolicies(CommandRunner commands, HubDatabase databas
     public Task<TrainingPolicy> Latest() => On(DateOnly.MaxValue);
 
     public Task<Refusal?> Set(Actor actor, SetTrainingPolicy request) =>
-        commands.Run(actor.Member, request.RequestId, $"training-policy {request.Version}", async now => Rights.AuthorizePolicy(actor)
-                is { } refusal
-                ? refusal
+        commands.Run(actor.Member, request.RequestId, $"training-policy {request.Version}", async now =>
+            Rights.AuthorizePolicy(actor) is { } refusal ? refusal
             : Texts.Required(() => request.Reason) is not { } reason
             || Texts.Required(() => request.Source) is not { } source
                 ? CommonRefusals.PolicyReason
@@ -67,8 +66,10 @@ public sealed class TrainingPolicies(CommandRunner commands, HubDatabase databas
                 .Must(
                     $"""
                     insert into training_policy (version, officer_hours, certificate_years, reason, source, since)
-                    values ({request.Version + 1}, {request.OfficerHours}, {request.CertificateYears}, {reason}, {source},
+                    values ({request.Version
+                        + 1}, {request.OfficerHours}, {request.CertificateYears}, {reason}, {source},
                         {request.Since})
                     """
-                ));
+                )
+        );
 }

@@ -87,8 +87,10 @@ public sealed class TrainingRoutes : IRoutes
         api.MapLazyGet("/training/policy", async (Acting acting, TrainingPolicies policies) =>
             Answers.Ok(new TrainingPolicyView(await policies.Latest(), Rights.AuthorizePolicy(acting) is null))
         );
-        api.MapLazyPost("/training/policy", async (SetTrainingPolicy request, Acting acting, TrainingPolicies policies) =>
-            Answers.Done(await policies.Set(acting, request))
+        api.MapLazyPost(
+            "/training/policy",
+            async (SetTrainingPolicy request, Acting acting, TrainingPolicies policies) =>
+                Answers.Done(await policies.Set(acting, request))
         );
     }
 
@@ -155,14 +157,18 @@ public sealed class TrainingRoutes : IRoutes
         api.MapLazyGet(
                 "/training/classes/{id}/desk",
                 async Task<Answer<ClassDesk>> (string id, Acting acting, ClassQueries classes, Showing showing) =>
-                    await classes.Desk(acting, id) is { } desk ? showing.WithAccessLog(desk, desk.Node) : CommonRefusals.NotFound
+                    await classes.Desk(acting, id) is { } desk
+                        ? showing.WithAccessLog(desk, desk.Node)
+                        : CommonRefusals.NotFound
             )
             .Shows(Shown.SignUp, TrainingActions.Look);
         api.MapLazyGet("/training/classes/{id}/code", async (string id, Acting acting, CheckIns checkIns) =>
             Found(await checkIns.Hall(acting, id))
         );
-        api.MapLazyPost("/training/classes/{id}", async (string id, SaveClass request, Acting acting, Classes classes) =>
-                Answers.Done(await classes.Save(acting, id, request))
+        api.MapLazyPost(
+                "/training/classes/{id}",
+                async (string id, SaveClass request, Acting acting, Classes classes) =>
+                    Answers.Done(await classes.Save(acting, id, request))
             )
             .WithMetadata(PlanSize);
         api.MapLazyPost(
@@ -224,8 +230,10 @@ public sealed class TrainingRoutes : IRoutes
                     : CommonRefusals.NotFound
             )
             .Shows(Shown.SignUp, TrainingActions.Look);
-        api.MapLazyPost("/training/bases/{id}", async (string id, SaveBase request, Acting acting, TrainingBases bases) =>
-            Answers.Done(await bases.Save(acting, id, request))
+        api.MapLazyPost(
+            "/training/bases/{id}",
+            async (string id, SaveBase request, Acting acting, TrainingBases bases) =>
+                Answers.Done(await bases.Save(acting, id, request))
         );
         api.MapLazyPost(
                 "/training/bases/{id}/visits",

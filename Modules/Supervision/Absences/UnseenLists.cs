@@ -10,7 +10,10 @@ public sealed class UnseenLists(DutyUpdater books, UnseenQueries queries, Unseen
     public async Task<UnseenView> Read(Acting acting, NodeRow node)
     {
         await books.Settle(node.Id);
-        var (lines, absent) = (await queries.GetAll(node.Id, clock.Now()), await queries.Absent([node.Id], clock.Now()));
+        var (lines, absent) = (
+            await queries.GetAll(node.Id, clock.Now()),
+            await queries.Absent([node.Id], clock.Now())
+        );
         var leaves = await queries.Leaves(node.Id, clock.Now());
         return new UnseenView(
             node.Name,

@@ -140,7 +140,11 @@ public sealed class UnseenQueries(HubDatabase database) : IFeature, IWorklistSou
             """
         );
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         string[] nodes =
         [

@@ -24,8 +24,10 @@ public sealed class UnseenRoutes : IRoutes
                 Answers.Done(await on.Do(node => unseen.Set(on.By, node, request)))
         );
         api.MapLazyGet("/unseen/{id}/name", Name).Shows(Shown.Attendance, UnseenActions.Look, "desk");
-        api.MapLazyPost("/unseen/{id}/answer", async (string id, AnswerUnseen request, Acting acting, UnseenService unseen) =>
-            Answers.Done(await unseen.Answer(acting, id, request))
+        api.MapLazyPost(
+            "/unseen/{id}/answer",
+            async (string id, AnswerUnseen request, Acting acting, UnseenService unseen) =>
+                Answers.Done(await unseen.Answer(acting, id, request))
         );
         api.MapLazyPost(
             "/unseen/{id}/transfer",
@@ -75,7 +77,8 @@ public sealed class UnseenRoutes : IRoutes
         Showing showing,
         TimeProvider clock
     ) =>
-        await organisation.Actor(id, default) is not { } member || Rights.AuthorizePersonnel(acting, member.Path) is not null
+        await organisation.Actor(id, default) is not { } member
+        || Rights.AuthorizePersonnel(acting, member.Path) is not null
             ? CommonRefusals.NotFound
         : await queries.One(id, clock.Now()) is not { } line || !await names.Shows(acting, id)
             ? showing.WithAccessLog(new UnseenName(""), subject: null)

@@ -100,7 +100,10 @@ public sealed class AssessmentQueries(
         CancellationToken cancellation = default
     )
     {
-        if (await archive.Open(actor, id, cancellation) is not var (node, reader) || !Oversight.Reads(reader, node.Path))
+        if (
+            await archive.Open(actor, id, cancellation) is not var (node, reader)
+            || !Oversight.Reads(reader, node.Path)
+        )
         {
             return null;
         }
@@ -140,7 +143,10 @@ public sealed class AssessmentQueries(
         {
             Amendments = await amendments.GetAll(AssessmentReopening.Subject(id, period)),
             MayReopen =
-                isAbove && own!.ConfirmedAt is not null && period == last && AssessmentReopening.Validate(actor, node) is null,
+                isAbove
+                && own!.ConfirmedAt is not null
+                && period == last
+                && AssessmentReopening.Validate(actor, node) is null,
         };
     }
 
@@ -176,7 +182,11 @@ public sealed class AssessmentQueries(
     }
 
     /// <summary>The last half-year to confirm, and the audits that lower scores propose.</summary>
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var last = schemes.Running.Previous;
         var items = new List<WorkItem>();

@@ -28,7 +28,10 @@ public sealed class AssessmentReopening(
             }
 
             var period = schemes.Running.Previous;
-            if ((Validate(actor, node) ?? (request.Period == period.Id ? null : AssessmentRefusals.ReopenPeriod)) is { } refusal)
+            if (
+                (Validate(actor, node) ?? (request.Period == period.Id ? null : AssessmentRefusals.ReopenPeriod)) is
+                { } refusal
+            )
             {
                 return refusal;
             }

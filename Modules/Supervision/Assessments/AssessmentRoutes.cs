@@ -76,15 +76,19 @@ public sealed class AssessmentRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     IsHalfYear(period, schemes)
-                        ? Answers.Found(await scores.ReadSector(acting, id, Period.Parse(period), from ?? 0, cancellation))
+                        ? Answers.Found(
+                            await scores.ReadSector(acting, id, Period.Parse(period), from ?? 0, cancellation)
+                        )
                         : CommonRefusals.Invalid
             )
             .Shows(Shown.Office);
         api.MapLazyGet("/assessment/criteria", async (string? sector, Acting acting, Schemes schemes) =>
             Answers.Found(await schemes.Read(acting, sector ?? Schemes.Territorial))
         );
-        api.MapLazyPost("/assessment/criteria", async (string? sector, SetScheme request, Acting acting, Schemes schemes) =>
-            Answers.Done(await schemes.Set(acting, sector ?? Schemes.Territorial, request))
+        api.MapLazyPost(
+            "/assessment/criteria",
+            async (string? sector, SetScheme request, Acting acting, Schemes schemes) =>
+                Answers.Done(await schemes.Set(acting, sector ?? Schemes.Territorial, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/assessment/reopen",

@@ -37,7 +37,10 @@ public sealed class AssessmentService(
     public Task<Refusal?> Judge(Actor actor, string id, JudgeCriterion request) =>
         commands.Run(actor.Member, request.RequestId, $"judge {id} {request.Period} {request.Version}", async now =>
         {
-            var (sector, period) = (request.Sector ?? Schemes.Territorial, Period.Parse(request.Period) ?? schemes.Running);
+            var (sector, period) = (
+                request.Sector ?? Schemes.Territorial,
+                Period.Parse(request.Period) ?? schemes.Running
+            );
             var scheme = await schemes.Find(sector, period);
             if (await oversight.Node(id) is not { } node || scheme is null)
             {

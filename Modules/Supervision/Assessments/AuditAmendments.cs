@@ -47,17 +47,24 @@ public sealed class AuditAmendments(
         });
 
     public Task<Refusal?> Withdraw(Actor actor, string id, TakeStepBack request) =>
-        Run(actor, id, request, AmendmentKind.FindingWithdrawn, BranchAuditActions.Withdraw, async (finding, sides, now) =>
-        {
-            var next = rules.Take(finding, FindingStep.Withdraw, null, now);
-            return !BranchAuditQueries.IsAuditor(sides) ? AssessmentRefusals.AuditorOnly
-                : finding.State == FindingState.Closed ? AssessmentRefusals.FindingStage
-                : (await database.Query<StarRow>(StarRow.Get(finding.Node))).Any(it => it.Finding == id)
-                    ? AssessmentRefusals.StarStands
-                : new Changes()
-                    .Must(BranchAuditService.Stored(next))
-                    .Must(BranchAuditService.Stepped(next, FindingStep.Withdraw, "", "", actor.Member, now));
-        });
+        Run(
+            actor,
+            id,
+            request,
+            AmendmentKind.FindingWithdrawn,
+            BranchAuditActions.Withdraw,
+            async (finding, sides, now) =>
+            {
+                var next = rules.Take(finding, FindingStep.Withdraw, null, now);
+                return !BranchAuditQueries.IsAuditor(sides) ? AssessmentRefusals.AuditorOnly
+                    : finding.State == FindingState.Closed ? AssessmentRefusals.FindingStage
+                    : (await database.Query<StarRow>(StarRow.Get(finding.Node))).Any(it => it.Finding == id)
+                        ? AssessmentRefusals.StarStands
+                    : new Changes()
+                        .Must(BranchAuditService.Stored(next))
+                        .Must(BranchAuditService.Stepped(next, FindingStep.Withdraw, "", "", actor.Member, now));
+            }
+        );
 
     public Task<Refusal?> Reopen(Actor actor, string id, TakeStepBack request) =>
         Run(

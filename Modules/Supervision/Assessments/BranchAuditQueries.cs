@@ -289,7 +289,11 @@ public sealed class BranchAuditQueries(
     internal static bool IsAbove(AuditSides sides) =>
         sides.HasFlag(AuditSides.Above) && !sides.HasFlag(AuditSides.Inside);
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var audits = (
             await database.Query<BranchAudit>(

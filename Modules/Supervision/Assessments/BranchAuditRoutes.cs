@@ -15,8 +15,13 @@ public sealed class BranchAuditRoutes : IRoutes
     {
         api.MapLazyGet(
                 "/branch-audits",
-                async (string? node, int? from, Acting acting, BranchAuditQueries audits, CancellationToken cancellation) =>
-                    Answers.Found(await audits.List(acting, node, Math.Max(0, from ?? 0), cancellation))
+                async (
+                    string? node,
+                    int? from,
+                    Acting acting,
+                    BranchAuditQueries audits,
+                    CancellationToken cancellation
+                ) => Answers.Found(await audits.List(acting, node, Math.Max(0, from ?? 0), cancellation))
             )
             .Shows(Shown.Office);
         api.MapLazyGet("/nodes/{id}/auditors", Auditors).Shows(Shown.Office, BranchAuditActions.Look, "auditors");

@@ -62,16 +62,15 @@ public sealed class BranchAuditService(
         });
 
     public Task<Refusal?> Replace(Actor actor, string id, ReplaceAuditor request) =>
-        Run(actor, id, request.RequestId, BranchAuditActions.Replace, async (audit, sides, _) => !BranchAuditQueries.IsAbove(
-                sides
-            )
-                ? RightRefusals.SuperiorOnly
+        Run(actor, id, request.RequestId, BranchAuditActions.Replace, async (audit, sides, _) =>
+            !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
             : (!audit.IsRunning && audit.OpenFindings == 0) || await oversight.Node(audit.Node) is not { } node
                 ? AssessmentRefusals.AuditOver
             : await audits.AuthorizeAuditor(actor, node, request.Auditor) is { } refusal ? refusal
             : new Changes()
                 .Must($"update branch_audit set auditor = {request.Auditor} where id = {id}")
-                .Push(request.Auditor!, Oversight.Notice, audit.Node));
+                .Push(request.Auditor!, Oversight.Notice, audit.Node)
+        );
 
     public Task<Refusal?> Cancel(Actor actor, string id, EndAudit request) =>
         Run(actor, id, request.RequestId, BranchAuditActions.Cancel, (audit, sides, now) => Task.FromResult(
@@ -174,7 +173,9 @@ public sealed class BranchAuditService(
                         changes.Then(notice.Send(await Committee(audit.Node), actor.Member, now));
                     }
 
-                    return request.Step == FindingStep.TakeStar ? changes.Then(await TakeStar(actor, next, now)) : changes;
+                    return request.Step == FindingStep.TakeStar
+                        ? changes.Then(await TakeStar(actor, next, now))
+                        : changes;
                 },
                 $"{id} {request.Step}"
             );
@@ -196,7 +197,14 @@ public sealed class BranchAuditService(
                 """
             );
 
-    public static Sql Announced(string id, string node, string auditor, DateOnly day, string actorId, DateTimeOffset at) =>
+    public static Sql Announced(
+        string id,
+        string node,
+        string auditor,
+        DateOnly day,
+        string actorId,
+        DateTimeOffset at
+    ) =>
         $"""
             insert into branch_audit (id, node, auditor, day, announced_by, announced_at)
                 values ({id}, {node}, {auditor}, {day}, {actorId}, {at}) on conflict do nothing
@@ -218,7 +226,14 @@ public sealed class BranchAuditService(
             where finding.version = excluded.version - 1
             """;
 
-    public static Sql Stepped(Finding it, FindingStep step, string text, string cause, string actorId, DateTimeOffset at) =>
+    public static Sql Stepped(
+        Finding it,
+        FindingStep step,
+        string text,
+        string cause,
+        string actorId,
+        DateTimeOffset at
+    ) =>
         $"""
             insert into finding_step (finding, version, step, text, cause, day, actor, at)
             values ({it.Id}, {it.Version}, {step}, {text}, {cause},

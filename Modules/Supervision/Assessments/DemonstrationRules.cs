@@ -13,8 +13,7 @@ public sealed class DemonstrationRules(HubDatabase database) : IFeature
     /// <summary>网络风气 is not one of the six, and a branch without flags has no score in it.</summary>
     public static bool Merits(Score score) =>
         score.Criteria.All(static it =>
-            it.Tenths >= MinTenths
-            || (it.Figures is [var only] && only.Definition == AssessmentFigures.FlagsInTime.Id)
+            it.Tenths >= MinTenths || (it.Figures is [var only] && only.Definition == AssessmentFigures.FlagsInTime.Id)
         );
 
     public async Task<Refusal?> ValidateMerit(string node) =>

@@ -28,7 +28,8 @@ public sealed class Oversight(HubDatabase database) : IFeature
             && path.StartsWith(it.Path, StringComparison.Ordinal)
         );
 
-    public static Refusal? AuthorizeReads(Actor actor, string path) => Reads(actor, path) ? null : CommonRefusals.NotFound;
+    public static Refusal? AuthorizeReads(Actor actor, string path) =>
+        Reads(actor, path) ? null : CommonRefusals.NotFound;
 
     /// <summary>The cleaned text; null where it is empty or too long.</summary>
     /// <summary>A node of the tree that has not ended.</summary>

@@ -75,7 +75,10 @@ public sealed class Schemes(
         commands.Run(actor.Member, request.RequestId, $"scheme {sector} {request.Version}", async now =>
         {
             var office = sector == Territorial ? null : await oversight.Open(actor, sector);
-            if ((sector != Territorial && office is null ? CommonRefusals.NotFound : Validate(actor, office)) is { } forbidden)
+            if (
+                (sector != Territorial && office is null ? CommonRefusals.NotFound : Validate(actor, office)) is
+                { } forbidden
+            )
             {
                 return forbidden;
             }

@@ -31,15 +31,13 @@ public sealed class AttestationService(
         );
 
     public Task<Refusal?> Request(Actor actor, RequestAttestation request) =>
-        commands.Run(actor.Member, request.RequestId, $"ask-attestation {request.Enterprise}", async now => await registry.One(
-                request.Enterprise
-            )
-                is not { } enterprise
-                ? CommonRefusals.NotFound
+        commands.Run(actor.Member, request.RequestId, $"ask-attestation {request.Enterprise}", async now =>
+            await registry.One(request.Enterprise) is not { } enterprise ? CommonRefusals.NotFound
             : await AuthorizeSecretary(actor, enterprise.NodePath, now) is { } refusal ? refusal
             : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
             : !(await contacts.GetAll(actor, enterprise.Id))!.Any(static it => it.IsValid) ? AttestationRefusals.Contact
-            : await Request(request, enterprise.Id, enterprise.Node, enterprise.NodePath, null, actor.Member, now));
+            : await Request(request, enterprise.Id, enterprise.Node, enterprise.NodePath, null, actor.Member, now)
+        );
 
     /// <param name="actor">Null for the contact, who is known by the link.</param>
     public Task<Refusal?> Consent(Actor? actor, string id, AttestationStep request) =>
@@ -166,7 +164,9 @@ public sealed class AttestationService(
                     ? await Told(it, AttestationParty.Contact, contact.Id, now)
                     : CommonRefusals.NotFound
             )
-            : commands.Run(actor.Member, request.RequestId, $"{step} {id}", async now => await queries.Where($"a.id = {id}")
+            : commands.Run(actor.Member, request.RequestId, $"{step} {id}", async now => await queries.Where(
+                    $"a.id = {id}"
+                )
                     is not [var it]
                     ? CommonRefusals.NotFound
                 : await AuthorizeSecretary(actor, it.Path, now) is { } refusal ? refusal

@@ -26,7 +26,8 @@ public sealed class BulletinQueries(
 
     /// <summary>Those who keep the files, and the publicity officer.</summary>
     public static bool MayWrite(Actor actor, string path) =>
-        Rights.AuthorizePersonnel(actor, path) is null || actor.Offices.Any(it => it.Role == Role.Publicity && it.Path == path);
+        Rights.AuthorizePersonnel(actor, path) is null
+        || actor.Offices.Any(it => it.Role == Role.Publicity && it.Path == path);
 
     public async Task<BulletinView?> Read(Actor actor, string id)
     {
@@ -41,7 +42,9 @@ public sealed class BulletinQueries(
         if (
             !writes
             && mine is null
-            && !(row.PublishedAt is not null && (Rights.Belongs(actor, row.Path) || Rights.IsOfficerOf(actor, row.Path)))
+            && !(
+                row.PublishedAt is not null && (Rights.Belongs(actor, row.Path) || Rights.IsOfficerOf(actor, row.Path))
+            )
         )
         {
             return null;

@@ -78,7 +78,9 @@ public sealed class BulletinService(
             }
 
             var facts = await bulletins.Facts(row);
-            var changes = (await RequestForNames(row, BulletinQueries.Texts(words, facts), words != row.Words, now)).Must(
+            var changes = (
+                await RequestForNames(row, BulletinQueries.Texts(words, facts), words != row.Words, now)
+            ).Must(
                 $"update bulletin set title = {title}, words = {words}, version = version + 1, edited_at = {now} where id = {id} and version = {row.Version} and withdrawn_at is null"
             );
             DateTimeOffset? postedAt = request is { Publish: true, PostedOn: { } day }

@@ -44,12 +44,8 @@ public sealed class ContractService(
         );
 
     public Task<Refusal?> Answer(Actor actor, string id, AnswerContract request) =>
-        commands.Run(actor.Member, request.RequestId, $"answer-contract {id} {request.Objects}", async now => await Read(
-                $"f.id = {id}"
-            )
-                is not [var it]
-            || !Sees(actor, it)
-                ? CommonRefusals.NotFound
+        commands.Run(actor.Member, request.RequestId, $"answer-contract {id} {request.Objects}", async now =>
+            await Read($"f.id = {id}") is not [var it] || !Sees(actor, it) ? CommonRefusals.NotFound
             : ApprovalOf(it).Check(actor) is { } refusal ? refusal
             : it.State != ContractState.Open ? ContractRefusals.Answered
             : Texts.Read(() => request.Text, required: request.Objects) is not { } text ? ContractRefusals.Answer
@@ -64,7 +60,8 @@ public sealed class ContractService(
                     )}, answer = {text}, answered_by = {actor.Member}, answered_at = {now}
                     where id = {id} and state = 'Open'
                     """
-                ));
+                )
+        );
 
     /// <summary>The filing waits for an answer again, by its first deadline, and holds the post again.</summary>
     public Task<Refusal?> Reopen(Actor actor, string id, TakeStepBack request) =>
@@ -157,7 +154,11 @@ public sealed class ContractService(
             ).Select(static it => it.Filing),
         ];
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (
             await parties.NearestFor(
                 officer,
@@ -177,7 +178,8 @@ public sealed class ContractService(
             async at => (await policies.At(at)).AnswerDays
         );
 
-    private static bool Sees(Actor actor, ContractRow it) => it.Member == actor.Member || Parties.IsAbove(actor, it.Path);
+    private static bool Sees(Actor actor, ContractRow it) =>
+        it.Member == actor.Member || Parties.IsAbove(actor, it.Path);
 
     private async Task<Changes> File(
         ContractChange? change,

@@ -17,8 +17,10 @@ public sealed class CoverageRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/coverage/policy", Policy);
-        api.MapLazyPost("/coverage/policy", async (SetCoveragePolicy request, Acting acting, CoveragePolicies policies) =>
-            Answers.Done(await policies.Set(acting, request))
+        api.MapLazyPost(
+            "/coverage/policy",
+            async (SetCoveragePolicy request, Acting acting, CoveragePolicies policies) =>
+                Answers.Done(await policies.Set(acting, request))
         );
         api.MapLazyGet("/nodes/{id}/targets", Targets);
         api.MapLazyPost(

@@ -176,77 +176,103 @@ public sealed class CoverageService(
         });
 
     public Task<Refusal?> Award(Actor actor, string node, AwardUnit request) =>
-        Run(actor, node, request.RequestId, request.Id, nameof(AwardUnit), DemonstrationActions.Award, async (place, now) =>
-        {
-            var (title, reason, programme) = (
-                Texts.Required(() => request.Title),
-                Texts.Required(() => request.Reason),
-                PlainText.Clean(request.Programme)
-            );
-            var taken = await database.First<string>(
-                $"""
-                select id from demonstration where id = {request.Id} or (node = {node} and ended_at is null
-                    and until > {now})
-                order by case when id = {request.Id} then 0 else 1 end limit 1
-                """
-            );
-            var refusal =
-                taken == request.Id ? CommonRefusals.Conflict
-                : title is null ? CoverageRefusals.DemonstrationTitle
-                : reason is null ? CoverageRefusals.Text
-                : ValidateUntil(request.Until, now)
-                    ?? (taken is not null ? CoverageRefusals.DemonstrationHeld : null)
-                    ?? await demonstrations.ValidateMerit(node)
-                    ?? await demonstrations.AuthorizeProgramme(actor, place, programme);
-            return refusal is not null
-                ? refusal
-                : new Changes()
-                    // An award whose time is over makes room for the next.
-                    .May(
-                        $"update demonstration set ended_at = until, version = version + 1 where node = {node} and ended_at is null and until <= {now}"
-                    )
-                    .Must(
-                        Awarded(
-                            request.Id!,
-                            node,
-                            title!,
-                            reason!,
-                            now,
-                            Midnight(request.Until.AddDays(1)),
-                            actor.Member,
-                            programme
+        Run(
+            actor,
+            node,
+            request.RequestId,
+            request.Id,
+            nameof(AwardUnit),
+            DemonstrationActions.Award,
+            async (place, now) =>
+            {
+                var (title, reason, programme) = (
+                    Texts.Required(() => request.Title),
+                    Texts.Required(() => request.Reason),
+                    PlainText.Clean(request.Programme)
+                );
+                var taken = await database.First<string>(
+                    $"""
+                    select id from demonstration where id = {request.Id} or (node = {node} and ended_at is null
+                        and until > {now})
+                    order by case when id = {request.Id} then 0 else 1 end limit 1
+                    """
+                );
+                var refusal =
+                    taken == request.Id ? CommonRefusals.Conflict
+                    : title is null ? CoverageRefusals.DemonstrationTitle
+                    : reason is null ? CoverageRefusals.Text
+                    : ValidateUntil(request.Until, now)
+                        ?? (taken is not null ? CoverageRefusals.DemonstrationHeld : null)
+                        ?? await demonstrations.ValidateMerit(node)
+                        ?? await demonstrations.AuthorizeProgramme(actor, place, programme);
+                return refusal is not null
+                    ? refusal
+                    : new Changes()
+                        // An award whose time is over makes room for the next.
+                        .May(
+                            $"update demonstration set ended_at = until, version = version + 1 where node = {node} and ended_at is null and until <= {now}"
                         )
-                    );
-        });
+                        .Must(
+                            Awarded(
+                                request.Id!,
+                                node,
+                                title!,
+                                reason!,
+                                now,
+                                Midnight(request.Until.AddDays(1)),
+                                actor.Member,
+                                programme
+                            )
+                        );
+            }
+        );
 
     public Task<Refusal?> Review(Actor actor, string node, ReviewUnit request) =>
-        Run(actor, node, request.RequestId, request.Id, nameof(ReviewUnit), DemonstrationActions.Review, async (_, now) => (
-                await ValidateRunning(node, request.Id, () => request.Review, now)
-                ?? ValidateUntil(request.Until, now)
-                ?? await demonstrations.ValidateMerit(node)
-            )
-                is { } refusal
-                ? refusal
-                : new Changes().Must(
-                    $"""
-                    update demonstration set until = {Midnight(request.Until.AddDays(1))}, reviewed_by = {actor.Member},
-                        reviewed_at = {now},
-                        review = {PlainText.Clean(request.Review)}, version = version + 1
-                    where id = {request.Id} and ended_at is null and until > {now}
-                    """
-                ));
+        Run(
+            actor,
+            node,
+            request.RequestId,
+            request.Id,
+            nameof(ReviewUnit),
+            DemonstrationActions.Review,
+            async (_, now) =>
+                (
+                    await ValidateRunning(node, request.Id, () => request.Review, now)
+                    ?? ValidateUntil(request.Until, now)
+                    ?? await demonstrations.ValidateMerit(node)
+                )
+                    is { } refusal
+                    ? refusal
+                    : new Changes().Must(
+                        $"""
+                        update demonstration set until = {Midnight(
+                            request.Until.AddDays(1)
+                        )}, reviewed_by = {actor.Member},
+                            reviewed_at = {now},
+                            review = {PlainText.Clean(request.Review)}, version = version + 1
+                        where id = {request.Id} and ended_at is null and until > {now}
+                        """
+                    )
+        );
 
     public Task<Refusal?> Revoke(Actor actor, string node, RevokeUnit request) =>
-        Run(actor, node, request.RequestId, request.Id, nameof(RevokeUnit), DemonstrationActions.Revoke, async (_, now) =>
-            await ValidateRunning(node, request.Id, () => request.Why, now) is { } refusal
-                ? refusal
-                : new Changes().Must(
-                    $"""
-                    update demonstration set ended_by = {actor.Member}, ended_at = {now},
-                        why = {PlainText.Clean(request.Why)}, version = version + 1
-                    where id = {request.Id} and ended_at is null and until > {now}
-                    """
-                )
+        Run(
+            actor,
+            node,
+            request.RequestId,
+            request.Id,
+            nameof(RevokeUnit),
+            DemonstrationActions.Revoke,
+            async (_, now) =>
+                await ValidateRunning(node, request.Id, () => request.Why, now) is { } refusal
+                    ? refusal
+                    : new Changes().Must(
+                        $"""
+                        update demonstration set ended_by = {actor.Member}, ended_at = {now},
+                            why = {PlainText.Clean(request.Why)}, version = version + 1
+                        where id = {request.Id} and ended_at is null and until > {now}
+                        """
+                    )
         );
 
     public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => MeasureDue(now);

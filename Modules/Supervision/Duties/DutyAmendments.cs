@@ -91,24 +91,29 @@ public sealed class DutyAmendments(CommandRunner commands, HubDatabase database)
         });
 
     public Task<Refusal?> Withdraw(Actor actor, NodeRow node, WithdrawMissedReason request) =>
-        commands.Run(actor.Member, request.RequestId, $"withdraw-reason {node.Id} {request.Duty} {request.Period}", async now =>
-        {
-            var (duty, period) = (request.Duty ?? "", request.Period ?? "");
-            Sql missed = $"node = {node.Id} and duty = {duty} and period = {period} and state = 'Missed'";
-            var note = new DecisionRecord(AmendmentKind.MissedReason, $"{node.Id}/{duty}/{period}", period)
+        commands.Run(
+            actor.Member,
+            request.RequestId,
+            $"withdraw-reason {node.Id} {request.Duty} {request.Period}",
+            async now =>
             {
-                Node = node.Id,
-                Page = node.Id,
-            };
-            return Rights.AuthorizePersonnel(actor, node.Path) is { } refusal ? refusal
-                : await database.First<string>($"select reason from duty where {missed}") is not { } was
-                    ? AmendmentRefusals.Nothing
-                : new Changes()
-                    .Must($"update duty set reason = null, reason_by = null where {missed} and reason = {was}")
-                    .Audit(DutyActions.WithdrawReason, node.Id, $"{duty} {period} {was}")
-                    .NotifyPage(node.Id, DutyReckoner.Notice, node.Id)
-                    .Then((note with { Word = was }).By(actor, request.Reason, now));
-        });
+                var (duty, period) = (request.Duty ?? "", request.Period ?? "");
+                Sql missed = $"node = {node.Id} and duty = {duty} and period = {period} and state = 'Missed'";
+                var note = new DecisionRecord(AmendmentKind.MissedReason, $"{node.Id}/{duty}/{period}", period)
+                {
+                    Node = node.Id,
+                    Page = node.Id,
+                };
+                return Rights.AuthorizePersonnel(actor, node.Path) is { } refusal ? refusal
+                    : await database.First<string>($"select reason from duty where {missed}") is not { } was
+                        ? AmendmentRefusals.Nothing
+                    : new Changes()
+                        .Must($"update duty set reason = null, reason_by = null where {missed} and reason = {was}")
+                        .Audit(DutyActions.WithdrawReason, node.Id, $"{duty} {period} {was}")
+                        .NotifyPage(node.Id, DutyReckoner.Notice, node.Id)
+                        .Then((note with { Word = was }).By(actor, request.Reason, now));
+            }
+        );
 
     public Task<IReadOnlyList<Decision>> Against(string member) =>
         database.Query<Decision>(

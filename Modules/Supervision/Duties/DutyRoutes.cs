@@ -14,7 +14,9 @@ public sealed class DutyRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/duty-policy", async (Acting acting, DutyPolicies policies, CancellationToken cancellation) =>
-            Answers.Ok(new DutyPolicyView((await policies.Versions(cancellation)).All, Rights.AuthorizePolicy(acting) is null))
+            Answers.Ok(
+                new DutyPolicyView((await policies.Versions(cancellation)).All, Rights.AuthorizePolicy(acting) is null)
+            )
         );
         api.MapLazyPost("/duty-policy", async (SetDutyPolicy request, Acting acting, DutyPolicies policies) =>
             Answers.Done(await policies.Set(acting, request))
@@ -28,7 +30,8 @@ public sealed class DutyRoutes : IRoutes
                 ThisMonth month,
                 CancellationToken cancellation
             ) =>
-                await access.OpenAsync(id, acting.Actor, cancellation) is { } place && !OutsideTree.IsOutside(place.Node.Path)
+                await access.OpenAsync(id, acting.Actor, cancellation) is { } place
+                && !OutsideTree.IsOutside(place.Node.Path)
                     ? await month.Get(place.Node)
                     : CommonRefusals.NotFound
         );
@@ -72,8 +75,10 @@ public sealed class DutyRoutes : IRoutes
             async ([AsParameters] YearCall on, ReviewActivist request, PersonalDuties duties) =>
                 Answers.Done(await on.Do(node => duties.Review(on.By, node, request)))
         );
-        api.MapLazyPost("/me/talks/{id}/deny", async (string id, DenyTalk request, Acting acting, PersonalDuties duties) =>
-                Answers.Done(await duties.Deny(acting, id, request))
+        api.MapLazyPost(
+                "/me/talks/{id}/deny",
+                async (string id, DenyTalk request, Acting acting, PersonalDuties duties) =>
+                    Answers.Done(await duties.Deny(acting, id, request))
             )
             .AlwaysOn();
         api.MapLazyPost(

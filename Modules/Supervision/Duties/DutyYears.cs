@@ -110,7 +110,10 @@ public sealed class DutyYears(
             return null;
         }
 
-        var (lines, planned) = (await list.GetAll([node.Id], year), await plans.GetAll([(node.Id, node.Path)], versions, now));
+        var (lines, planned) = (
+            await list.GetAll([node.Id], year),
+            await plans.GetAll([(node.Id, node.Path)], versions, now)
+        );
         var (held, figuresOnly) = (await duties.InOrFor([node.Id], year), !Rights.IsOfficerOf(actor, node.Path));
         var reasons = (
             figuresOnly
@@ -162,7 +165,8 @@ select min(at) from (select created_at as at from node where id = {node.Id}
                 attended.Sum(static it => it.Expected)
             ),
             [.. rows],
-            node.EndedAt is null && (await responsible.Along([node.Path], now)).Acting(node.Path).Contains(actor.Member),
+            node.EndedAt is null
+                && (await responsible.Along([node.Path], now)).Acting(node.Path).Contains(actor.Member),
             node.EndedAt is null && Rights.AuthorizePersonnel(actor, node.Path) is null,
             figuresOnly
         );

@@ -58,8 +58,7 @@ internal sealed record DutyGathering(
     /// <summary>The organisation whose gathering it is. A group's is its branch's.</summary>
     public string Owner => Host == Hosted.Group ? Parent! : Node;
 
-    public string[] Proposed(DutyRule[] rules) =>
-        [.. Serving.Named(Host, Type, Words(rules), rules).Take(Serving.Max)];
+    public string[] Proposed(DutyRule[] rules) => [.. Serving.Named(Host, Type, Words(rules), rules).Take(Serving.Max)];
 
     public string[] Duties(DutyRule[] rules) =>
         Confirmed?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? Proposed(rules);

@@ -244,7 +244,10 @@ public sealed class PersonalDuties(
     {
         var today = calendar.DateOf(now);
         if (
-            (Rights.AuthorizePersonnel(actor, branch.Path) ?? (Approval.Bars(actor, member) ? DutyRefusals.Self : null)) is
+            (
+                Rights.AuthorizePersonnel(actor, branch.Path)
+                ?? (Approval.Bars(actor, member) ? DutyRefusals.Self : null)
+            ) is
             { } refusal
         )
         {

@@ -17,8 +17,10 @@ public sealed class TalkRoutes : IRoutes
         api.MapLazyGet("/nodes/{id}/talks", Read)
             .Shows(Shown.YearEnd | Shown.TalkNote, DutyActions.Look, DutyIds.Talks)
             .GuardsPrivateTexts();
-        api.MapLazyPost("/me/talks/{id}/note", async (string id, CorrectTalkNote request, Acting acting, TalkNotes notes) =>
-                Answers.Done(await notes.Correct(acting, id, request))
+        api.MapLazyPost(
+                "/me/talks/{id}/note",
+                async (string id, CorrectTalkNote request, Acting acting, TalkNotes notes) =>
+                    Answers.Done(await notes.Correct(acting, id, request))
             )
             .Shows(Shown.TalkNote)
             .AlwaysOn();

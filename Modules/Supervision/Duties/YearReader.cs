@@ -27,7 +27,9 @@ public sealed class YearReader(
         var begins = year.Begins(calendar);
         var planned = await plans.GetAll(nodes.Select(static it => (it.Id, it.Path)), versions, now);
         var awaited = planned.Where(it => it.ForYear == year.First.Year).ToLookup(static it => it.Node);
-        var running = planned.Where(it => it.OpenedAt < Period.From(Cycle.Month, calendar.DateOf(now)).Begins(calendar));
+        var running = planned.Where(it =>
+            it.OpenedAt < Period.From(Cycle.Month, calendar.DateOf(now)).Begins(calendar)
+        );
         var held = (await duties.InOrFor(ids, year)).Concat(running).ToLookup(static it => it.Node);
         var kinds = ByNode(
             await database.Query<Spell>(

@@ -40,8 +40,10 @@ public sealed class AttestationRoutes : IRoutes
                     ? RightRefusals.PersonnelOnly
                     : await attestations.GetAll(acting, enterprise, skip ?? 0)
         );
-        api.MapLazyPost("/attestations", async (RequestAttestation request, Acting acting, AttestationService attestations) =>
-            Answers.Done(await attestations.Request(acting, request))
+        api.MapLazyPost(
+            "/attestations",
+            async (RequestAttestation request, Acting acting, AttestationService attestations) =>
+                Answers.Done(await attestations.Request(acting, request))
         );
         api.MapLazyPost(
             "/attestations/{id}/consent",
@@ -74,8 +76,10 @@ public sealed class AttestationRoutes : IRoutes
             async (string id, AttestationStep request, AttestationService attestations) =>
                 Answers.Done(await attestations.Consent(null, id, request))
         );
-        contact.MapLazyPost("/{id}/revoke", async (string id, AttestationStep request, AttestationService attestations) =>
-            Answers.Done(await attestations.Revoke(null, id, request))
+        contact.MapLazyPost(
+            "/{id}/revoke",
+            async (string id, AttestationStep request, AttestationService attestations) =>
+                Answers.Done(await attestations.Revoke(null, id, request))
         );
     }
 }

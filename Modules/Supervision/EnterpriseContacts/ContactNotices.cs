@@ -10,7 +10,11 @@ public sealed record ContactNotice(ContactNews News, string Id, string Title, Da
 /// <summary>Reads a member's notices back from the rows themselves.</summary>
 public sealed class ContactNotices(HubDatabase database) : IFeature
 {
-    public Task<IReadOnlyList<ContactNotice>> GetAll(string member, DateTimeOffset since, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<ContactNotice>> GetAll(
+        string member,
+        DateTimeOffset since,
+        CancellationToken cancellation
+    ) =>
         database.Query<ContactNotice>(
             $"""
             with own as (select a.id, a.at, a.agreed_at, a.withdrawn_at, s.title, s.ended_at

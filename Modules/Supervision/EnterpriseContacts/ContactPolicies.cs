@@ -42,9 +42,8 @@ public sealed class ContactPolicies(CommandRunner commands, HubDatabase database
         [.. await database.Query<ContactPolicy>($"select * from contact_policy order by version desc"), Default];
 
     public Task<Refusal?> Set(Actor actor, SetContactPolicy request) =>
-        commands.Run(actor.Member, request.RequestId, $"contact-policy {request.Version}", async now => Rights.AuthorizePolicy(actor)
-                is { } refusal
-                ? refusal
+        commands.Run(actor.Member, request.RequestId, $"contact-policy {request.Version}", async now =>
+            Rights.AuthorizePolicy(actor) is { } refusal ? refusal
             : Texts.Required(() => request.Reason) is not { } reason
             || Texts.Required(() => request.Source) is not { } source
                 ? CommonRefusals.PolicyReason
@@ -61,5 +60,6 @@ public sealed class ContactPolicies(CommandRunner commands, HubDatabase database
                     values ({request.Version + 1}, {request.PassMark}, {request.AnswerDays}, {reason}, {source},
                         {request.Since})
                     """
-                ));
+                )
+        );
 }

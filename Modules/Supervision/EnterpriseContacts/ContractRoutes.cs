@@ -15,8 +15,10 @@ public sealed class ContractRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/contract-filings", List).Shows(Shown.Office, ContractActions.Look);
-        api.MapLazyPost("/contract-filings", async (FileOwnContract request, Acting acting, ContractService contracts) =>
-            Answers.Done(await contracts.File(acting, request))
+        api.MapLazyPost(
+            "/contract-filings",
+            async (FileOwnContract request, Acting acting, ContractService contracts) =>
+                Answers.Done(await contracts.File(acting, request))
         );
         api.MapLazyPost(
             "/contract-filings/{id}/answer",

@@ -26,14 +26,16 @@ public sealed class EnterpriseContactRoutes : IRoutes
                 Answers.Done(await contacts.Revoke(acting, id, request))
         );
         api.MapLazyPost("/enterprise-contact", Page).AllowAnonymous();
-        api.MapLazyGet("/enterprise-contact/policy", async (Acting acting, ContactPolicies policies, TimeProvider clock) =>
-            Answers.Ok(
-                new ContactPolicyView(
-                    await policies.At(clock.Now()),
-                    await policies.Versions(),
-                    Rights.AuthorizePolicy(acting) is null
+        api.MapLazyGet(
+            "/enterprise-contact/policy",
+            async (Acting acting, ContactPolicies policies, TimeProvider clock) =>
+                Answers.Ok(
+                    new ContactPolicyView(
+                        await policies.At(clock.Now()),
+                        await policies.Versions(),
+                        Rights.AuthorizePolicy(acting) is null
+                    )
                 )
-            )
         );
         api.MapLazyPost(
             "/enterprise-contact/policy",

@@ -166,7 +166,10 @@ public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, H
     private static Sql Own(Actor actor, string node) => $"requester = {actor.Member} and node = {node}";
 
     private static string PostsOf(Actor actor) =>
-        string.Join(' ', actor.TrustedOffices.Select(static it => $"{it.Node}/{it.Role}").Order(StringComparer.Ordinal));
+        string.Join(
+            ' ',
+            actor.TrustedOffices.Select(static it => $"{it.Node}/{it.Role}").Order(StringComparer.Ordinal)
+        );
 
     private static Sql FilesOf(Sql jobs) => $"id in (select media from handbook_job where {jobs})";
 

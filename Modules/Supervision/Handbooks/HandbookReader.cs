@@ -55,7 +55,9 @@ public sealed class HandbookReader(
         var posts = await people.Posts(branch, span, at);
         HandbookPerson[] inOrder =
         [
-            .. roster.Select(it => Kept(it, actor)).OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal),
+            .. roster
+                .Select(it => Kept(it, actor))
+                .OrderBy(static it => Pinyin.SortKey(it.Name), StringComparer.Ordinal),
         ];
         var years = new List<YearLedger>();
         foreach (var year in span.Years.Where(it => it.First <= calendar.DateOf(clock.Now())))
@@ -148,7 +150,13 @@ public sealed class HandbookReader(
 
             doubtful += await gaps.OfRecord(meeting.Entrance!.Gathering) is null ? 0 : 1;
             var record = new PrintedRecord(meeting.Entrance!.Gathering, view, calendar);
-            meetings.Add(meeting with { Record = record, Photos = await photos.GetAll(record.Photos, left, cancellation) });
+            meetings.Add(
+                meeting with
+                {
+                    Record = record,
+                    Photos = await photos.GetAll(record.Photos, left, cancellation),
+                }
+            );
             left -= meetings[^1].Photos.Count(static it => it.Picture is not null);
         }
 

@@ -107,11 +107,14 @@ public sealed class HandbookRoutes : IRoutes
         TimeProvider clock
     ) =>
         await reader.Open(acting, id, default) is not { } place ? CommonRefusals.NotFound
-        : HandbookSpan.Create(request.From, request.To, calendar.DateOf(clock.Now())) is not { } span ? HandbookRefusals.Span
+        : HandbookSpan.Create(request.From, request.To, calendar.DateOf(clock.Now())) is not { } span
+            ? HandbookRefusals.Span
         : Answers.Either(await packer.Start(acting, place.Node, request.RequestId, span));
 
     private static async Task<Answer> Cancel(string id, Acting acting, HandbookReader reader, HandbookJobs jobs) =>
-        Answers.Done(await reader.Open(acting, id, default) is null ? CommonRefusals.NotFound : await jobs.Cancel(acting, id));
+        Answers.Done(
+            await reader.Open(acting, id, default) is null ? CommonRefusals.NotFound : await jobs.Cancel(acting, id)
+        );
 
     private static async Task<IResult> Zip(
         string id,

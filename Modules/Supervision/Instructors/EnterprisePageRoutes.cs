@@ -29,7 +29,10 @@ public sealed class EnterprisePageRoutes : IRoutes
         var tied = await ties.OfEnterprises([id], cancellation);
         if (
             await enterprises.One(id, cancellation) is not { } enterprise
-            || !(Rights.IsOfficerOf(acting, enterprise.NodePath) || tied.Any(it => it.Held && it.Member == acting.Actor.Member))
+            || !(
+                Rights.IsOfficerOf(acting, enterprise.NodePath)
+                || tied.Any(it => it.Held && it.Member == acting.Actor.Member)
+            )
         )
         {
             return CommonRefusals.NotFound;
@@ -57,7 +60,8 @@ public sealed class EnterprisePageRoutes : IRoutes
         )
         {
             MayReopen =
-                enterprise.State != EnterpriseState.Active && TreeRules.AuthorizeBelow(acting, enterprise.NodePath) is null,
+                enterprise.State != EnterpriseState.Active
+                && TreeRules.AuthorizeBelow(acting, enterprise.NodePath) is null,
             MayOwnItsBranch =
                 enterprise is { Cover: UnitCover.Regional, NodeKind: NodeKind.Branch }
                 && await enterprises.Units(enterprise.Node) == 1,

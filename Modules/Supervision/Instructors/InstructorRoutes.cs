@@ -104,8 +104,10 @@ public sealed class InstructorRoutes : IRoutes
         api.MapLazyGet("/me/enterprises", Own).Shows(Shown.Office);
         api.MapLazyGet("/enterprises/{id}/holders", Near).Shows(Shown.Office, InstructorActions.Look);
         api.MapLazyPost("/enterprises/{id}/ties", Tie);
-        api.MapLazyPost("/enterprises/{id}/visits", async (string id, RecordVisit request, Acting acting, TieService ties) =>
-            Answers.Done(await ties.Visit(acting, id, request))
+        api.MapLazyPost(
+            "/enterprises/{id}/visits",
+            async (string id, RecordVisit request, Acting acting, TieService ties) =>
+                Answers.Done(await ties.Visit(acting, id, request))
         );
         api.MapLazyPost("/ties/{id}/end", async (string id, EndTie request, Acting acting, TieService ties) =>
             Answers.Done(await ties.End(acting, id, request))

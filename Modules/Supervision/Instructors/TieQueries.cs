@@ -219,7 +219,11 @@ public sealed class TieQueries(
             cancellation
         );
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var round = await Round(officer.Path, cancellation);
         var ends = round.Ends(calendar);
@@ -238,7 +242,13 @@ public sealed class TieQueries(
                 null
             )),
             .. kept.ExceptBy(offered.Select(static it => it.Tie.Id), static it => it.Id)
-                .Select(static it => new WorkItem(WorkItemKind.Handover, it.Id, it.EnterpriseName, it.PostEndedAt, null)),
+                .Select(static it => new WorkItem(
+                    WorkItemKind.Handover,
+                    it.Id,
+                    it.EnterpriseName,
+                    it.PostEndedAt,
+                    null
+                )),
         ];
     }
 

@@ -32,7 +32,10 @@ public sealed class TieService(
                 return CommonRefusals.NotFound;
             }
 
-            var (running, post) = (await ties.OfEnterprises([id]), await organisation.Node(request.Node ?? "", default));
+            var (running, post) = (
+                await ties.OfEnterprises([id]),
+                await organisation.Node(request.Node ?? "", default)
+            );
             var orphans = running
                 .Where(it => !it.Held && (it.Kind == request.Kind || it.Member == request.Member))
                 .ToList();
@@ -72,7 +75,9 @@ public sealed class TieService(
             }
 
             var changes = new Changes();
-            orphans.ForEach(it => changes.Must(Ended(it.Id, now)).NotifyPage(it.Node, Notice, id).NotifyWorklist(it.Node));
+            orphans.ForEach(it =>
+                changes.Must(Ended(it.Id, now)).NotifyPage(it.Node, Notice, id).NotifyWorklist(it.Node)
+            );
             var max = (await policies.On(post.Path, calendar.DateOf(now))).TiesMost;
             return changes
                 .Must(Tied(id, holder.Member, kind, post.Id, now, actor.Member))

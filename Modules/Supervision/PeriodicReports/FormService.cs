@@ -22,7 +22,10 @@ public sealed class FormService(
     public Task<CommandOutcome> Issue(Actor actor, string id, IssueForm request) =>
         commands.RunFor(actor.Member, request.RequestId, $"issue {id} {request.Period}", async now =>
         {
-            if (await organisation.Node(id, default) is not { } node || Rights.AuthorizePersonnel(actor, node.Path) is not null)
+            if (
+                await organisation.Node(id, default) is not { } node
+                || Rights.AuthorizePersonnel(actor, node.Path) is not null
+            )
             {
                 return CommonRefusals.NotFound;
             }
@@ -46,7 +49,9 @@ public sealed class FormService(
                 || figures.Any(it => catalogue.Find(it) is null)
                 || questions.Any(static it => !Enum.IsDefined(it.Kind))
                     ? CommonRefusals.Invalid
-                : request.Deadline < today || request.Deadline < period.Value.First || request.Deadline > today.AddYears(1)
+                : request.Deadline < today
+                || request.Deadline < period.Value.First
+                || request.Deadline > today.AddYears(1)
                     ? ReportRefusals.FormDeadline
                 : figures.Length + questions.Length == 0 ? ReportRefusals.FormEmpty
                 : questions.Length > QuestionRules.Max ? ReportRefusals.FormQuestions

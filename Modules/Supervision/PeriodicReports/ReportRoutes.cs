@@ -22,7 +22,10 @@ public sealed class ReportRoutes : IRoutes
                 Acting acting,
                 FormService forms,
                 CancellationToken cancellation
-            ) => offset < 0 ? CommonRefusals.Invalid : Answers.Found(await forms.List(acting, id, offset ?? 0, cancellation))
+            ) =>
+                offset < 0
+                    ? CommonRefusals.Invalid
+                    : Answers.Found(await forms.List(acting, id, offset ?? 0, cancellation))
         );
         api.MapLazyPost("/nodes/{id}/forms", async (string id, IssueForm request, Acting acting, FormService forms) =>
             RecordId.Get(await forms.Issue(acting, id, request))
@@ -35,11 +38,16 @@ public sealed class ReportRoutes : IRoutes
                 Acting acting,
                 FormService forms,
                 CancellationToken cancellation
-            ) => offset < 0 ? CommonRefusals.Invalid : Answers.Found(await forms.Read(acting, id, offset ?? 0, cancellation))
+            ) =>
+                offset < 0
+                    ? CommonRefusals.Invalid
+                    : Answers.Found(await forms.Read(acting, id, offset ?? 0, cancellation))
         );
         api.MapLazyGet("/forms/{id}/answers.xlsx", Export);
-        api.MapLazyPost("/forms/{id}/withdraw", async (string id, WithdrawForm request, Acting acting, FormService forms) =>
-            Answers.Done(await forms.Withdraw(acting, id, request))
+        api.MapLazyPost(
+            "/forms/{id}/withdraw",
+            async (string id, WithdrawForm request, Acting acting, FormService forms) =>
+                Answers.Done(await forms.Withdraw(acting, id, request))
         );
         api.MapLazyGet(
                 "/forms/{id}/reports/{branch}",

@@ -168,7 +168,11 @@ public sealed class ReportService(
                     .Then(note.By(actor, request.Reason, now));
         });
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var own = OfficerScope.NodesOf(officer);
         var waiting =

@@ -107,7 +107,8 @@ public sealed class ResultService(
                 || await database.First<int>($"select count(*) from {Roster(node)} and m.id in {people}")
                     < people.Length
                     ? ResultRefusals.People
-                : Rights.AuthorizePersonnel(actor, node.Path) is not null && await database.First<int>(waiting) >= MaxWaiting
+                : Rights.AuthorizePersonnel(actor, node.Path) is not null
+                && await database.First<int>(waiting) >= MaxWaiting
                     ? ResultRefusals.ResultsWaiting
                 : null;
             return refusal
@@ -137,7 +138,8 @@ public sealed class ResultService(
             return await Read($"r.id = {id}", 0) is not { Lines: [var result] }
                 || Rights.AuthorizePersonnel(actor, result.Path) is not null
                     ? CommonRefusals.NotFound
-                : await database.First<int>($"select count(*) from result r where r.id = {id} and {Decides(actor)}") == 0
+                : await database.First<int>($"select count(*) from result r where r.id = {id} and {Decides(actor)}")
+                == 0
                     ? ResultRefusals.Secretary
                 : request.State is not (ResultState.Confirmed or ResultState.Returned) ? CommonRefusals.Invalid
                 : result.State == request.State || result.State == ResultState.Returned ? ResultRefusals.Decided
@@ -219,7 +221,11 @@ public sealed class ResultService(
                 )
             );
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         OfficerScope.NodesOf(officer) is []
             ? []
             : (

@@ -31,7 +31,11 @@ public sealed record FileTerm(
     /// </summary>
     public bool IsUnder(Actor actor) =>
         actor.Member != Member
-        && (Role == Role.Instructor && !IsBranch ? Rights.AuthorizePersonnel(actor, Path) : Rights.AuthorizeSuperior(actor, Path))
+        && (
+            Role == Role.Instructor && !IsBranch
+                ? Rights.AuthorizePersonnel(actor, Path)
+                : Rights.AuthorizeSuperior(actor, Path)
+        )
             is null;
 }
 

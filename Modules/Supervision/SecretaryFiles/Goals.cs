@@ -301,7 +301,8 @@ public sealed class Goals(
             Page = $"{goal.Member}/{goal.Year}",
         };
 
-    private static Changes Notify(FileTerm term, Actor actor) => Oversight.Notify([term.Node], term.Member, actor.Member);
+    private static Changes Notify(FileTerm term, Actor actor) =>
+        Oversight.Notify([term.Node], term.Member, actor.Member);
 
     /// <summary>The days of the year on which the person held the post.</summary>
     private ProofScope ScopeOf(FileTerm term, int year) =>

@@ -35,8 +35,10 @@ public sealed class SecretaryFileRoutes : IRoutes
             async (string id, AnswerObjection request, Acting acting, SecretaryFileService files) =>
                 Answers.Done(await files.Answer(acting, id, request))
         );
-        api.MapLazyPost("/secretary-files/{id}/goals", async (string id, ProposeGoal request, Acting acting, Goals goals) =>
-            Answers.Done(await goals.Propose(acting, id, request))
+        api.MapLazyPost(
+            "/secretary-files/{id}/goals",
+            async (string id, ProposeGoal request, Acting acting, Goals goals) =>
+                Answers.Done(await goals.Propose(acting, id, request))
         );
         api.MapLazyPost("/goals/{id}/steps", async (string id, StepGoal request, Acting acting, Goals goals) =>
             Answers.Done(await goals.Step(acting, id, request))
@@ -53,7 +55,10 @@ public sealed class SecretaryFileRoutes : IRoutes
     )
     {
         var found = await terms.List(acting, name ?? "", from ?? 0, cancellation);
-        return showing.WithAccessLog(found, found.Any(it => it.Member != acting.Actor.Member) ? acting.Actor.Offices[0].Node : null);
+        return showing.WithAccessLog(
+            found,
+            found.Any(it => it.Member != acting.Actor.Member) ? acting.Actor.Offices[0].Node : null
+        );
     }
 
     private static async Task<Answer<SecretaryFile>> Read(

@@ -84,7 +84,9 @@ public sealed class SecretaryFileService(
         });
 
     public Task<Refusal?> Answer(Actor actor, string id, AnswerObjection request) =>
-        commands.Run(actor.Member, request.RequestId, $"answer {id}", async now => await files.Objections($"j.id = {id}")
+        commands.Run(actor.Member, request.RequestId, $"answer {id}", async now => await files.Objections(
+                $"j.id = {id}"
+            )
                 is not [var it]
             || (await terms.GetAll(actor, it.Member)).FirstOrDefault(held => held.Node == it.Node) is not { } term
                 ? CommonRefusals.NotFound
@@ -119,7 +121,11 @@ public sealed class SecretaryFileService(
         };
 
     /// <summary>Goals to agree or mark, objections to answer, and in December the reader's own debrief.</summary>
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var (near, today) = (OfficerScope.Near(OfficerScope.NodesOf(officer)), calendar.DateOf(now));
         Sql unmarked =

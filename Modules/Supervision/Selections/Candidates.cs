@@ -34,7 +34,8 @@ public sealed class Candidates(
         {
             var member = request.Member is null ? null : await organisation.Actor(request.Member, default);
             return OfficerScope.NodesOf(actor).Length == 0 ? RightRefusals.PersonnelOnly
-                : request.Member is not null && (member is null || Rights.AuthorizePersonnel(actor, member.Path) is not null)
+                : request.Member is not null
+                && (member is null || Rights.AuthorizePersonnel(actor, member.Path) is not null)
                     ? CommonRefusals.NotFound
                 : Approval.Bars(actor, request.Member) ? SelectionRefusals.Self
                 : new Changes()

@@ -67,7 +67,8 @@ public sealed class SelectionAmendments(CommandRunner commands, SelectionStore s
         string action,
         string? requested,
         Func<Selection, Application, DateTimeOffset, Changes> decide
-    ) => commands.Run(actor.Member, request, $"{id} {action} {requested}", async now => await store.One(id) is not { } it
+    ) => commands.Run(actor.Member, request, $"{id} {action} {requested}", async now => await store.One(id)
+                is not { } it
             || !await store.IsRunBy(actor, it)
             || await store.Application(it, requested) is not { } application
                 ? CommonRefusals.NotFound

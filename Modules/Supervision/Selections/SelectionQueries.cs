@@ -81,7 +81,9 @@ public sealed class SelectionQueries(
         var applications = await store.Applications($"a.selection = {id}");
         var amended = await amendments.OfEach(runs ? applications.Select(static one => one.Id) : []);
         var candidates = applications
-            .Where(one => runs || one.Awaits(it, actor.Member) || one.Scores.Any(score => score.GivenBy == actor.Member))
+            .Where(one =>
+                runs || one.Awaits(it, actor.Member) || one.Scores.Any(score => score.GivenBy == actor.Member)
+            )
             .Select(one => new CandidateLine(
                 one.Id,
                 one.Name,
@@ -145,7 +147,11 @@ public sealed class SelectionQueries(
             """
         );
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         Sql others =
             $"({Parties.Kept(officer)}) and not exists (select 1 from selection_application own where own.selection = s.id and own.member = {officer.Member})";

@@ -34,8 +34,10 @@ public sealed class SelectionRoutes : IRoutes
                     ? Answers.Refused(CommonRefusals.TooMany, wait)
                     : Answers.Done(await candidates.Apply(null, id, request))
         );
-        open.MapLazyPost("/applicant", async Task<Answer<OwnApplication>> (ByLink request, SelectionQueries selections) =>
-                await selections.Own(request) is { } own ? own : ContactRefusals.LinkInvalid
+        open.MapLazyPost(
+                "/applicant",
+                async Task<Answer<OwnApplication>> (ByLink request, SelectionQueries selections) =>
+                    await selections.Own(request) is { } own ? own : ContactRefusals.LinkInvalid
             )
             .Shows(Shown.Request);
         open.MapLazyPost("/applicant/step", async (TakeCandidateStep request, Candidates candidates) =>
@@ -49,14 +51,18 @@ public sealed class SelectionRoutes : IRoutes
                 Answers.Ok(await selections.Own(acting.Actor.Member))
             )
             .Shows(Shown.Request);
-        api.MapLazyPost("/me/selections/step", async (TakeCandidateStep request, Acting acting, Candidates candidates) =>
-            Answers.Done(await candidates.Take(acting, request with { Link = null }))
+        api.MapLazyPost(
+            "/me/selections/step",
+            async (TakeCandidateStep request, Acting acting, Candidates candidates) =>
+                Answers.Done(await candidates.Take(acting, request with { Link = null }))
         );
 
         api.MapLazyGet(
             "/selections",
             async Task<Answer<SelectionPost[]>> (int? skip, Acting acting, SelectionQueries selections) =>
-                OfficerScope.PathsOf(acting).Length == 0 ? RightRefusals.PersonnelOnly : await selections.GetAll(acting, skip ?? 0)
+                OfficerScope.PathsOf(acting).Length == 0
+                    ? RightRefusals.PersonnelOnly
+                    : await selections.GetAll(acting, skip ?? 0)
         );
         api.MapLazyPost(
             "/selections",
@@ -73,8 +79,10 @@ public sealed class SelectionRoutes : IRoutes
         one.MapLazyPost("/recommend", async (string id, EnterSelection request, Acting acting, Candidates candidates) =>
             Answers.Done(await candidates.Recommend(acting, id, request))
         );
-        one.MapLazyPost("/examiner", async (string id, NameExaminer request, Acting acting, SelectionService selections) =>
-            Answers.Done(await selections.Name(acting, id, request))
+        one.MapLazyPost(
+            "/examiner",
+            async (string id, NameExaminer request, Acting acting, SelectionService selections) =>
+                Answers.Done(await selections.Name(acting, id, request))
         );
         one.MapLazyPost("/mark", async (string id, GiveScore request, Acting acting, SelectionService selections) =>
             Answers.Done(await selections.Mark(acting, id, request))
@@ -87,17 +95,23 @@ public sealed class SelectionRoutes : IRoutes
             async (string id, AnswerScoreDispute request, Acting acting, SelectionService selections) =>
                 Answers.Done(await selections.Answer(acting, id, request))
         );
-        one.MapLazyPost("/decide", async (string id, DecideCandidate request, Acting acting, SelectionService selections) =>
-            Answers.Done(await selections.Decide(acting, id, request))
+        one.MapLazyPost(
+            "/decide",
+            async (string id, DecideCandidate request, Acting acting, SelectionService selections) =>
+                Answers.Done(await selections.Decide(acting, id, request))
         );
         one.MapLazyPost("/end", async (string id, EndSelection request, Acting acting, SelectionService selections) =>
             Answers.Done(await selections.End(acting, id, request))
         );
-        one.MapLazyPost("/reopen", async (string id, TakeStepBack request, Acting acting, SelectionReopening reopening) =>
-            Answers.Done(await reopening.Reopen(acting, id, request))
+        one.MapLazyPost(
+            "/reopen",
+            async (string id, TakeStepBack request, Acting acting, SelectionReopening reopening) =>
+                Answers.Done(await reopening.Reopen(acting, id, request))
         );
-        one.MapLazyPost("/install", async (string id, InstallChosen request, Acting acting, SelectionService selections) =>
-            Answers.Done(await selections.Install(acting, id, request))
+        one.MapLazyPost(
+            "/install",
+            async (string id, InstallChosen request, Acting acting, SelectionService selections) =>
+                Answers.Done(await selections.Install(acting, id, request))
         );
         api.MapLazyPost(
             "/selections/{id}/correct-mark",

@@ -33,7 +33,8 @@ public sealed class SelectionService(
                 : !Parties.IsAbove(actor, enterprise.NodePath) ? RightRefusals.SuperiorOnly
                 : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
                 : !HasOrganisation(enterprise) ? SelectionRefusals.Organisation
-                : Texts.Required(() => request.Title) is not { } title || Texts.Required(() => request.Text) is not { } text
+                : Texts.Required(() => request.Title) is not { } title
+                || Texts.Required(() => request.Text) is not { } text
                     ? SelectionRefusals.Post
                 : request.LastDay is not { } last
                 || last < today.AddDays(MinPublicDays)
@@ -91,24 +92,22 @@ public sealed class SelectionService(
 
     /// <summary>The score of a test on paper.</summary>
     public Task<Refusal?> Mark(Actor actor, string id, GiveScore request) =>
-        ByCommittee(actor, id, request.RequestId, $"mark {request.Application}", async (it, now) => await store.Application(
-                it,
-                request.Application
-            )
-                is not { } application
-                ? CommonRefusals.NotFound
+        ByCommittee(actor, id, request.RequestId, $"mark {request.Application}", async (it, now) =>
+            await store.Application(it, request.Application) is not { } application ? CommonRefusals.NotFound
             : application.StageIn(it) != CandidateStage.Test || it.Questions.Length > 0 ? SelectionRefusals.Step
-            : await Score(actor, it, application, ScorePart.Test, request.Score, now));
+            : await Score(actor, it, application, ScorePart.Test, request.Score, now)
+        );
 
     /// <summary>An examiner's score. It is final, because afterwards the other's may be seen.</summary>
     public Task<Refusal?> Examine(Actor actor, string id, GiveScore request) =>
-        commands.Run(actor.Member, request.RequestId, $"{id} examine {request.Application}", async now => await store.One(id)
-                is not { } it
+        commands.Run(actor.Member, request.RequestId, $"{id} examine {request.Application}", async now =>
+            await store.One(id) is not { } it
             || it.PartOf(actor.Member) is not { } part
             || await store.Application(it, request.Application) is not { } application
                 ? CommonRefusals.NotFound
             : !application.Awaits(it, actor.Member) ? SelectionRefusals.Step
-            : await Score(actor, it, application, part, request.Score, now));
+            : await Score(actor, it, application, part, request.Score, now)
+        );
 
     public Task<Refusal?> Answer(Actor actor, string id, AnswerScoreDispute request) =>
         ByCommittee(actor, id, request.RequestId, $"dispute {request.Application} {request.Part}", async (it, now) =>
@@ -163,7 +162,8 @@ public sealed class SelectionService(
                 : now < it.ClosesAt ? SelectionRefusals.Public
                 : !it.IsRunning ? EnterpriseRefusals.Ended
                 : chosen?.StageIn(it) != CandidateStage.Agreed ? SelectionRefusals.Yeses
-                : request.Result is not (SelectionResult.Appointment or SelectionResult.Candidacy) ? CommonRefusals.Invalid
+                : request.Result is not (SelectionResult.Appointment or SelectionResult.Candidacy)
+                    ? CommonRefusals.Invalid
                 : request
                     is {
                         Result: SelectionResult.Appointment,
@@ -212,7 +212,13 @@ public sealed class SelectionService(
     /// <summary>
     /// A selection waives no rule of the post: the person has to be on the roster, with the right to stand.
     /// </summary>
-    private async Task<Changes> Install(Actor actor, Selection it, Application chosen, string? member, DateTimeOffset now)
+    private async Task<Changes> Install(
+        Actor actor,
+        Selection it,
+        Application chosen,
+        string? member,
+        DateTimeOffset now
+    )
     {
         if (
             await organisation.Actor(member ?? "", default) is not { } person

@@ -166,7 +166,11 @@ public sealed class TaskQueries(
     /// <summary>
     /// The reader's own measures that are new, returned or due soon, accounts to accept, and what is overdue with others.
     /// </summary>
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var near = OfficerScope.Near(OfficerScope.NodesOf(officer));
         Sql told =
@@ -222,7 +226,9 @@ public sealed class TaskQueries(
     }
 
     internal static bool Sees(Actor actor, Measure it) =>
-        Oversight.Reads(actor, it.BookPath) || Oversight.Reads(actor, it.Path) || PostsOf(actor).Contains(it.Node + it.Role);
+        Oversight.Reads(actor, it.BookPath)
+        || Oversight.Reads(actor, it.Path)
+        || PostsOf(actor).Contains(it.Node + it.Role);
 
     internal static MeasureState StateOf(Measure it, Evidence evidence) =>
         it.State == MeasureState.Open && evidence.Share == TaskProgress.Whole ? MeasureState.Done : it.State;

@@ -16,13 +16,17 @@ public sealed class TaskRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapLazyGet("/task-books", async (int? from, Acting acting, TaskQueries tasks, CancellationToken cancellation) =>
-            Answers.Ok(await tasks.List(acting, Math.Max(0, from ?? 0), cancellation))
+        api.MapLazyGet(
+            "/task-books",
+            async (int? from, Acting acting, TaskQueries tasks, CancellationToken cancellation) =>
+                Answers.Ok(await tasks.List(acting, Math.Max(0, from ?? 0), cancellation))
         );
         api.MapLazyGet("/task-books/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
         api.MapLazyGet("/task-books/ratios", (Proofs proofs) => Answers.Ok<Definition[]>([.. proofs.Ratios]));
-        api.MapLazyPost("/nodes/{id}/task-books", async (string id, OpenTaskBook request, Acting acting, TaskService tasks) =>
-            Begun.Get(await tasks.Open(acting, id, request))
+        api.MapLazyPost(
+            "/nodes/{id}/task-books",
+            async (string id, OpenTaskBook request, Acting acting, TaskService tasks) =>
+                Begun.Get(await tasks.Open(acting, id, request))
         );
         api.MapLazyGet("/task-books/{id}", Read).Shows(Shown.Office, TaskActions.Look);
         api.MapLazyGet(
@@ -36,8 +40,10 @@ public sealed class TaskRoutes : IRoutes
                 Answers.Done((await tasks.Add(acting, id, request)).Refusal)
         );
         api.MapLazyPost("/task-books/{id}/import", Import).TakesTable();
-        api.MapLazyPost("/measures/{id}/steps", async (string id, StepMeasure request, Acting acting, TaskService tasks) =>
-            Answers.Done(await tasks.Step(acting, id, request))
+        api.MapLazyPost(
+            "/measures/{id}/steps",
+            async (string id, StepMeasure request, Acting acting, TaskService tasks) =>
+                Answers.Done(await tasks.Step(acting, id, request))
         );
         api.MapLazyPost(
             "/task-books/{id}/rename",

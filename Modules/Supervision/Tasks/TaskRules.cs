@@ -15,7 +15,9 @@ internal static class TaskRules
             MeasureStep.HandIn => !held.Holds(actor, it.Path, it.Role) ? TaskRefusals.OwnerOnly
             : it is { State: MeasureState.Open, Proof: ProofKind.Account } ? null
             : TaskRefusals.Stage,
-            MeasureStep.Accept or MeasureStep.Return => Flow.Task.Check(actor, officer => AuthorizeAccount(officer, it, held)),
+            MeasureStep.Accept or MeasureStep.Return => Flow.Task.Check(actor, officer =>
+                AuthorizeAccount(officer, it, held)
+            ),
             _ => !held.Holds(actor, it.BookPath, it.BookRole) ? TaskRefusals.IssuerOnly
             : it.State == MeasureState.Open ? null
             : TaskRefusals.Stage,
@@ -29,5 +31,6 @@ internal static class TaskRules
 
     /// <summary>The issuer's own account is for the others who keep the files there or above.</summary>
     private static bool StandsIn(Actor actor, Measure it, Holders held) =>
-        held.At(it.BookPath, it.BookRole).Contains(it.HandedInBy) && Rights.AuthorizePersonnel(actor, it.BookPath) is null;
+        held.At(it.BookPath, it.BookRole).Contains(it.HandedInBy)
+        && Rights.AuthorizePersonnel(actor, it.BookPath) is null;
 }

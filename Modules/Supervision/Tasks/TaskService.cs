@@ -170,7 +170,9 @@ public sealed class TaskService(
             var notice = new FlowNotice(Flow.Task, outcome, it.Title, PageOf(it.Book)) { Note = text };
             return Oversight
                 .Notify([it.BookNode, it.Node])
-                .Then(notice.Send(request.Step == MeasureStep.HandIn ? [] : held.At(it.Path, it.Role), actor.Member, now))
+                .Then(
+                    notice.Send(request.Step == MeasureStep.HandIn ? [] : held.At(it.Path, it.Role), actor.Member, now)
+                )
                 .Audit(TaskActions.Step, it.Node, $"{id} {request.Step}")
                 .Must(
                     $"""

@@ -60,7 +60,11 @@ public sealed class RectificationQueries(
     public async Task<NamedPerson[]> People(string node) =>
         await archive.Answering(node) is { } branch ? await access.PartyMembers(branch.Id, clock.Now()) : [];
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var kept = await OfficerScope.Read<Rectification>(OfficerScope.NodesOf(officer), async node =>
             await Where($"r.node in ({TreeAsItWas.WithPredecessors(node)}) and r.state = 'Open'")

@@ -117,7 +117,11 @@ public sealed class RectificationService(
                 .Then(Record(AmendmentKind.RectificationReopened, it, it.Result).By(actor, request.Reason, now)));
 
     public Task<Refusal?> Withdraw(Actor actor, string id, TakeStepBack request) =>
-        commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now => await Open(actor, id, forOwner: false)
+        commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now => await Open(
+                actor,
+                id,
+                forOwner: false
+            )
                 is not { } it
                 ? CommonRefusals.NotFound
             : it.State == RectificationState.Withdrawn ? YearEndRefusals.State

@@ -43,8 +43,12 @@ public sealed record SelfReviewLine(
 );
 
 /// <summary>A self-review is read by its author and by the branch's own secretary, deputies and 组织委员.</summary>
-public sealed class SelfReviewQueries(HubDatabase database, YearEndAccess access, HubCalendar calendar, TimeProvider clock)
-    : IFeature
+public sealed class SelfReviewQueries(
+    HubDatabase database,
+    YearEndAccess access,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     public async Task<OwnSelfReview> Own(Actor actor, int year)
     {
@@ -90,7 +94,9 @@ public sealed class SelfReviewQueries(HubDatabase database, YearEndAccess access
     }
 
     public async Task<SelfReview?> Open(Actor actor, string id) =>
-        await Where($"r.id = {id}") is [var it] && (it.Member == actor.Member || await Reads(actor, it.Node)) ? it : null;
+        await Where($"r.id = {id}") is [var it] && (it.Member == actor.Member || await Reads(actor, it.Node))
+            ? it
+            : null;
 
     internal async Task<SelfReview?> Find(string member, int year) =>
         await Where($"r.member = {member} and r.year = {year}") is [var it] ? it : null;
@@ -103,7 +109,8 @@ public sealed class SelfReviewQueries(HubDatabase database, YearEndAccess access
             is not null;
 
     // The list that the author is shown also decides, so the two cannot differ.
-    private async Task<bool> Reads(Actor actor, string node) => (await Readers(node)).Any(it => it.Member == actor.Member);
+    private async Task<bool> Reads(Actor actor, string node) =>
+        (await Readers(node)).Any(it => it.Member == actor.Member);
 
     private Task<IReadOnlyList<SelfReviewReader>> Readers(string node) =>
         database.Query<SelfReviewReader>(

@@ -30,7 +30,8 @@ public sealed class SelfReviewService(
 {
     public async Task<Refusal?> AuthorizeHandIn(Actor actor, int year) =>
         !await reviews.MayHandIn(actor) ? YearEndRefusals.ReviewAuthor
-        : access.Years.Contains(year) ? await accounts.CheckEarlier(actor.Member, (await reviews.Find(actor.Member, year))?.At)
+        : access.Years.Contains(year)
+            ? await accounts.CheckEarlier(actor.Member, (await reviews.Find(actor.Member, year))?.At)
         : YearEndRefusals.Year;
 
     public Task<Refusal?> Save(Actor actor, SaveSelfReview request) =>
@@ -57,7 +58,15 @@ public sealed class SelfReviewService(
     public Task<Refusal?> Attach(Actor actor, int year, string? request, string name, Stream content) =>
         commands.Run(actor.Member, request, $"self-review file {year}", async now =>
         {
-            var upload = new NewMedia(actor.Member, null, MediaPurpose.SelfReview, null, "application/octet-stream", 0, 0)
+            var upload = new NewMedia(
+                actor.Member,
+                null,
+                MediaPurpose.SelfReview,
+                null,
+                "application/octet-stream",
+                0,
+                0
+            )
             {
                 Name = name,
                 Max = PlanRules.MaxPaperBytes,

@@ -29,7 +29,9 @@ public sealed class YearChapterReader(
     /// <param name="outline">Of exactly that year.</param>
     internal async Task<YearChapters> Read(OpenYear year, Handbook outline)
     {
-        var list = Array.FindAll(await rectifications.GetAll(year), static it => it.State != RectificationState.Withdrawn);
+        var list = Array.FindAll(await rectifications.GetAll(year), static it =>
+            it.State != RectificationState.Withdrawn
+        );
         var paid = await dues.CountPaid([.. outline.Roster.Select(static it => it.Member)], year.Period.Last);
         var chapters = new YearChapters(
             year.Year,

@@ -71,7 +71,12 @@ public sealed class YearPeople(
         {
             Place = it.Came ? it.From : it.To,
         });
-        HandbookChange[] all = [.. await changes.GetAll(branch, year.Span), .. transfers, .. posts.SelectMany(ChangesOf)];
+        HandbookChange[] all =
+        [
+            .. await changes.GetAll(branch, year.Span),
+            .. transfers,
+            .. posts.SelectMany(ChangesOf),
+        ];
         return new YearTimeline(
             await access.PartyMembers(branch.Id, year.Span.Begins(calendar)),
             await access.PartyMembers(branch.Id, end),

@@ -16,8 +16,10 @@ public sealed class YearTextRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/nodes/{id}/year-texts", Read).Shows(Shown.YearEnd | Shown.Office, YearEndActions.Look);
-        api.MapLazyPost("/nodes/{id}/year-texts", async (string id, SaveYearText request, Acting acting, YearTexts texts) =>
-            Answers.Done(await texts.Save(acting, id, request))
+        api.MapLazyPost(
+            "/nodes/{id}/year-texts",
+            async (string id, SaveYearText request, Acting acting, YearTexts texts) =>
+                Answers.Done(await texts.Save(acting, id, request))
         );
         api.MapLazyGet("/nodes/{id}/year-texts.docx", Export)
             .Shows(Shown.YearEnd | Shown.Office, YearEndActions.Look)

@@ -82,7 +82,11 @@ public sealed class YearProposals(
             taken.Add(slot);
             if (!refusals.TryGetValue((meeting.Node, meeting.Kind), out var barred))
             {
-                refusals[(meeting.Node, meeting.Kind)] = barred = await summoning.Validate(actor, duties[0].Host, meeting.Kind);
+                refusals[(meeting.Node, meeting.Kind)] = barred = await summoning.Validate(
+                    actor,
+                    duties[0].Host,
+                    meeting.Kind
+                );
             }
 
             proposed.Add(meeting with { OpensAt = slot.From, Refusal = barred });

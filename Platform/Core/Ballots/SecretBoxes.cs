@@ -33,9 +33,7 @@ public enum OwnBallot
 }
 
 /// <summary>Opens and reads ballot boxes, and deletes their marks a day after they close.</summary>
-public sealed class SecretBoxes(CommandRunner commands, HubDatabase database, IGrainFactory factory)
-    : IFeature,
-        IJob
+public sealed class SecretBoxes(CommandRunner commands, HubDatabase database, IGrainFactory factory) : IFeature, IJob
 {
     /// <summary>With fewer voters, a result says too much about each of them.</summary>
     public const int MinVoters = 5;

@@ -112,7 +112,8 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     /// What is due by itself. Where it was overtaken or cannot be stored now, it is still due at the next turn.
     /// </summary>
     /// <param name="actorId">Who did it, where it was not the hub itself; empty for who has no account.</param>
-    public async Task<Refusal?> Run(Changes changes, string actorId = Hub) => await Commit(actorId, null, clock.Now(), changes);
+    public async Task<Refusal?> Run(Changes changes, string actorId = Hub) =>
+        await Commit(actorId, null, clock.Now(), changes);
 
     // Where a commit is not known to be done, nobody is told anything.
     private async Task<Refusal?> Commit(string actor, CommandWrite? command, DateTimeOffset now, Changes changes)

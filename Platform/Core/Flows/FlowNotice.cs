@@ -34,7 +34,9 @@ public sealed record FlowNotice(Flow Flow, FlowEvent Event, string Title, string
             .Insert($"flow_notice (id, member, flow, event, title, note, page, at)", told, member =>
                 $"{Ids.New("fn-")}, {member}, {Flow}, {Event}, {Title}, {Note ?? ""}, {Page}, {now}"
             )
-            .Then(InboxLines.AddForEach(told, $"{Notification.Place}/{now.Ms()}", Urgency.Soon, Notification.Place, now))
+            .Then(
+                InboxLines.AddForEach(told, $"{Notification.Place}/{now.Ms()}", Urgency.Soon, Notification.Place, now)
+            )
             .NotifyEach([.. told.Select(static it => new MemberNotice(it, new Notice(NoticeKinds.Flow, it)))]);
     }
 }

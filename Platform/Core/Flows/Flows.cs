@@ -57,7 +57,10 @@ public static class Flows
             Flow.OpinionDispute => new(WorkItemKind.Opinion, Rights.ModeratorRoles),
             Flow.Voiding => Above(line: null, Keepers),
             Flow.Consultation => new(WorkItemKind.Consultation, Rights.DeskRoles) { IfNobody = Recourse.Hotline },
-            Flow.Suggestion or Flow.Mediation => new(WorkItemKind.Case, Rights.DeskRoles) { IfNobody = Recourse.Hotline },
+            Flow.Suggestion or Flow.Mediation => new(WorkItemKind.Case, Rights.DeskRoles)
+            {
+                IfNobody = Recourse.Hotline,
+            },
             Flow.Appeal => Above(WorkItemKind.Case, Rights.DeskRoles) with { IfNobody = Recourse.Hotline },
             Flow.Lesson => Above(WorkItemKind.Lesson, Publishers),
             Flow.Article => new(WorkItemKind.Study, Publishers),

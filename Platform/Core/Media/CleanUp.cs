@@ -11,8 +11,12 @@ public sealed record Cleaned(int Uploads, int Files);
 /// Takes away uploads that their feature (<see cref="IUploadUse"/>) has not put to use within <see cref="Age"/>. Safe to
 /// run anywhere at any time.
 /// </summary>
-public sealed class CleanUp(HubDatabase database, MediaStore media, IEnumerable<IUploadUse> uses, DeletionGuard deletions)
-    : IFeature
+public sealed class CleanUp(
+    HubDatabase database,
+    MediaStore media,
+    IEnumerable<IUploadUse> uses,
+    DeletionGuard deletions
+) : IFeature
 {
     public static readonly TimeSpan Age = TimeSpan.FromDays(1);
 

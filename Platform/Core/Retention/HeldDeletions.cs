@@ -33,7 +33,13 @@ public sealed class HeldDeletions(HubDatabase database) : IFeature, IWatch
                     return false;
                 }
 
-                AuditWrite write = new(now, actorId, RetentionActions.Allow, "retention", $"{request.Kind} {request.Count}");
+                AuditWrite write = new(
+                    now,
+                    actorId,
+                    RetentionActions.Allow,
+                    "retention",
+                    $"{request.Kind} {request.Count}"
+                );
                 await AuditRows.AppendAsync(database, connection, transaction, [write], default);
                 return true;
             },

@@ -25,7 +25,13 @@ public static class DataRights
     /// Decides a correction of a member of the node; never one's own. What a vote hangs on (category, relation) is for
     /// an office above the member's own organisation, except at the root, above which there is none.
     /// </summary>
-    public static Refusal? AuthorizeCorrection(Actor actor, string member, NodeKind kind, string nodePath, bool standing)
+    public static Refusal? AuthorizeCorrection(
+        Actor actor,
+        string member,
+        NodeKind kind,
+        string nodePath,
+        bool standing
+    )
     {
         if (Approval.Bars(actor, member))
         {

@@ -148,7 +148,9 @@ public static partial class Rights
     /// that are not elected the node itself. The root records the appointments made above it.
     /// </summary>
     public static Refusal? AuthorizeAppoint(Actor actor, Role role, NodeKind kind, string nodePath) =>
-        !IsElected(role, kind) || IsRoot(nodePath) ? AuthorizePersonnel(actor, nodePath) : AuthorizeSuperior(actor, nodePath);
+        !IsElected(role, kind) || IsRoot(nodePath)
+            ? AuthorizePersonnel(actor, nodePath)
+            : AuthorizeSuperior(actor, nodePath);
 
     /// <summary>
     /// Every post is, except instructors, clerks, those who lead a group, and finance officers above the branches.

@@ -104,7 +104,9 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
     }
 
     private TimeSpan BackOff() =>
-        TimeSpan.FromSeconds(Math.Min(JobInfo.Round.TotalSeconds * Math.Pow(2, _record.Failures), MaxPause.TotalSeconds));
+        TimeSpan.FromSeconds(
+            Math.Min(JobInfo.Round.TotalSeconds * Math.Pow(2, _record.Failures), MaxPause.TotalSeconds)
+        );
 
     private async Task Finish(JobTurn turn, Task<JobState> waking, CancellationToken stopping)
     {

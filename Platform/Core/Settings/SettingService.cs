@@ -95,7 +95,9 @@ public sealed class SettingService(
                     .Select(change => new SettingEdit(
                         change.Name,
                         history
-                            .Changes.LastOrDefault(before => before.Name == change.Name && before.Position < request.Save)
+                            .Changes.LastOrDefault(before =>
+                                before.Name == change.Name && before.Position < request.Save
+                            )
                             ?.Value
                             ?? "",
                         change.Position

@@ -25,12 +25,7 @@ public sealed class TableException(string kind, string zh, string en, int line =
         new("too-many-sheets", $"文件超过 {max} 个工作表", $"the file has more than {max} sheets");
 
     internal static TableException TooWide(int line) =>
-        new(
-            "too-wide",
-            $"表格超过 {Table.MaxColumns} 列",
-            $"the table has more than {Table.MaxColumns} columns",
-            line
-        );
+        new("too-wide", $"表格超过 {Table.MaxColumns} 列", $"the table has more than {Table.MaxColumns} columns", line);
 
     internal static TableException LongLine(int line) =>
         new("too-long", "这一行有几百万个字，不是表格", "this line has millions of characters and is no table's", line);

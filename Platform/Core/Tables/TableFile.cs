@@ -20,7 +20,8 @@ public sealed class TableFile(string form, IReadOnlyList<Table> tables, IDisposa
     public IReadOnlyList<Table> Tables => tables;
 
     /// <summary>Delimited text.</summary>
-    public static TableFile From(string text, string encoding = "UTF-8") => new(encoding, [DelimitedText.Table([text])]);
+    public static TableFile From(string text, string encoding = "UTF-8") =>
+        new(encoding, [DelimitedText.Table([text])]);
 
     /// <param name="stream">Seekable; stays the caller's, and open as long as this.</param>
     /// <exception cref="TableException">It holds no table that can be read.</exception>

@@ -20,9 +20,7 @@ internal sealed partial class TableHeadings
 
     private TableHeadings Finish(IReadOnlyList<TableRow> top, TableKind kind, IReadOnlyList<ColumnChoice> choices)
     {
-        foreach (
-            var choice in choices.Where(static it => it is { Heading: null, Column: >= 0 and < Table.MaxColumns })
-        )
+        foreach (var choice in choices.Where(static it => it is { Heading: null, Column: >= 0 and < Table.MaxColumns }))
         {
             if (FieldOf(choice.Column!.Value) is { } before)
             {

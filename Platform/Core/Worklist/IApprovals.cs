@@ -9,7 +9,11 @@ public interface IApprovals : IWorklistSource
     /// <summary>All open requests in the officer's organisations, including those that the officer cannot confirm.</summary>
     Task<IEnumerable<OpenRequest>> Requests(Actor officer, DateTimeOffset now, CancellationToken cancellation);
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         (await Requests(officer, now, cancellation))
             .Where(it => it.Approval.Admits(officer))
             .Select(static it => it.Line)

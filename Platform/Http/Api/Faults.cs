@@ -34,12 +34,16 @@ public sealed class Faults(RequestDelegate next, ILogger<Faults> logger)
         }
         catch (BadHttpRequestException fault) when (fault.InnerException is UnnamedValueException unnamed)
         {
-            await Answers.Refused(CommonRefusals.Invalid, unnamed.Field, CommonRefusals.NoSuchChoice).ExecuteAsync(context);
+            await Answers
+                .Refused(CommonRefusals.Invalid, unnamed.Field, CommonRefusals.NoSuchChoice)
+                .ExecuteAsync(context);
         }
         catch (BadHttpRequestException fault)
         {
             var refusal =
-                fault.StatusCode == StatusCodes.Status413PayloadTooLarge ? CommonRefusals.TooLarge : CommonRefusals.Invalid;
+                fault.StatusCode == StatusCodes.Status413PayloadTooLarge
+                    ? CommonRefusals.TooLarge
+                    : CommonRefusals.Invalid;
             await Answers.Write(context, refusal, fault.StatusCode);
         }
         catch (DbException fault) when (fault.SqlState == NoText)
@@ -93,7 +97,9 @@ public sealed class Faults(RequestDelegate next, ILogger<Faults> logger)
         && context.Request.Path.StartsWithSegments("/api")
             ? Answers.Write(
                 context,
-                response.StatusCode == StatusCodes.Status413PayloadTooLarge ? CommonRefusals.TooLarge : CommonRefusals.Invalid,
+                response.StatusCode == StatusCodes.Status413PayloadTooLarge
+                    ? CommonRefusals.TooLarge
+                    : CommonRefusals.Invalid,
                 response.StatusCode
             )
             : Task.CompletedTask;

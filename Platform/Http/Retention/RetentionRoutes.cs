@@ -14,8 +14,10 @@ public sealed class RetentionRoutes : IRoutes
         system.MapLazyGet("/retention", static async (RetentionJob job, CancellationToken cancellation) =>
             Answers.Ok(await job.Read(cancellation))
         );
-        system.MapLazyPost("/retention", static async (SetRetention request, Operating caller, RetentionPolicies policies) =>
-            Answers.Done(await policies.Set(caller, request))
+        system.MapLazyPost(
+            "/retention",
+            static async (SetRetention request, Operating caller, RetentionPolicies policies) =>
+                Answers.Done(await policies.Set(caller, request))
         );
         system.MapLazyPost(
             "/retention/confirm",
@@ -26,8 +28,10 @@ public sealed class RetentionRoutes : IRoutes
         api.MapLazyGet("/me/consents", static async (Acting acting, Consents consents) =>
             Answers.Ok(await consents.GetAll(acting.Actor.Member))
         );
-        api.MapLazyPost("/me/consents/withdraw", static async (WithdrawConsent request, Acting acting, Consents consents) =>
-            Answers.Done(await consents.Withdraw(acting, request))
+        api.MapLazyPost(
+            "/me/consents/withdraw",
+            static async (WithdrawConsent request, Acting acting, Consents consents) =>
+                Answers.Done(await consents.Withdraw(acting, request))
         );
     }
 }

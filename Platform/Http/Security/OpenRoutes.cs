@@ -33,7 +33,7 @@ public static class OpenRoutes
         var isPrivate = metadata
             .OfType<ShowsPeople>()
             .SelectMany(static it => it.Visibilities)
-            .Any(static it => it.Purpose == Ground.Private);
+            .Any(static it => it.Purpose == DisplayPurpose.Private);
         var isOpen = isPrivate
             ? metadata.OfType<PrivateTextGuard>().Any()
             : metadata.OfType<OpenToUnconfirmedAttribute>().Any();

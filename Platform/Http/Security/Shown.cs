@@ -26,7 +26,7 @@ public enum Shown
 }
 
 /// <summary>Why a name or a text may be shown.</summary>
-public enum Ground
+public enum DisplayPurpose
 {
     /// <summary>The member's own setting decides. Every route that declares nothing is held to it.</summary>
     Choice,
@@ -68,27 +68,33 @@ public enum SeenBy
 }
 
 /// <summary>One row of who sees what.</summary>
-public sealed record Visibility(Shown Shown, Ground Purpose, params SeenBy[] Readers)
+public sealed record Visibility(Shown Shown, DisplayPurpose Purpose, params SeenBy[] Readers)
 {
     public static IReadOnlyList<Visibility> All { get; } =
     [
-        new(Shown.Roster, Ground.Choice, SeenBy.BranchOfficers),
-        new(Shown.Attendance, Ground.Choice, SeenBy.BranchOfficers),
-        new(Shown.Minutes, Ground.Choice, SeenBy.BranchOfficers),
-        new(Shown.Development, Ground.Choice, SeenBy.BranchOfficers),
-        new(Shown.Evaluation, Ground.Choice, SeenBy.BranchOfficers),
-        new(Shown.YearEnd, Ground.Choice, SeenBy.BranchOfficers),
-        new(Shown.Speech, Ground.Room, SeenBy.Participants, SeenBy.BranchOfficers, SeenBy.OfficersAbove),
-        new(Shown.Decision, Ground.SignedMinutes, SeenBy.Participants, SeenBy.BranchOfficers, SeenBy.OfficersAbove),
-        new(Shown.Published, Ground.Published, SeenBy.Everybody),
-        new(Shown.Office, Ground.Post, SeenBy.Everybody),
-        new(Shown.SignUp, Ground.Consent, SeenBy.Handlers),
-        new(Shown.Request, Ground.Consent, SeenBy.Handlers),
-        new(Shown.Dues, Ground.Dues, SeenBy.BranchOfficers, SeenBy.Finance),
-        new(Shown.SelfReview, Ground.Private, SeenBy.BranchOfficers),
-        new(Shown.TalkNote, Ground.Private, SeenBy.Handlers),
-        new(Shown.Consultation, Ground.Private, SeenBy.Handlers),
-        new(Shown.Drafts, Ground.Private),
-        new(Shown.Admission, Ground.Consent, SeenBy.Handlers),
+        new(Shown.Roster, DisplayPurpose.Choice, SeenBy.BranchOfficers),
+        new(Shown.Attendance, DisplayPurpose.Choice, SeenBy.BranchOfficers),
+        new(Shown.Minutes, DisplayPurpose.Choice, SeenBy.BranchOfficers),
+        new(Shown.Development, DisplayPurpose.Choice, SeenBy.BranchOfficers),
+        new(Shown.Evaluation, DisplayPurpose.Choice, SeenBy.BranchOfficers),
+        new(Shown.YearEnd, DisplayPurpose.Choice, SeenBy.BranchOfficers),
+        new(Shown.Speech, DisplayPurpose.Room, SeenBy.Participants, SeenBy.BranchOfficers, SeenBy.OfficersAbove),
+        new(
+            Shown.Decision,
+            DisplayPurpose.SignedMinutes,
+            SeenBy.Participants,
+            SeenBy.BranchOfficers,
+            SeenBy.OfficersAbove
+        ),
+        new(Shown.Published, DisplayPurpose.Published, SeenBy.Everybody),
+        new(Shown.Office, DisplayPurpose.Post, SeenBy.Everybody),
+        new(Shown.SignUp, DisplayPurpose.Consent, SeenBy.Handlers),
+        new(Shown.Request, DisplayPurpose.Consent, SeenBy.Handlers),
+        new(Shown.Dues, DisplayPurpose.Dues, SeenBy.BranchOfficers, SeenBy.Finance),
+        new(Shown.SelfReview, DisplayPurpose.Private, SeenBy.BranchOfficers),
+        new(Shown.TalkNote, DisplayPurpose.Private, SeenBy.Handlers),
+        new(Shown.Consultation, DisplayPurpose.Private, SeenBy.Handlers),
+        new(Shown.Drafts, DisplayPurpose.Private),
+        new(Shown.Admission, DisplayPurpose.Consent, SeenBy.Handlers),
     ];
 }

@@ -10,7 +10,8 @@ public sealed record ShowsPeople(Shown Shown, string? AuditAction, string Detail
     public IEnumerable<Visibility> Visibilities => Visibility.All.Where(it => Shown.HasFlag(it.Shown));
 
     /// <summary>Marked names are shown whatever their bearers have chosen.</summary>
-    public bool HasOtherPurpose { get; } = !Visibility.All.Any(it => Shown.HasFlag(it.Shown) && it.Purpose == Ground.Choice);
+    public bool HasOtherPurpose { get; } =
+        !Visibility.All.Any(it => Shown.HasFlag(it.Shown) && it.Purpose == DisplayPurpose.Choice);
 }
 
 public static class ShowsPeopleRoutes

@@ -33,7 +33,9 @@ public sealed class Throttle(WebSettings settings) : IMiddleware, IDisposable
             return next(context);
         }
 
-        return Allows(KeyOf(context)) ? next(context) : Answers.Write(context, CommonRefusals.TooMany, retryAfter: Second);
+        return Allows(KeyOf(context))
+            ? next(context)
+            : Answers.Write(context, CommonRefusals.TooMany, retryAfter: Second);
     }
 
     /// <summary>Counts a request of this caller.</summary>

@@ -27,7 +27,11 @@ public sealed class Addresses(
 
     /// <summary>Sends a code to a mail address, or to the phone that the roster has for the member.</summary>
     /// <returns>Why not, and how long to wait where that helps.</returns>
-    public async Task<(Refusal? Refusal, TimeSpan? Wait)> RequestCode(string member, DeliveryChannel channel, string? typed)
+    public async Task<(Refusal? Refusal, TimeSpan? Wait)> RequestCode(
+        string member,
+        DeliveryChannel channel,
+        string? typed
+    )
     {
         var address = channel switch
         {
@@ -102,7 +106,8 @@ public sealed class Addresses(
     internal async Task<Refusal?> Link(RightCode right, Changes also)
     {
         var (member, channel) = (right.Member, right.Channel);
-        DateTimeOffset? until = channel == DeliveryChannel.Sms ? clock.Now().AddMonths((await policies.Now()).ProofMonths) : null;
+        DateTimeOffset? until =
+            channel == DeliveryChannel.Sms ? clock.Now().AddMonths((await policies.Now()).ProofMonths) : null;
         // Whoever had it before has it no more. A member who hides the membership and names an address has chosen it.
         var refusal = await commands.Run(
             new Changes()

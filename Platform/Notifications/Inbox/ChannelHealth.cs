@@ -7,7 +7,13 @@ namespace Platform.Notifications;
 /// <summary>How a channel did within the last day. People whom the provider does not know are no failure of the channel.</summary>
 /// <param name="Why">What the provider said last when it took no message: a code, and what belongs to it.</param>
 [method: ExplicitConstructor]
-public sealed record ChannelFigures(DeliveryChannel Channel, long Tried, long Failed, DateTimeOffset? FailedAt, string? Why)
+public sealed record ChannelFigures(
+    DeliveryChannel Channel,
+    long Tried,
+    long Failed,
+    DateTimeOffset? FailedAt,
+    string? Why
+)
 {
     /// <summary>For 钉钉: Hub's calls of this calendar month that count against the company's quota.</summary>
     public long? CallsThisMonth { get; init; }
@@ -98,7 +104,8 @@ public sealed class ChannelHealth(
         }
     }
 
-    public bool ReachesClosedPhones => sms.IsOn || channels.Any(static it => it.IsOn && it.Way != DeliveryChannel.WebPush);
+    public bool ReachesClosedPhones =>
+        sms.IsOn || channels.Any(static it => it.IsOn && it.Way != DeliveryChannel.WebPush);
 
     private static (string Zh, string En) NameOf(DeliveryChannel way) =>
         way switch

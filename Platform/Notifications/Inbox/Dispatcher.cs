@@ -35,10 +35,8 @@ public sealed class Dispatcher(
 
     /// <summary>After this time, a message that has not been sent is due again.</summary>
     private static readonly TimeSpan SetAside = TimeSpan.FromMinutes(1);
-    private readonly Dictionary<DeliveryChannel, (IChannel Channel, SemaphoreSlim Free)> _channels = channels.ToDictionary(
-        static channel => channel.Way,
-        static channel => (channel, new SemaphoreSlim(Beside))
-    );
+    private readonly Dictionary<DeliveryChannel, (IChannel Channel, SemaphoreSlim Free)> _channels =
+        channels.ToDictionary(static channel => channel.Way, static channel => (channel, new SemaphoreSlim(Beside)));
 
     public JobInfo Info { get; } =
         new("messages", "发送消息和短信", "Send messages and SMS")

@@ -90,7 +90,12 @@ public sealed class DueLines(
         }
     }
 
-    internal async Task Settle(IEnumerable<DueMessage> letters, DeliveryChannel way, DateTimeOffset now, Outcome outcome)
+    internal async Task Settle(
+        IEnumerable<DueMessage> letters,
+        DeliveryChannel way,
+        DateTimeOffset now,
+        Outcome outcome
+    )
     {
         foreach (var (line, members) in ByEvent(letters.SelectMany(static letter => letter.Lines)))
         {

@@ -53,7 +53,11 @@ public sealed class InboxRoutes : IRoutes
             "/me/phone/code",
             async Task<Answer> (CodeRequest request, HttpContext context, Addresses addresses) =>
             {
-                var (refusal, wait) = await addresses.RequestCode(context.User.Member(), request.Channel, request.Address);
+                var (refusal, wait) = await addresses.RequestCode(
+                    context.User.Member(),
+                    request.Channel,
+                    request.Address
+                );
                 return wait is { } again ? Answers.Refused(refusal!, again) : Answers.Done(refusal);
             }
         );

@@ -116,7 +116,9 @@ public sealed class InboxService(
                                 where p.member = contact.member and p.audience = 'Nobody')
                                 then 1 else 0 end as silent
                         from contact
-                        where member = {member} and (channel <> {DeliveryChannel.Sms} or {Addresses.IsProven(clock.Now())})
+                        where member = {member} and (channel <> {DeliveryChannel.Sms} or {Addresses.IsProven(
+                            clock.Now()
+                        )})
                         """,
                         cancellation
                     )

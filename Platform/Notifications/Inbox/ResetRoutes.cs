@@ -19,7 +19,12 @@ public sealed class ResetRoutes : IRoutes
         api.MapLazyPost("/password/reset", Reset).AllowAnonymous();
     }
 
-    private static Answer RequestCode(ResetCodeRequest request, HttpContext context, PhoneResets resets, SignInThrottle throttle)
+    private static Answer RequestCode(
+        ResetCodeRequest request,
+        HttpContext context,
+        PhoneResets resets,
+        SignInThrottle throttle
+    )
     {
         if (RosterWords.ToTypedPhone(request.Phone) is not { } phone)
         {

@@ -54,7 +54,9 @@ internal sealed partial class AliyunSms(SmsOptions options, TimeProvider clock) 
         var sign = await Call("GetSmsSign", ("SignName", options.Sign));
         if ($"{sign["SignStatus"]}" != Approved)
         {
-            return new ProbeResult(new Bilingual("Sms:Sign 中的签名未通过审核", "the signature in Sms:Sign is not approved"));
+            return new ProbeResult(
+                new Bilingual("Sms:Sign 中的签名未通过审核", "the signature in Sms:Sign is not approved")
+            );
         }
 
         foreach (

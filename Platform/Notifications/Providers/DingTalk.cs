@@ -195,7 +195,9 @@ public sealed class DingTalk(
         }
 
         var result = await PostMetered(ResultCall, new { agent_id = _app.Agent, task_id = 0 });
-        return MessengerErrors.IsOverDingTalksQuota(result.Code) ? throw new RefusedException(result) : ProbeResult.Well;
+        return MessengerErrors.IsOverDingTalksQuota(result.Code)
+            ? throw new RefusedException(result)
+            : ProbeResult.Well;
     }
 
     private protected override async Task<(string Text, TimeSpan Left)> Token()

@@ -261,7 +261,9 @@ public sealed class AccountService(HubDatabase database) : IFeature
                 );
                 await transaction.Execute($"delete from slip where member = {member}");
                 // The phone may be what was lost or stolen.
-                await transaction.Execute($"delete from contact where member = {member} and channel = {DeliveryChannel.Sms}");
+                await transaction.Execute(
+                    $"delete from contact where member = {member} and channel = {DeliveryChannel.Sms}"
+                );
                 return await ShutOut(connection, transaction, member, record, cancellation);
             },
             cancellation

@@ -112,7 +112,8 @@ public sealed class MessagePolicies(HubDatabase database, CommandRunner commands
                             factor_over, reason, source, since, decided_by, at)
                         values ({last.Version + 1}, {request.Topic}, {request.Founded}, {request.Sms},
                             {request.ProofMonths ?? last.ProofMonths}, {request.OutsideDays ?? last.OutsideDays},
-                            {request.FactorOver ?? last.FactorOver}, {reason}, {source}, {request.Since}, {actor.Member},
+                            {request.FactorOver
+                            ?? last.FactorOver}, {reason}, {source}, {request.Since}, {actor.Member},
                             {now})
                         """
                     )

@@ -168,9 +168,7 @@ public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IF
         var wait =
             app.Failures + 1 < Free
                 ? TimeSpan.Zero
-                : TimeSpan.FromTicks(
-                    Math.Min(MaxWait.Ticks, WaitFirst.Ticks << Math.Min(app.Failures + 1 - Free, 10))
-                );
+                : TimeSpan.FromTicks(Math.Min(MaxWait.Ticks, WaitFirst.Ticks << Math.Min(app.Failures + 1 - Free, 10)));
         if (
             app.NextAt > now
             || await database.Execute(

@@ -46,7 +46,9 @@ public sealed class UnconfirmedAccounts(CommandRunner commands, HubDatabase data
             && await checks.Confirmers(actor.Member) is []
                 ? AccountRefusals.NoConfirmer
                 : (await checks.Notify(actor.Member))
-                    .May($"update dues_request set note = {Note} where member = {actor.Member} and {IdentityLock.Locks}")
+                    .May(
+                        $"update dues_request set note = {Note} where member = {actor.Member} and {IdentityLock.Locks}"
+                    )
                     .NotifyWorklist(actor.Branch.Id)
         );
 }

@@ -17,8 +17,10 @@ public sealed class ClubRoutes : IRoutes
         api.MapLazyPost("/nodes/{id}/clubs", async (string id, LinkClub request, Acting acting, ClubService clubs) =>
             Answers.Done(await clubs.Link(acting, id, request))
         );
-        api.MapLazyPost("/nodes/{id}/clubs/end", async (string id, UnlinkClub request, Acting acting, ClubService clubs) =>
-            Answers.Done(await clubs.Unlink(acting, id, request))
+        api.MapLazyPost(
+            "/nodes/{id}/clubs/end",
+            async (string id, UnlinkClub request, Acting acting, ClubService clubs) =>
+                Answers.Done(await clubs.Unlink(acting, id, request))
         );
     }
 

@@ -21,17 +21,25 @@ public sealed class EnterpriseRoutes : IRoutes
             TreeRoutes.Done(service.Register(acting, request))
         );
         var enterprise = api.MapGroup("/enterprises/{id}");
-        enterprise.MapLazyPost("/amend", (string id, AmendEnterprise request, Acting acting, EnterpriseService service) =>
-            TreeRoutes.Done(service.Amend(acting, id, request))
+        enterprise.MapLazyPost(
+            "/amend",
+            (string id, AmendEnterprise request, Acting acting, EnterpriseService service) =>
+                TreeRoutes.Done(service.Amend(acting, id, request))
         );
-        enterprise.MapLazyPost("/cover", (string id, CoverEnterprise request, Acting acting, EnterpriseService service) =>
-            TreeRoutes.Done(service.Cover(acting, id, request))
+        enterprise.MapLazyPost(
+            "/cover",
+            (string id, CoverEnterprise request, Acting acting, EnterpriseService service) =>
+                TreeRoutes.Done(service.Cover(acting, id, request))
         );
-        enterprise.MapLazyPost("/declare", (string id, DeclareMember request, Acting acting, EnterpriseService service) =>
-            TreeRoutes.Done(service.Declare(acting, id, request))
+        enterprise.MapLazyPost(
+            "/declare",
+            (string id, DeclareMember request, Acting acting, EnterpriseService service) =>
+                TreeRoutes.Done(service.Declare(acting, id, request))
         );
-        enterprise.MapLazyPost("/withdraw", (string id, WithdrawMember request, Acting acting, EnterpriseService service) =>
-            TreeRoutes.Done(service.Withdraw(acting, id, request))
+        enterprise.MapLazyPost(
+            "/withdraw",
+            (string id, WithdrawMember request, Acting acting, EnterpriseService service) =>
+                TreeRoutes.Done(service.Withdraw(acting, id, request))
         );
         enterprise.MapLazyPost("/seat", (string id, GrantSeat request, Acting acting, EnterpriseService service) =>
             TreeRoutes.Done(service.Seat(acting, id, request))

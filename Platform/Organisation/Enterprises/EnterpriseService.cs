@@ -283,35 +283,46 @@ public sealed class EnterpriseService(
     public Task<OrganisationAnswer> Seat(Actor actor, string id, GrantSeat request)
     {
         var name = PlainText.Clean(request.Name);
-        return Change(actor, id, request.RequestId, SeatActions.Grant, $"seat {id} {name}", async (enterprise, change) =>
-        {
-            if (enterprise.Cover == UnitCover.Own || enterprise.HolderId is not null)
+        return Change(
+            actor,
+            id,
+            request.RequestId,
+            SeatActions.Grant,
+            $"seat {id} {name}",
+            async (enterprise, change) =>
             {
-                return enterprise.Cover == UnitCover.Own ? EnterpriseRefusals.HasBranch : EnterpriseRefusals.SeatTaken;
-            }
+                if (enterprise.Cover == UnitCover.Own || enterprise.HolderId is not null)
+                {
+                    return enterprise.Cover == UnitCover.Own
+                        ? EnterpriseRefusals.HasBranch
+                        : EnterpriseRefusals.SeatTaken;
+                }
 
-            var (member, refusal) = await Person(request.Number, name);
-            if (refusal is not null || member is null)
-            {
-                return refusal ?? EnterpriseRefusals.Member;
-            }
+                var (member, refusal) = await Person(request.Number, name);
+                if (refusal is not null || member is null)
+                {
+                    return refusal ?? EnterpriseRefusals.Member;
+                }
 
-            var (node, head) = (enterprise.Node, await organisation.Actor(member, default));
-            return head is not null && head.Branch.Id == node && Rights.IsPartyMember(head.Category)
-                ? EnterpriseRefusals.SeatMember
-                : TreeService
-                    .Touch(node, member)
-                    .Must(Note(id, "seated", change))
-                    .Must($"update enterprise set holder = {member}, seat = {node} where id = {id} and holder is null")
-                    .May(
-                        $"""
-                        insert into membership (member, node, since, kind) select {member}, {node}, {change.At}, 'Seat'
-                        where not exists (select 1 from membership where member = {member} and node = {node}
-                            and kind = 'Seat' and until is null)
-                        """
-                    )
-                    .Answer(OrganisationAnswer.Text(id));
-        });
+                var (node, head) = (enterprise.Node, await organisation.Actor(member, default));
+                return head is not null && head.Branch.Id == node && Rights.IsPartyMember(head.Category)
+                    ? EnterpriseRefusals.SeatMember
+                    : TreeService
+                        .Touch(node, member)
+                        .Must(Note(id, "seated", change))
+                        .Must(
+                            $"update enterprise set holder = {member}, seat = {node} where id = {id} and holder is null"
+                        )
+                        .May(
+                            $"""
+                            insert into membership (member, node, since, kind) select {member}, {node}, {change.At}, 'Seat'
+                            where not exists (select 1 from membership where member = {member} and node = {node}
+                                and kind = 'Seat' and until is null)
+                            """
+                        )
+                        .Answer(OrganisationAnswer.Text(id));
+            }
+        );
     }
 
     public Task<OrganisationAnswer> EndSeat(Actor actor, string id, EndSeat request) =>
@@ -399,7 +410,8 @@ public sealed class EnterpriseService(
     /// Founds the organisation of an enterprise in one commit: the node, the cover, those of its people whom the officer may
     /// place, and the end of the seat.
     /// </summary>
-    public Task<OrganisationAnswer> Found(Actor actor, FoundNode request) => tree.Found(actor, request, async (node, change) =>
+    public Task<OrganisationAnswer> Found(Actor actor, FoundNode request) =>
+        tree.Found(actor, request, async (node, change) =>
         {
             if (await registry.One(request.Enterprise) is not { } enterprise)
             {

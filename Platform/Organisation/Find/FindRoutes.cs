@@ -62,11 +62,7 @@ public sealed class FindRoutes : IRoutes
     )
     {
         var (place, last) = (region ?? "", LastOf(after));
-        if (
-            place.Length > MaxRegion
-            || !place.All(char.IsAsciiDigit)
-            || (last is null && !string.IsNullOrEmpty(after))
-        )
+        if (place.Length > MaxRegion || !place.All(char.IsAsciiDigit) || (last is null && !string.IsNullOrEmpty(after)))
         {
             return CommonRefusals.Invalid;
         }

@@ -108,13 +108,19 @@ public sealed class KeptColumnService(
     public Task<Refusal?> CorrectColumn(Actor actor, string id, CorrectKeptColumn request) =>
         commands.Run(actor.Member, request.RequestId, $"kept-column {id}", async _ =>
         {
-            if (await organisation.Node(id, default) is not { } node || DataRights.AuthorizeRolls(actor, node.Path) is not null)
+            if (
+                await organisation.Node(id, default) is not { } node
+                || DataRights.AuthorizeRolls(actor, node.Path) is not null
+            )
             {
                 return CommonRefusals.NotFound;
             }
 
             var (heading, renamed) = (PlainText.Clean(request.Heading), PlainText.Clean(request.NewHeading));
-            if ((request.NewHeading is null ? CommonRefusals.Invalid : ValidateText(renamed, KeptValue.MaxHeading)) is { } refusal)
+            if (
+                (request.NewHeading is null ? CommonRefusals.Invalid : ValidateText(renamed, KeptValue.MaxHeading)) is
+                { } refusal
+            )
             {
                 return refusal;
             }

@@ -57,7 +57,15 @@ public sealed class Dismissals(HubDatabase database, IOrganisationStore organisa
             ) == 0;
         return
             !isFree
-            || OfficeRules.AuthorizeHolder(reviewer, role, node.Kind, node.Path, member.Category, member.Relation, isInReach)
+            || OfficeRules.AuthorizeHolder(
+                reviewer,
+                role,
+                node.Kind,
+                node.Path,
+                member.Category,
+                member.Relation,
+                isInReach
+            )
                 is not null
             ? CommonRefusals.AppealUndo
             : Notify(node.Id, member.Member)

@@ -12,8 +12,10 @@ public sealed class OfficeRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/nodes/{id}/offices", Read).Shows(Shown.Office);
-        api.MapLazyPost("/nodes/{id}/offices", async (string id, Appoint request, Acting acting, OfficeService offices) =>
-            Answers.Done(await offices.Appoint(acting, id, request))
+        api.MapLazyPost(
+            "/nodes/{id}/offices",
+            async (string id, Appoint request, Acting acting, OfficeService offices) =>
+                Answers.Done(await offices.Appoint(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/offices/end",

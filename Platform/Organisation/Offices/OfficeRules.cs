@@ -4,14 +4,23 @@ namespace Platform.Organisation;
 public static class OfficeRules
 {
     /// <summary>Null: the appointment is in order.</summary>
-    public static Refusal? Validate(Actor actor, Appoint request, NodeRow? node, Actor? holder, IReadOnlyList<OfficeLine> running)
+    public static Refusal? Validate(
+        Actor actor,
+        Appoint request,
+        NodeRow? node,
+        Actor? holder,
+        IReadOnlyList<OfficeLine> running
+    )
     {
         if (request.Role is not { } role || string.IsNullOrEmpty(request.Member))
         {
             return CommonRefusals.Invalid;
         }
 
-        if (node is null || (Rights.AuthorizeAppoint(actor, role, node.Kind, node.Path) is not null && !IsThere(actor, node)))
+        if (
+            node is null
+            || (Rights.AuthorizeAppoint(actor, role, node.Kind, node.Path) is not null && !IsThere(actor, node))
+        )
         {
             return CommonRefusals.NotFound;
         }

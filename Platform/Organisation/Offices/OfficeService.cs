@@ -94,7 +94,9 @@ public sealed class OfficeService(
         var holder = await organisation.Actor(request.Member ?? "", default);
         var running = await Running(node, now);
         var refusal = OfficeRules.Validate(actor, request, place, holder, running)
-            ?? (request.BeganOn is { } day ? OfficeRules.ValidateStart(day, request.Years, calendar.DateOf(now)) : null);
+            ?? (
+                request.BeganOn is { } day ? OfficeRules.ValidateStart(day, request.Years, calendar.DateOf(now)) : null
+            );
         if (refusal is not null)
         {
             return refusal;
@@ -109,7 +111,12 @@ public sealed class OfficeService(
 
         var vacated = request.Replaces is null
             ? new Changes()
-            : await Ending(actor, running.First(static it => it.Role == Role.Secretary), request.OtherCause == true, now);
+            : await Ending(
+                actor,
+                running.First(static it => it.Role == Role.Secretary),
+                request.OtherCause == true,
+                now
+            );
         if (vacated.Refusal is not null)
         {
             return vacated;
@@ -276,7 +283,11 @@ public sealed class OfficeService(
         );
 
     /// <summary>Terms that end soon, and those that ran out a while ago where nobody has had the post since.</summary>
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         Sql ending = $"""
             where o.node in ({OfficerScope.Near(OfficerScope.NodesOf(officer))}) and o.member <> {officer.Member}
@@ -288,9 +299,16 @@ public sealed class OfficeService(
             """;
         return (await Lines(ending, cancellation))
             .Where(line =>
-                Rights.IsPostOfWork(line.Role) || Rights.AuthorizeAppoint(officer, line.Role, line.Kind, line.Path) is null
+                Rights.IsPostOfWork(line.Role)
+                || Rights.AuthorizeAppoint(officer, line.Role, line.Kind, line.Path) is null
             )
-            .Select(static line => new WorkItem(WorkItemKind.Term, line.Node, line.Name, null, line.Until!.Value.Moment()));
+            .Select(static line => new WorkItem(
+                WorkItemKind.Term,
+                line.Node,
+                line.Name,
+                null,
+                line.Until!.Value.Moment()
+            ));
     }
 
     /// <summary>The running posts of a member.</summary>

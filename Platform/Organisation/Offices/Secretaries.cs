@@ -46,7 +46,11 @@ public sealed class Secretaries(HubDatabase database, IJournal journal)
             .May($"update setup set ended_at = {now} where ended_at is null and node = {node.Id}")
             .Then(await Appointment(database, member, node, now));
         return changes.Refusal
-            ?? (await journal.AppendAsync(changes.Facts("hub", null, now)) == Commit.Done ? null : CommonRefusals.Overtaken);
+            ?? (
+                await journal.AppendAsync(changes.Facts("hub", null, now)) == Commit.Done
+                    ? null
+                    : CommonRefusals.Overtaken
+            );
     }
 
     /// <summary>The root, where it has nobody who could appoint or invite others.</summary>

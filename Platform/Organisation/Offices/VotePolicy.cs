@@ -31,31 +31,40 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
     : IFeature
 {
     public Task<Refusal?> Set(Actor actor, string node, SetVotePolicy request) =>
-        commands.Run(actor.Member, request.RequestId, $"{node}/vote-policy/{request.Version}/{request.Allowed}", async now =>
-        {
-            var (place, last, reason) = (
-                await organisation.Node(node, default),
-                await Latest(node, default),
-                PlainText.Clean(request.Reason ?? "")
-            );
-            if (Validate(actor, request, place, last?.Version ?? 0, now.ToUnixTimeMilliseconds()) is { } refusal)
+        commands.Run(
+            actor.Member,
+            request.RequestId,
+            $"{node}/vote-policy/{request.Version}/{request.Allowed}",
+            async now =>
             {
-                return refusal;
-            }
+                var (place, last, reason) = (
+                    await organisation.Node(node, default),
+                    await Latest(node, default),
+                    PlainText.Clean(request.Reason ?? "")
+                );
+                if (Validate(actor, request, place, last?.Version ?? 0, now.ToUnixTimeMilliseconds()) is { } refusal)
+                {
+                    return refusal;
+                }
 
-            // Of two who decide at once the second finds the version taken.
-            var version = request.Version + 1;
-            return new Changes()
-                .Must(
-                    $"""
-                    insert into vote_policy (node, version, allowed, reason, since, until, decided_by, at)
-                    values ({node}, {version}, {request.Allowed}, {reason}, {request.Since}, {request.Until}, {actor.Member},
-                        {now})
-                    """
-                )
-                .Audit(request.Allowed ? VotePolicyActions.Allow : VotePolicyActions.End, node, $"version {version}")
-                .NotifyPage(node, NoticeKinds.Offices, node);
-        });
+                // Of two who decide at once the second finds the version taken.
+                var version = request.Version + 1;
+                return new Changes()
+                    .Must(
+                        $"""
+                        insert into vote_policy (node, version, allowed, reason, since, until, decided_by, at)
+                        values ({node}, {version}, {request.Allowed}, {reason}, {request.Since}, {request.Until}, {actor.Member},
+                            {now})
+                        """
+                    )
+                    .Audit(
+                        request.Allowed ? VotePolicyActions.Allow : VotePolicyActions.End,
+                        node,
+                        $"version {version}"
+                    )
+                    .NotifyPage(node, NoticeKinds.Offices, node);
+            }
+        );
 
     /// <summary>The last version; null: the node never had one, which is off.</summary>
     public Task<VotePolicy?> Latest(string node, CancellationToken cancellation) => LatestOf($"{node}", cancellation);

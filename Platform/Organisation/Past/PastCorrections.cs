@@ -138,7 +138,10 @@ public sealed class PastCorrections(
         string[] nodes = stored.Entry.Kind == PastEntryKind.Stay ? [stored.Node, stored.Home] : [stored.Node];
         foreach (var id in nodes)
         {
-            if (await archive.Open(actor, id) is { } place && DataRights.AuthorizeRolls(place.Reader, place.Node.Path) is null)
+            if (
+                await archive.Open(actor, id) is { } place
+                && DataRights.AuthorizeRolls(place.Reader, place.Node.Path) is null
+            )
             {
                 return place.Node.Kind == NodeKind.Group ? place.Node.Parent : id;
             }

@@ -278,7 +278,9 @@ public sealed class PastService(
         DateTimeOffset now
     )
     {
-        var ownRegion = await database.First<string>($"select substr(number, 1, 6) from member where id = {actor.Member}");
+        var ownRegion = await database.First<string>(
+            $"select substr(number, 1, 6) from member where id = {actor.Member}"
+        );
         var region = int.TryParse(ownRegion, CultureInfo.InvariantCulture, out var known)
             ? Math.Max(known, FirstRegion)
             : FirstRegion;

@@ -12,7 +12,15 @@ public interface IPointChances
 }
 
 /// <summary>A way to earn up to <paramref name="Left"/> more points today, <paramref name="Each"/> at a time.</summary>
-public sealed record EarningOption(string Rule, string Zh, string En, int Each, int Left, string? Target, string? Title);
+public sealed record EarningOption(
+    string Rule,
+    string Zh,
+    string En,
+    int Each,
+    int Left,
+    string? Target,
+    string? Title
+);
 
 /// <summary>What a member can still earn today. <paramref name="Left"/> is all ways together, within the caps they share.</summary>
 public sealed record EarnableToday(int Left, EarningOption[] Ways);

@@ -171,7 +171,9 @@ public sealed class Oidc(
         }
         catch (Exception fault) when (ErrorOf(fault) is { } error)
         {
-            return fault is OidcException { IsAboutTheRequest: true } ? ProbeResult.Well : new ProbeResult(error.Line());
+            return fault is OidcException { IsAboutTheRequest: true }
+                ? ProbeResult.Well
+                : new ProbeResult(error.Line());
         }
     }
 

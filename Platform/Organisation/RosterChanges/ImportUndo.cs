@@ -169,7 +169,10 @@ public sealed class ImportUndo(
 
     private async Task<(Refusal? Refusal, Plan? Plan)> PlanFor(Actor actor, string id, DateTimeOffset now)
     {
-        if (await Imports($"i.id = {id}") is not [var import] || DataRights.AuthorizeRolls(actor, import.Path) is not null)
+        if (
+            await Imports($"i.id = {id}") is not [var import]
+            || DataRights.AuthorizeRolls(actor, import.Path) is not null
+        )
         {
             return (CommonRefusals.NotFound, null);
         }
@@ -210,7 +213,13 @@ public sealed class ImportUndo(
         {
             var entry = people[change.Member];
             var home = new NodeRow(entry.Person.Node, null, entry.Kind, "", entry.Path);
-            if ((RosterDecisions.AuthorizeUndo(actor, change, entry, home) ?? await effects.AuthorizeUndo(actor, change, entry)) is null)
+            if (
+                (
+                    RosterDecisions.AuthorizeUndo(actor, change, entry, home)
+                    ?? await effects.AuthorizeUndo(actor, change, entry)
+                )
+                is null
+            )
             {
                 reverted.Add(change);
             }

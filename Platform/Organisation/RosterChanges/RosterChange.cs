@@ -161,7 +161,17 @@ public sealed record RosterChange(
         Actor actor,
         DateTimeOffset now
     ) =>
-        new(Ids.New("u-"), kind, entry.Member, entry.Person.Node, entry.ValueOf(kind), wanted, reason, actor.Member, now)
+        new(
+            Ids.New("u-"),
+            kind,
+            entry.Member,
+            entry.Person.Node,
+            entry.ValueOf(kind),
+            wanted,
+            reason,
+            actor.Member,
+            now
+        )
         {
             Version = entry.Version,
         };

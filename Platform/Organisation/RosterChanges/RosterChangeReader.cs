@@ -73,7 +73,8 @@ public sealed class RosterChangeReader(
     private static int? Next(int offset, int count) => count == Paging.Default ? offset + count : null;
 
     private async Task<NodeRow?> Kept(Actor actor, string id, CancellationToken cancellation) =>
-        await archive.Open(actor, id, cancellation) is var (node, reader) && DataRights.AuthorizeRolls(reader, node.Path) is null
+        await archive.Open(actor, id, cancellation) is var (node, reader)
+        && DataRights.AuthorizeRolls(reader, node.Path) is null
             ? node
             : null;
 

@@ -29,7 +29,8 @@ internal static class RosterChangeRules
         {
             Authors = [change.MadeBy],
             Concerned = [.. change.People],
-            Officer = actor => (target is null ? IsSecond(actor) : DecidesBranch(actor, entry, target)) ? null : refusal,
+            Officer = actor =>
+                (target is null ? IsSecond(actor) : DecidesBranch(actor, entry, target)) ? null : refusal,
             Settled = change.State == RosterChangeState.Waiting ? null : RosterChangeRefusals.Settled,
         };
         return change.Needs switch
@@ -62,7 +63,9 @@ internal static class RosterChangeRules
 
     /// <summary>A corrected branch changes who votes in two branches, so it is for an officer above both.</summary>
     public static bool DecidesBranch(Actor actor, RosterEntry entry, NodeRow target) =>
-        Outranks(actor, entry) && HasStanding(actor, entry) && DataRights.AuthorizeStanding(actor, target.Kind, target.Path) is null;
+        Outranks(actor, entry)
+        && HasStanding(actor, entry)
+        && DataRights.AuthorizeStanding(actor, target.Kind, target.Path) is null;
 
     /// <summary>Null: the officer may undo a change that holds.</summary>
     /// <param name="home">Where the person stands, or stood before they left.</param>
@@ -129,7 +132,8 @@ internal static class RosterChangeRules
     private static bool Outranks(Actor actor, RosterEntry entry) =>
         actor.Member != entry.Member && (!entry.Posts.Any() || AccountRules.AuthorizeCode(actor, entry.Person) is null);
 
-    private static bool IsAbove(Actor actor, RosterEntry entry) => Rights.AuthorizeSuperior(actor, entry.BranchPath) is null;
+    private static bool IsAbove(Actor actor, RosterEntry entry) =>
+        Rights.AuthorizeSuperior(actor, entry.BranchPath) is null;
 
     private static bool HasStanding(Actor actor, RosterEntry entry) =>
         DataRights.AuthorizeStanding(actor, entry.Kind, entry.Path) is null;

@@ -93,7 +93,9 @@ public sealed class RosterChangeService(
 
             var change = RosterChange.From(entry, RosterChangeKind.Place, target.Id, reason, actor, now) with
             {
-                Needs = RosterChangeRules.DecidesBranch(actor, entry, target) ? Confirmation.Nobody : Confirmation.Above,
+                Needs = RosterChangeRules.DecidesBranch(actor, entry, target)
+                    ? Confirmation.Nobody
+                    : Confirmation.Above,
             };
             return await Make(actor, [change], [entry], now);
         });

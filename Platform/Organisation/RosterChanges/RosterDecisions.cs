@@ -59,7 +59,12 @@ public sealed class RosterDecisions(
 
             if (request.Confirm == false || change is not { Needs: Confirmation.Both, Agreed: null })
             {
-                var notice = new FlowNotice(Flow.RosterChange, request.Confirm == true, home.Name, "/org/roster-changes")
+                var notice = new FlowNotice(
+                    Flow.RosterChange,
+                    request.Confirm == true,
+                    home.Name,
+                    "/org/roster-changes"
+                )
                 {
                     Note = reason,
                 };
@@ -127,7 +132,12 @@ public sealed class RosterDecisions(
 
     /// <summary>Null: the officer may withdraw or undo it.</summary>
     internal async Task<Refusal?> AuthorizeUndo(Actor actor, RosterChange change, RosterEntry entry) =>
-        AuthorizeUndo(actor, change, entry, await organisation.Node(entry.HasLeft ? change.Node : entry.Person.Node, default));
+        AuthorizeUndo(
+            actor,
+            change,
+            entry,
+            await organisation.Node(entry.HasLeft ? change.Node : entry.Person.Node, default)
+        );
 
     /// <param name="home">Where the person stands, or stood before they left.</param>
     internal static Refusal? AuthorizeUndo(Actor actor, RosterChange change, RosterEntry entry, NodeRow? home) =>

@@ -164,7 +164,11 @@ public sealed class RosterDraft(Actor actor, DateTimeOffset now)
         var year = _news.Exists(it => it.Day?.Year <= lastYear) ? lastYear : (int?)null;
         foreach (var node in _news.Select(static it => it.Node).Distinct().Take(MaxTold))
         {
-            Changes.TouchDuties(node, year).NotifyPage(node, Notice, node).NotifyPage(node, "members", node).NotifyWorklist(node);
+            Changes
+                .TouchDuties(node, year)
+                .NotifyPage(node, Notice, node)
+                .NotifyPage(node, "members", node)
+                .NotifyWorklist(node);
         }
 
         foreach (var member in _news.SelectMany(static it => it.People).Distinct().Take(MaxTold))

@@ -37,7 +37,10 @@ public sealed class ExportRolls(
         }
 
         if (
-            (DataRights.AuthorizeRolls(actor, node.Path) ?? (numbers ? DataRights.AuthorizeNumbers(actor, node.Path) : null)) is
+            (
+                DataRights.AuthorizeRolls(actor, node.Path)
+                ?? (numbers ? DataRights.AuthorizeNumbers(actor, node.Path) : null)
+            ) is
             { } refusal
         )
         {

@@ -46,7 +46,9 @@ public sealed class ImportRoutes : IRoutes
     }
 
     internal static Task<IResult> CheckAsync(HttpContext context, Importer by, int? region = null) =>
-        TakeAsync(context, by, region, (service, order, lines) => service.CheckAsync(order, lines, context.RequestAborted));
+        TakeAsync(context, by, region, (service, order, lines) =>
+            service.CheckAsync(order, lines, context.RequestAborted)
+        );
 
     internal static Task<IResult> ImportAsync(
         HttpContext context,

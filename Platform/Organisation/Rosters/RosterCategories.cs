@@ -97,9 +97,7 @@ internal sealed class RosterCategories(SideColumns side, DateOnly today, Categor
     {
         if (
             TableText.IsYes(row.Plain(RosterColumn.Probation))
-            || row.Row.Cells.Any(static it =>
-                it.Length <= Table.MaxCell && Probationary.IsMatch(TableText.Squeeze(it))
-            )
+            || row.Row.Cells.Any(static it => it.Length <= Table.MaxCell && Probationary.IsMatch(TableText.Squeeze(it)))
         )
         {
             return Category.Probationary;

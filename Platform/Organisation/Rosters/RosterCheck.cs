@@ -54,7 +54,12 @@ public static class RosterCheck
     private const int Stride = 1_000;
 
     /// <param name="told">Told the share of the text that is read, 0–1.</param>
-    public static RosterVerdict Run(string text, StoredRoster stored, RosterOptions options, Action<double>? told = null)
+    public static RosterVerdict Run(
+        string text,
+        StoredRoster stored,
+        RosterOptions options,
+        Action<double>? told = null
+    )
     {
         using var file = TableFile.From(text);
         return Run(file, stored, options, told);
@@ -68,7 +73,12 @@ public static class RosterCheck
             : null;
 
     /// <param name="told">Told the share of the file that is read, 0–1.</param>
-    public static RosterVerdict Run(TableFile file, StoredRoster stored, RosterOptions options, Action<double>? told = null)
+    public static RosterVerdict Run(
+        TableFile file,
+        StoredRoster stored,
+        RosterOptions options,
+        Action<double>? told = null
+    )
     {
         var reading = new TableReading(file, RosterColumn.Roster, options.Choices);
         var problems = reading.Problems;

@@ -20,7 +20,9 @@ internal sealed class RosterLeavers(StoredRoster stored, RosterOptions options, 
 {
     private readonly ILookup<string, (RosterPerson Person, EarlierHome Home)> _byName = stored
         .People.Join(
-            stored.EarlierHomes.Where(it => options.Actor is not { } actor || DataRights.AuthorizeRolls(actor, it.Path) is null),
+            stored.EarlierHomes.Where(it =>
+                options.Actor is not { } actor || DataRights.AuthorizeRolls(actor, it.Path) is null
+            ),
             static it => it.Actor.Member,
             static it => it.Member,
             static (person, home) => (person, home)

@@ -8,7 +8,12 @@ internal sealed record ListedLeaver(ListedPerson Line, TableRecord Row, string W
 /// Turns what a roster says about moves, returns and leavers into stays, once all of its people are known. A leaver who cannot
 /// be told for certain to be somebody in another branch gets a record of their own.
 /// </summary>
-internal sealed class RosterPastReader(StoredRoster stored, RosterOptions options, RosterTree tree, TableReading reading)
+internal sealed class RosterPastReader(
+    StoredRoster stored,
+    RosterOptions options,
+    RosterTree tree,
+    TableReading reading
+)
 {
     private readonly List<(ListedPerson Line, RosterPerson Person)> _listed = [];
     private readonly List<PastStay> _stays = [];

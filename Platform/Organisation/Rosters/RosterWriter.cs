@@ -130,7 +130,16 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                     }
 
                     await Write("nodes", Nodes, plan.Nodes, node =>
-                        [node.Id, node.Parent, node.Sector, Names.Get(node.Kind), node.Name, node.Path, node.Region, now]
+                        [
+                            node.Id,
+                            node.Parent,
+                            node.Sector,
+                            Names.Get(node.Kind),
+                            node.Name,
+                            node.Path,
+                            node.Region,
+                            now,
+                        ]
                     );
                     await Write("members", Members, plan.Members, member =>
                         [

@@ -13,7 +13,8 @@ public readonly record struct Listed(string Member, string? At = null);
 /// </summary>
 public sealed class NameRule(HubDatabase database) : IFeature
 {
-    public async Task<bool> Shows(Actor actor, string member) => (await Withheld(new ListReader(actor), [member])).Count == 0;
+    public async Task<bool> Shows(Actor actor, string member) =>
+        (await Withheld(new ListReader(actor), [member])).Count == 0;
 
     /// <summary>The ids of those whom the reader may not see by name.</summary>
     public async Task<HashSet<string>> Withheld(ListReader reader, IEnumerable<string> members) =>

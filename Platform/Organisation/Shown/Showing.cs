@@ -101,7 +101,8 @@ public sealed class Showing(ShownPeople people, UnconfirmedAccounts accounts, No
     {
         var actor = (call.Argument<Acting>() ?? await Acting.BindAsync(call.Context)).Actor;
         var route = ((RouteEndpoint)call.Context.GetEndpoint()!).RoutePattern.RawText!;
-        return route.Contains("/nodes/{id}", StringComparison.Ordinal) && await archive.Open(actor, call.Id) is { } place
+        return
+            route.Contains("/nodes/{id}", StringComparison.Ordinal) && await archive.Open(actor, call.Id) is { } place
             ? place.AsReader()
             : new ListReader(actor);
     }

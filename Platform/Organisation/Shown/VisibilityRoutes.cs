@@ -8,7 +8,7 @@ namespace Platform.Organisation;
 /// <param name="Shown">What about the member, such as <c>roster</c> or <c>selfReview</c>.</param>
 /// <param name="Readers">Who sees it even of a member who hides their name.</param>
 /// <param name="IsAudited">An officer's look at a list of it is on record.</param>
-public sealed record VisibilityView(string Shown, Ground Ground, SeenBy[] Readers, bool IsAudited);
+public sealed record VisibilityView(string Shown, DisplayPurpose Ground, SeenBy[] Readers, bool IsAudited);
 
 public sealed record VisibilitiesView(VisibilityView[] Sights);
 
@@ -49,7 +49,7 @@ public sealed class VisibilityRoutes : IRoutes
             .Select(static it => it.Metadata.GetMetadata<ShowsPeople>())
             .OfType<ShowsPeople>()
             .SelectMany(static route => route.Visibilities, static (route, sight) => (Sight: sight, route.AuditAction))
-            .ToLookup(static it => it.Sight, static it => it.Look);
+            .ToLookup(static it => it.Sight, static it => it.AuditAction);
         return new VisibilitiesView([
             .. Visibility
                 .All.Where(declared.Contains)
@@ -65,8 +65,8 @@ public sealed class VisibilityRoutes : IRoutes
     // What stands in the open is read without a trace, even if some route also shows it beside an audited list.
     private static bool IsAudited(Visibility sight, IEnumerable<string?> looks) =>
         sight
-            is { Purpose: Ground.Choice or Ground.Consent or Ground.Dues }
-                or { Purpose: Ground.Private, Readers: [SeenBy.BranchOfficers] }
+            is { Purpose: DisplayPurpose.Choice or DisplayPurpose.Consent or DisplayPurpose.Dues }
+                or { Purpose: DisplayPurpose.Private, Readers: [SeenBy.BranchOfficers] }
         && looks.Any(static it => it is not null);
 
     private static async Task<Answer<ConfirmationView>> Confirmation(

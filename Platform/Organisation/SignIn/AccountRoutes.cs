@@ -82,7 +82,8 @@ public sealed class AccountRoutes : IRoutes
         SecondFactors factors,
         CancellationToken cancellation
     ) =>
-        await organisation.Actor(id, cancellation) is { } member && Rights.AuthorizePersonnel(acting, member.Path) is null
+        await organisation.Actor(id, cancellation) is { } member
+        && Rights.AuthorizePersonnel(acting, member.Path) is null
             ? new MemberAccountView(
                 await identities.StaffNumberOf(id, cancellation),
                 await factors.IsOn(id),

@@ -33,7 +33,11 @@ public sealed class FactorRoutes : IRoutes
         var fresh = own.MapGroup("").AddEndpointFilter(OnlyFresh);
         fresh.MapLazyPost("/me/factors/app/offer", async (Acting acting, HttpContext context, SecondFactors factors) =>
             Answers.Ok(
-                Authenticator.KeyOf(await factors.Offer(acting.Actor.Member), context.Request.Host.Host, acting.Actor.Name)
+                Authenticator.KeyOf(
+                    await factors.Offer(acting.Actor.Member),
+                    context.Request.Host.Host,
+                    acting.Actor.Name
+                )
             )
         );
         fresh.MapLazyPost("/me/factors/passkey/offer", OfferPasskey);
@@ -100,7 +104,11 @@ public sealed class FactorRoutes : IRoutes
         return Answers.Done(null);
     }
 
-    private static async Task<Answer<PasskeyOffer>> OfferPasskey(Acting acting, HttpContext context, SecondFactors factors)
+    private static async Task<Answer<PasskeyOffer>> OfferPasskey(
+        Acting acting,
+        HttpContext context,
+        SecondFactors factors
+    )
     {
         var member = acting.Actor.Member;
         return new PasskeyOffer(
@@ -123,7 +131,8 @@ public sealed class FactorRoutes : IRoutes
             var (member, name) = (context.User.Member(), SignInRoutes.DeviceName(request.Name, context.Request));
             return
                 await factors.Offered(member) is { } offer
-                && await new Passkeys(context.Request, member).Accept(offer, request.Answer, name, clock.Now()) is { } key
+                && await new Passkeys(context.Request, member).Accept(offer, request.Answer, name, clock.Now())
+                    is { } key
                 ? await factors.AddPasskey(member, context.User.Session(), offer, key, hashes)
                 : null;
         });
@@ -164,7 +173,8 @@ public sealed class FactorRoutes : IRoutes
     {
         var refusal = await organisation.Actor(id, cancellation) is not { } member
             ? CommonRefusals.NotFound
-            : AccountRules.AuthorizeCode(acting, member) ?? (await factors.IsOn(id) ? null : AccountRefusals.FactorNone);
+            : AccountRules.AuthorizeCode(acting, member)
+                ?? (await factors.IsOn(id) ? null : AccountRefusals.FactorNone);
         if (refusal is null)
         {
             ends.Changed(id, await factors.Remove(id, acting.Actor.Member));

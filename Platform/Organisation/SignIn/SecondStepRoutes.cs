@@ -17,7 +17,11 @@ public sealed class SecondStepRoutes : IRoutes
         api.MapLazyPost("/sign-in/second-step", Take).Shows(Shown.Office).AllowAnonymous();
     }
 
-    private static async Task<Answer<SecondStepView>> Ways(HttpContext context, SignInService service, SecondFactors factors)
+    private static async Task<Answer<SecondStepView>> Ways(
+        HttpContext context,
+        SignInService service,
+        SecondFactors factors
+    )
     {
         if (await service.WaitingAsync(context) is not var (id, entrant))
         {
@@ -25,7 +29,10 @@ public sealed class SecondStepRoutes : IRoutes
         }
 
         var held = await factors.Get(entrant.Member);
-        return new SecondStepView(held.HasApp, new Passkeys(context.Request, entrant.Member).CreateChallenge(id, held.Passkeys));
+        return new SecondStepView(
+            held.HasApp,
+            new Passkeys(context.Request, entrant.Member).CreateChallenge(id, held.Passkeys)
+        );
     }
 
     private static async Task<Answer<MeView>> Take(

@@ -168,7 +168,8 @@ public sealed record StatisticsPlace(NodeRow Node, Actor Actor, bool Officer, bo
 /// Figures of a node are for its members and for the officers of it and above, on either line. Names behind them are for
 /// officers inside whose own subtree the node is, and for nobody on the sector line: there it is figures only.
 /// </summary>
-public sealed class StatisticsAccess(NodeAccess nodes, IOrganisationStore organisation, IGrainFactory grains) : IWebFeature
+public sealed class StatisticsAccess(NodeAccess nodes, IOrganisationStore organisation, IGrainFactory grains)
+    : IWebFeature
 {
     /// <summary>For the figures of a period, which an ended node has too.</summary>
     public async Task<StatisticsPlace?> OpenOnRecordAsync(string node, Actor actor, CancellationToken cancellation) =>

@@ -13,7 +13,12 @@ public sealed class TokenRoutes : IRoutes
     {
         api.MapLazyGet(
             "/me/tokens",
-            static async (Acting acting, ApiTokens tokens, CalendarAddresses calendars, CancellationToken cancellation) =>
+            static async (
+                Acting acting,
+                ApiTokens tokens,
+                CalendarAddresses calendars,
+                CancellationToken cancellation
+            ) =>
             {
                 var calendar = await calendars.Get(acting.Actor.Member, cancellation);
                 return Answers.Ok(

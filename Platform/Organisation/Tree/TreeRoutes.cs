@@ -26,8 +26,14 @@ public sealed class TreeRoutes : IRoutes
         api.MapLazyGet("/org/nodes/{id}/history", History).Shows(Shown.Office);
         api.MapLazyGet("/org/nodes/{id}/roster", Roster).Shows(Shown.Roster, NodeActions.PastRoster);
         api.MapLazyGet("/org/members/{id}/place", PlaceOf).Shows(Shown.Roster, MemberActions.PastPlace);
-        api.MapLazyPost("/org/nodes", (FoundNode request, Acting acting, TreeService tree, EnterpriseService enterprises) =>
-            Done(string.IsNullOrEmpty(request.Enterprise) ? tree.Found(acting, request) : enterprises.Found(acting, request))
+        api.MapLazyPost(
+            "/org/nodes",
+            (FoundNode request, Acting acting, TreeService tree, EnterpriseService enterprises) =>
+                Done(
+                    string.IsNullOrEmpty(request.Enterprise)
+                        ? tree.Found(acting, request)
+                        : enterprises.Found(acting, request)
+                )
         );
         api.MapLazyPost("/org/nodes/{id}/rename", (string id, RenameNode request, Acting acting, TreeService tree) =>
             Done(tree.Rename(acting, id, request))
@@ -38,11 +44,15 @@ public sealed class TreeRoutes : IRoutes
         api.MapLazyPost("/org/nodes/{id}/merge", (string id, MergeNode request, Acting acting, TreeService tree) =>
             Done(tree.Merge(acting, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/dissolve", (string id, DissolveNode request, Acting acting, TreeService tree) =>
-            Done(tree.Dissolve(acting, id, request))
+        api.MapLazyPost(
+            "/org/nodes/{id}/dissolve",
+            (string id, DissolveNode request, Acting acting, TreeService tree) =>
+                Done(tree.Dissolve(acting, id, request))
         );
-        api.MapLazyPost("/org/nodes/{id}/restore", (string id, RestoreNode request, Acting acting, NodeRestoring restoring) =>
-            Done(restoring.Restore(acting, id, request))
+        api.MapLazyPost(
+            "/org/nodes/{id}/restore",
+            (string id, RestoreNode request, Acting acting, NodeRestoring restoring) =>
+                Done(restoring.Restore(acting, id, request))
         );
         api.MapLazyPost("/org/nodes/{id}/kind", (string id, CorrectNodeKind request, Acting acting, NodeKinds kinds) =>
             Done(kinds.Correct(acting, id, request))
@@ -218,7 +228,10 @@ public sealed class TreeRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await tree.Seen(acting, id, cancellation) is null && await ForOfficer(acting, id, archive, cancellation) is null)
+        if (
+            await tree.Seen(acting, id, cancellation) is null
+            && await ForOfficer(acting, id, archive, cancellation) is null
+        )
         {
             return CommonRefusals.NotFound;
         }

@@ -21,7 +21,8 @@ public static class TreeRules
     /// Whether the officer may change the node itself: that is for the node above; a root has none, so its own officers
     /// may.
     /// </summary>
-    public static Refusal? AuthorizeNode(Actor actor, string path) => AuthorizeBelow(actor, NodePaths.Above(path) ?? path);
+    public static Refusal? AuthorizeNode(Actor actor, string path) =>
+        AuthorizeBelow(actor, NodePaths.Above(path) ?? path);
 
     public static int Depth(string path) => path.AsSpan().Count('/') - 1;
 

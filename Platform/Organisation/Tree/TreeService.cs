@@ -48,7 +48,8 @@ public sealed class TreeService(
     )
     {
         var (name, region) = (TreeRules.Name(request.Name), Texts.Optional(() => request.Region));
-        var subject = $"found {request.Kind} {request.Parent} {request.SectorParent} {region} {request.Enterprise} {name}";
+        var subject =
+            $"found {request.Kind} {request.Parent} {request.SectorParent} {region} {request.Enterprise} {name}";
         return Run(actor, request.RequestId, TreeActions.Found, subject, async change =>
         {
             if (request.Kind is not { } kind)
@@ -110,38 +111,50 @@ public sealed class TreeService(
     }
 
     public Task<OrganisationAnswer> Move(Actor actor, string id, MoveNode request) =>
-        RunWith(request.Paper, id, actor, request.RequestId, TreeActions.Move, $"move {id} {request.Parent}", async change =>
-        {
-            if (await tree.Seen(actor, id) is not { } node || await tree.One(request.Parent) is not { } parent)
+        RunWith(
+            request.Paper,
+            id,
+            actor,
+            request.RequestId,
+            TreeActions.Move,
+            $"move {id} {request.Parent}",
+            async change =>
             {
-                return CommonRefusals.NotFound;
-            }
+                if (await tree.Seen(actor, id) is not { } node || await tree.One(request.Parent) is not { } parent)
+                {
+                    return CommonRefusals.NotFound;
+                }
 
-            var refusal = TreeRules.AuthorizeNode(actor, node.Path)
-                ?? TreeRules.AuthorizeBelow(actor, parent.Path)
-                ?? (
-                    node.Parent is null ? TreeRefusals.Root
-                    : node.Parent == parent.Id ? TreeRefusals.Same
-                    : TreeRules.IsWithin(parent.Path, node.Path) ? TreeRefusals.Cycle
-                    : !RosterPath.MayStand(node.Kind, parent.Kind) ? TreeRefusals.Kind
-                    : null
-                );
-            if (refusal is not null)
-            {
-                return refusal;
-            }
+                var refusal = TreeRules.AuthorizeNode(actor, node.Path)
+                    ?? TreeRules.AuthorizeBelow(actor, parent.Path)
+                    ?? (
+                        node.Parent is null ? TreeRefusals.Root
+                        : node.Parent == parent.Id ? TreeRefusals.Same
+                        : TreeRules.IsWithin(parent.Path, node.Path) ? TreeRefusals.Cycle
+                        : !RosterPath.MayStand(node.Kind, parent.Kind) ? TreeRefusals.Kind
+                        : null
+                    );
+                if (refusal is not null)
+                {
+                    return refusal;
+                }
 
-            var reach = await Reach(node);
-            var path = $"{parent.Path}{id}/";
-            return TreeRules.Depth(path) + reach.Deepest - TreeRules.Depth(node.Path) > TreeRules.MaxDepth
-                    ? TreeRefusals.Depth
-                // Where the sector's line follows the parent, it must not lead back here either.
-                : node.SectorParent is null && await IsAboveBySector(id, parent.Id) ? TreeRefusals.Cycle
-                : await IsNameTaken(parent.Id, node.Name, id) ? TreeRefusals.NameTaken
-                : Follow(Set(node, change, "moved", parent.Id, $"parent = {parent.Id}, path = {path}"), node.Path, path)
-                    .Then(Touch(parent.Id))
-                    .Answer(OrganisationAnswer.Text(id, reach.Nodes, reach.Members));
-        });
+                var reach = await Reach(node);
+                var path = $"{parent.Path}{id}/";
+                return TreeRules.Depth(path) + reach.Deepest - TreeRules.Depth(node.Path) > TreeRules.MaxDepth
+                        ? TreeRefusals.Depth
+                    // Where the sector's line follows the parent, it must not lead back here either.
+                    : node.SectorParent is null && await IsAboveBySector(id, parent.Id) ? TreeRefusals.Cycle
+                    : await IsNameTaken(parent.Id, node.Name, id) ? TreeRefusals.NameTaken
+                    : Follow(
+                            Set(node, change, "moved", parent.Id, $"parent = {parent.Id}, path = {path}"),
+                            node.Path,
+                            path
+                        )
+                        .Then(Touch(parent.Id))
+                        .Answer(OrganisationAnswer.Text(id, reach.Nodes, reach.Members));
+            }
+        );
 
     public Task<OrganisationAnswer> Merge(Actor actor, string id, MergeNode request) =>
         RunWith(request.Paper, id, actor, request.RequestId, TreeActions.Merge, $"merge {id} {request.Into}", change =>
@@ -149,16 +162,23 @@ public sealed class TreeService(
         );
 
     public Task<OrganisationAnswer> Dissolve(Actor actor, string id, DissolveNode request) =>
-        RunWith(request.Paper, id, actor, request.RequestId, TreeActions.Dissolve, $"dissolve {id} {request.To}", async change =>
-            !string.IsNullOrEmpty(request.To) ? await Fold(actor, id, request.To, "dissolved", change)
-            : await tree.Seen(actor, id) is not { } node ? CommonRefusals.NotFound
-            : TreeRules.AuthorizeNode(actor, node.Path) is { } refusal ? refusal
-            : node.Parent is null ? TreeRefusals.Root
-            : await Reach(node) is not { Own: 0, Children: 0, SectorChildren: 0 } || await IsNeeded(id)
-                ? TreeRefusals.NotEmpty
-            : await ValidateEnd(id) is { } obstacle ? obstacle
-            : End(await Farewells(Touch(id, node.Parent), id, change), id, "dissolved", "", change)
-                .Answer(OrganisationAnswer.Text(id, 1))
+        RunWith(
+            request.Paper,
+            id,
+            actor,
+            request.RequestId,
+            TreeActions.Dissolve,
+            $"dissolve {id} {request.To}",
+            async change =>
+                !string.IsNullOrEmpty(request.To) ? await Fold(actor, id, request.To, "dissolved", change)
+                : await tree.Seen(actor, id) is not { } node ? CommonRefusals.NotFound
+                : TreeRules.AuthorizeNode(actor, node.Path) is { } refusal ? refusal
+                : node.Parent is null ? TreeRefusals.Root
+                : await Reach(node) is not { Own: 0, Children: 0, SectorChildren: 0 } || await IsNeeded(id)
+                    ? TreeRefusals.NotEmpty
+                : await ValidateEnd(id) is { } obstacle ? obstacle
+                : End(await Farewells(Touch(id, node.Parent), id, change), id, "dissolved", "", change)
+                    .Answer(OrganisationAnswer.Text(id, 1))
         );
 
     public Task<OrganisationAnswer> Sector(Actor actor, string id, SetSector request) =>
@@ -173,7 +193,8 @@ public sealed class TreeService(
             var sector = edit.Sector ?? "";
             return (TreeRules.AuthorizeNode(actor, node.Path) ?? clash) is { } refusal ? refusal
                 : sector == (node.SectorParent ?? "") ? TreeRefusals.Same
-                : sector.Length > 0 && TreeRules.AuthorizeSector(actor, node.Kind, await tree.One(sector)) is { } unfit ? unfit
+                : sector.Length > 0 && TreeRules.AuthorizeSector(actor, node.Kind, await tree.One(sector)) is { } unfit
+                    ? unfit
                 : (sector.Length > 0 ? sector : node.Parent) is { } above && await IsAboveBySector(id, above)
                     ? TreeRefusals.Cycle
                 : Set(node, change, "sector", sector, $"sector_parent = nullif({sector}, '')")

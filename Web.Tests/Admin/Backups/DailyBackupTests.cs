@@ -193,7 +193,7 @@ public sealed class DailyBackupTests
     public async Task What_a_killed_node_left_is_removed_by_the_one_that_takes_over()
     {
         await using var hub = await OpenAsync();
-        var shelf = new BackupShelf(hub.Database, PrivateFiles.Create(hub.Backups.Folder));
+        var shelf = new BackupFiles(hub.Database, PrivateFiles.Create(hub.Backups.Folder));
         hub.Clock.Advance(TimeSpan.FromDays(2));
         await hub.Database.Execute(
             $"update daily_backup set writing = 'hub-1.zip', taken_until = {hub.Clock.Now() + DailyBackups.Turn}"

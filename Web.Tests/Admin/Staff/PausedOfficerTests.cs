@@ -52,7 +52,9 @@ public sealed class PausedOfficerTests(HubServer hub) : IClassFixture<HubServer>
         {
             var actor = await hub.ActorAsync(it.Secretary);
             var node = new NodeRow(it.Id, Tenant.Root, NodeKind.Branch, it.Name, actor.Branch.Path);
-            var meeting = hub.Services.GetRequiredService<Summoning>().BuildInfo(actor, node, GatheringType.BranchMeeting);
+            var meeting = hub
+                .Services.GetRequiredService<Summoning>()
+                .BuildInfo(actor, node, GatheringType.BranchMeeting);
             Assert.True(RosterScope.MayChair(meeting, actor));
             return
             [

@@ -14,7 +14,9 @@ public sealed class CollisionTests
     [Fact]
     public async Task A_command_that_another_change_overtook_is_decided_again()
     {
-        var answer = await DecideAsync(() => _tries < 4 ? Answers.Refused(CommonRefusals.Overtaken) : Results.NoContent());
+        var answer = await DecideAsync(() =>
+            _tries < 4 ? Answers.Refused(CommonRefusals.Overtaken) : Results.NoContent()
+        );
         Assert.IsType<NoContent>(answer);
         Assert.Equal(4, _tries);
     }

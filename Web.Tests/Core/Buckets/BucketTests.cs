@@ -201,7 +201,7 @@ public sealed class BucketTests(SeaweedServer server) : IClassFixture<SeaweedSer
         var row = await hub.UploadAsync(100);
         await hub.NextBackupAsync();
         // A try that never ended, in a folder that is no longer used, holds nothing back.
-        await new BackupShelf(hub.Database, hub.Folder["old"]).Begin("hub-1.zip", hub.Clock.Now(), default);
+        await new BackupFiles(hub.Database, hub.Folder["old"]).Begin("hub-1.zip", hub.Clock.Now(), default);
         await hub.Media.DeleteAsync([row.Id]);
 
         for (var files = 1; files <= hub.Backups.Keep; files++)

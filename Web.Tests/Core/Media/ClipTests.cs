@@ -84,9 +84,7 @@ public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
             "media.clip-size"
         );
         (
-            await member.SendAsync(
-                Clips.Upload(id, "voice", SampleRecordings.Voice((int)SpooledClip.MaxVoice + 1), 60)
-            )
+            await member.SendAsync(Clips.Upload(id, "voice", SampleRecordings.Voice((int)SpooledClip.MaxVoice + 1), 60))
         ).Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
         (
             await member.SendAsync(Clips.Upload(id, "voice", SampleRecordings.Voice((int)SpooledClip.MaxVoice), 60))

@@ -166,7 +166,16 @@ public sealed partial class StageTests
     public async Task A_screen_a_video_and_new_slides_take_each_others_place_and_music_plays_beside_them()
     {
         var (id, chair) = (await Open(), await hub.ActorAsync(Chair));
-        var video = new StageFilm(ShowFixture.NewFilmId(), "宣传片", Video: true, 60_000, 0, 0, Playing: true, Chair.Id);
+        var video = new StageFilm(
+            ShowFixture.NewFilmId(),
+            "宣传片",
+            Video: true,
+            60_000,
+            0,
+            0,
+            Playing: true,
+            Chair.Id
+        );
         await Share(Chair, id);
 
         await hub.SubmitAsync(id, new CueFilm(chair, video));

@@ -197,7 +197,9 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await EndOfficesAsync(secretary, Hub.Services);
 
         await Hub.SubmitAsync(room, new PassChair(standIn, standIn));
-        var after = await Hub.Services.GetRequiredService<GatheringAccess>().Open(room, Tenant.OfficerAbove.Id, default);
+        var after = await Hub
+            .Services.GetRequiredService<GatheringAccess>()
+            .Open(room, Tenant.OfficerAbove.Id, default);
         Assert.Equal(standIn.Member, after!.Gathering.Terms.Proceedings.Chair?.Member);
         Assert.Equal([NamedPerson.From(chair)], after.Gathering.Terms.Proceedings.FormerChairs);
     }

@@ -62,7 +62,7 @@ public sealed partial class ShownDeclarationTests(HubServer hub) : IClassFixture
         Assert.NotEmpty(closed);
         Assert.All(closed, static route =>
             Assert.True(
-                route.Shows?.Visibilities.Any(static it => it.Purpose == Ground.Private),
+                route.Shows?.Visibilities.Any(static it => it.Purpose == DisplayPurpose.Private),
                 $"{route.Row}: mark its class [OpenToUnconfirmed], or declare the private text that it holds."
             )
         );

@@ -132,7 +132,7 @@ internal sealed partial class Sightings(HubServer hub)
     private static bool Admits(ShowsPeople? declared, Onlooker reader) =>
         declared is { HasOtherPurpose: true }
         && declared
-            .Visibilities.Where(static it => it.Purpose != Ground.Post)
+            .Visibilities.Where(static it => it.Purpose != DisplayPurpose.Post)
             .SelectMany(static it => it.Readers)
             .Any(it =>
                 it == reader.Is
@@ -142,7 +142,9 @@ internal sealed partial class Sightings(HubServer hub)
 
     private static bool NeedsLook(ShowsPeople? declared, Onlooker reader) =>
         reader.Is is SeenBy.BranchOfficers or SeenBy.OfficersAbove or SeenBy.Finance
-        && declared?.Visibilities.Any(static it => it.Purpose is Ground.Choice or Ground.Dues or Ground.Consent) != false;
+        && declared?.Visibilities.Any(static it =>
+            it.Purpose is DisplayPurpose.Choice or DisplayPurpose.Dues or DisplayPurpose.Consent
+        ) != false;
 
     private Task<long> LooksAsync(Onlooker reader) =>
         _database.First<long>(

@@ -63,7 +63,9 @@ public sealed class TextLimitTests(ScriptedHubs hubs) : IClassFixture<ScriptedHu
         var (on, operation) = (scene.Setting, scene.Setting.Operation);
         var steps = StepsBefore(row, field).ToLookup(static step => step.StartsWith("by ", StringComparison.Ordinal));
         await scene.PlayAsync(steps[false]);
-        caller = steps[true].SingleOrDefault() is { } actorId ? await scene.CallerAsync(actorId["by ".Length..]) : caller;
+        caller = steps[true].SingleOrDefault() is { } actorId
+            ? await scene.CallerAsync(actorId["by ".Length..])
+            : caller;
         var values = scene.Prepare(operation, on.GivenTo(caller)).Values;
         new Spoil(field.Split('.'), "", IsEdge: false).MarkIn(values, operation.Values, new(on.Now, 1, on.Given));
         var above = await new Sending(on, operation, values, Quoted(maxLength + 1)).SendAsync(caller);

@@ -109,7 +109,12 @@ public sealed partial class PhoneTests
         var requested = HttpUtility.ParseQueryString(new Uri(own.To).Query);
         Assert.Equal(
             ("code", "query", "S256", $"{OidcDoor}/back"),
-            (requested["response_type"], requested["response_mode"], requested["code_challenge_method"], requested["redirect_uri"])
+            (
+                requested["response_type"],
+                requested["response_mode"],
+                requested["code_challenge_method"],
+                requested["redirect_uri"]
+            )
         );
         var back = (await GoAsync(own.To, "phone=E17")).To.Replace(hub.Origin, node.Origin, StringComparison.Ordinal);
 

@@ -65,8 +65,12 @@ public sealed partial class PhoneTests
         var requested =
             $$"""{"requestId":"{{Moves.Request()}}","id":"{{id}}","target":"{{Tenant.Elsewhere}}","reason":"work"}""";
         using var elsewhere = await hub.CallAsync(Tenant.OfficerElsewhere);
-        (await elsewhere.PostAsync($"/api/leavers/{Tenant.Member.Id}/transfer", requested)).Expect(HttpStatusCode.NotFound);
-        (await officer.PostAsync($"/api/leavers/{Tenant.Member.Id}/transfer", requested)).Expect(HttpStatusCode.NoContent);
+        (await elsewhere.PostAsync($"/api/leavers/{Tenant.Member.Id}/transfer", requested)).Expect(
+            HttpStatusCode.NotFound
+        );
+        (await officer.PostAsync($"/api/leavers/{Tenant.Member.Id}/transfer", requested)).Expect(
+            HttpStatusCode.NoContent
+        );
         Assert.Null(await officer.WaitingAsync("leaver"));
         Assert.Contains(id, (await own.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
         Assert.Equal(

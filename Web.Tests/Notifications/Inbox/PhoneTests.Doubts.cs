@@ -135,7 +135,9 @@ public sealed partial class PhoneTests
 
         Assert.Equal(
             "li@example.cn",
-            Assert.Single(await RoundAsync(), static it => it.Channel is DeliveryChannel.Mail or DeliveryChannel.WebPush).User
+            Assert
+                .Single(await RoundAsync(), static it => it.Channel is DeliveryChannel.Mail or DeliveryChannel.WebPush)
+                .User
         );
 
         await Database.Execute($"delete from push_browser");

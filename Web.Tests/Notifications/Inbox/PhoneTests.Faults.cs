@@ -11,7 +11,14 @@ namespace Web.Tests.Notifications;
 public sealed partial class PhoneTests
 {
     private const int MaxRounds = 10;
-    private static readonly DeliveryChannel[] FirstStep = [DeliveryChannel.WeCom, DeliveryChannel.DingTalk, DeliveryChannel.Feishu, DeliveryChannel.WebPush, DeliveryChannel.Mail];
+    private static readonly DeliveryChannel[] FirstStep =
+    [
+        DeliveryChannel.WeCom,
+        DeliveryChannel.DingTalk,
+        DeliveryChannel.Feishu,
+        DeliveryChannel.WebPush,
+        DeliveryChannel.Mail,
+    ];
     private static readonly ProviderFaults[] Faults =
     [
         new(Hangs: true),

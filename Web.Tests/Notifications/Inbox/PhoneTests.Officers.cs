@@ -170,7 +170,10 @@ public sealed partial class PhoneTests
         await hub.Services.GetRequiredService<Alarms>().Round();
         await Database.Execute($"delete from operator_address");
         var alarm = Assert.Single(_provider.Rung, static it => it.User == "It");
-        Assert.Equal((DeliveryChannel.DingTalk, true), (alarm.Channel, alarm.Url.EndsWith("/admin", StringComparison.Ordinal)));
+        Assert.Equal(
+            (DeliveryChannel.DingTalk, true),
+            (alarm.Channel, alarm.Url.EndsWith("/admin", StringComparison.Ordinal))
+        );
         var weCom = (await operators.GetAsync("/api/admin/channels"))
             .Expect(HttpStatusCode.OK)
             .Json.GetProperty("channels")[0];

@@ -58,7 +58,9 @@ public sealed partial class PhoneTests
     {
         await AlsoOnAsync(DeliveryChannel.Feishu, Branch);
         await Database.Execute($"delete from contact where channel = 'WeCom'");
-        await hub.Services.GetRequiredService<ChannelHealth>().Note(DeliveryChannel.Feishu, tried: 100, failed: 0, why: null);
+        await hub
+            .Services.GetRequiredService<ChannelHealth>()
+            .Note(DeliveryChannel.Feishu, tried: 100, failed: 0, why: null);
         _provider.Faults = new ProviderFaults(Refuses: new() { ["Member"] = "500" });
         await hub.OpenAsync();
         Assert.Equal(Branch.Length - 1, (await RoundAsync()).Count);
@@ -111,7 +113,9 @@ public sealed partial class PhoneTests
     {
         await OnlyBySmsAsync(provider, _app!.Urls.First());
 
-        var (refusal, _) = await hub.Services.GetRequiredService<Addresses>().RequestCode(Branch[0].Id, DeliveryChannel.Sms, typed: null);
+        var (refusal, _) = await hub
+            .Services.GetRequiredService<Addresses>()
+            .RequestCode(Branch[0].Id, DeliveryChannel.Sms, typed: null);
 
         Assert.Null(refusal);
         Assert.Matches(@"^【党建平台】验证码 \d{6}，", Assert.Single(_provider.Rung).Title);

@@ -310,7 +310,10 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
         _provider.Faults = new ProviderFaults(Busy: true, Only: DeliveryChannel.DingTalk);
         (await officer.PostAsync($"/api/members/{Tenant.NonRegistered.Id}/code")).Expect(HttpStatusCode.OK);
 
-        Assert.Equal([DeliveryChannel.WeCom, DeliveryChannel.Mail], (await RoundAsync()).Select(static it => it.Channel).Order());
+        Assert.Equal(
+            [DeliveryChannel.WeCom, DeliveryChannel.Mail],
+            (await RoundAsync()).Select(static it => it.Channel).Order()
+        );
 
         // The third follows once it works again, and then nothing more.
         _provider.Faults = new ProviderFaults();
@@ -320,7 +323,10 @@ public sealed partial class PhoneTests(RecordingHub hub) : IClassFixture<Recordi
             await RoundAsync();
         }
 
-        Assert.Equal([DeliveryChannel.WeCom, DeliveryChannel.DingTalk, DeliveryChannel.Mail], _provider.Rung.Select(static it => it.Channel).Order());
+        Assert.Equal(
+            [DeliveryChannel.WeCom, DeliveryChannel.DingTalk, DeliveryChannel.Mail],
+            _provider.Rung.Select(static it => it.Channel).Order()
+        );
         Assert.Equal(
             1,
             await Database.First<long>($"select count(*) from inbox where member = {Tenant.NonRegistered.Id}")

@@ -69,7 +69,9 @@ public sealed class PostTests(HubServer hub) : IClassFixture<HubServer>
         await hub.DoAsync(clerk, "/api/org/nodes", group, TreeRefusals.Officer.Rule);
         var actor = await hub.ActorAsync(clerk);
         Assert.NotNull(Rights.AuthorizeDesk(actor, secretary.Node));
-        Assert.NotNull(DataRights.AuthorizeCorrection(actor, secretary.Id, NodeKind.Branch, actor.Path, standing: false));
+        Assert.NotNull(
+            DataRights.AuthorizeCorrection(actor, secretary.Id, NodeKind.Branch, actor.Path, standing: false)
+        );
         Assert.NotNull(DataRights.AuthorizeEnrol(actor, NodeKind.Branch, actor.Path));
         var ofCommittee = actor with { Offices = [new Office(Role.Clerk, Tenant.Root, $"/{Tenant.Root}/")] };
         Assert.Null(DataRights.AuthorizeEnrol(ofCommittee, NodeKind.Branch, actor.Path));

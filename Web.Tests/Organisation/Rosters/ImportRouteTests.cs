@@ -363,7 +363,11 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
                 using var read = TableFile.Open(new MemoryStream(bytes));
                 var stored = await new StoredRosterReader(empty, TestDate.Clock).ReadAsync();
                 // The tenant has a name that no roster would take: a formula. It is the one problem there may be.
-                var verdict = RosterCheck.Run(Without(read.Tables, Tenant.SpareName), stored, RosterOptions.Now(110_108));
+                var verdict = RosterCheck.Run(
+                    Without(read.Tables, Tenant.SpareName),
+                    stored,
+                    RosterOptions.Now(110_108)
+                );
                 Assert.Empty(verdict.Problems.Select(static problem => problem.Sentence(chinese: false)));
                 await new RosterWriter(empty, TestDate.Clock).ImportAsync(verdict.Plan!);
             }

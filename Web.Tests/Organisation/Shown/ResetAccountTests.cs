@@ -182,7 +182,9 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
         var newcomer = await hub.AddMemberAsync(_secretary.Node, mustChange: true);
         using var holder = await RedeemAsync(newcomer, await IssueAsync(newcomer, _secretary));
 
-        Assert.Null(await TryAsync(await OpenAsync("organisationalLife"), newcomer, static actor => new Enter(actor, "d-1")));
+        Assert.Null(
+            await TryAsync(await OpenAsync("organisationalLife"), newcomer, static actor => new Enter(actor, "d-1"))
+        );
     }
 
     [Fact]

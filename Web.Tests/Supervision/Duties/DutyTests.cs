@@ -238,7 +238,9 @@ public sealed class DutyTests(HubServer hub) : IClassFixture<HubServer>
         await database.Execute($"update member set joined_on = {day}, arrived_on = {day} where id = {secretary.Id}");
         var branch = await hub.Services.GetRequiredService<IOrganisationStore>().Node(secretary.Node, default);
 
-        var changes = await hub.Services.GetRequiredService<HandbookChanges>().GetAll(branch!, new HandbookSpan(day, day));
+        var changes = await hub
+            .Services.GetRequiredService<HandbookChanges>()
+            .GetAll(branch!, new HandbookSpan(day, day));
 
         Assert.Equal(PeopleChangeKind.Joined, Assert.Single(changes).Kind);
     }

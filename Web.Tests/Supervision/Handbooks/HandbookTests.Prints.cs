@@ -42,8 +42,8 @@ public sealed partial class HandbookTests
                 "甲共2页，第2页起未收入：一个文件最多收入1000张图片（请在系统中查看）",
                 "乙未收入：一个文件最多收入1000张图片（请在系统中查看）",
             ],
-            (await hub.Services.GetRequiredService<PrintedPhotos>().GetAll(photos, room: 1, default)).Select(static it =>
-                it.Text
+            (await hub.Services.GetRequiredService<PrintedPhotos>().GetAll(photos, room: 1, default)).Select(
+                static it => it.Text
             )
         );
     }

@@ -28,7 +28,11 @@ public static class HandshakeLine
         );
     }
 
-    private static async Task<bool> WaitAsync(ConnectionContext connection, ListenOptions listen, AdmissionQueue admission)
+    private static async Task<bool> WaitAsync(
+        ConnectionContext connection,
+        ListenOptions listen,
+        AdmissionQueue admission
+    )
     {
         if (await FirstBytes.PeekAsync(connection, listen, ClientHello.LaneOf) is not { } lane)
         {

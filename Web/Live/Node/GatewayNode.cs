@@ -181,8 +181,7 @@ public sealed class GatewayNode(
 
     private void Drain()
     {
-        var within = (long)
-            Math.Max(1, (options.DrainWait < MaxDrain ? options.DrainWait : MaxDrain).TotalMilliseconds);
+        var within = (long)Math.Max(1, (options.DrainWait < MaxDrain ? options.DrainWait : MaxDrain).TotalMilliseconds);
         var until = time.Milliseconds() + within;
         connections.Drain(within);
         while (!connections.IsEmpty && time.Milliseconds() < until)

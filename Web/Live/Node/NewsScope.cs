@@ -11,12 +11,7 @@ public static class NewsScope
 {
     /// <summary>How the member stands to it; null where it is not for this member.</summary>
     /// <param name="invited">For kinds that span units: <see cref="GatheringQueries.Invited"/>.</param>
-    public static Mine? Find(
-        GatheringInfo info,
-        GatheringTerms terms,
-        Actor actor,
-        Dictionary<string, bool>? invited
-    )
+    public static Mine? Find(GatheringInfo info, GatheringTerms terms, Actor actor, Dictionary<string, bool>? invited)
     {
         var officer = RosterScope.IsOfficer(info, actor);
         var expected =

@@ -110,11 +110,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         {
             <= SmallRoom => SmallMilliseconds,
             <= MiddleRoom => MinMiddleMilliseconds
-                + (
-                    (MaxMiddleMilliseconds - MinMiddleMilliseconds)
-                    * (members - SmallRoom)
-                    / (MiddleRoom - SmallRoom)
-                ),
+                + ((MaxMiddleMilliseconds - MinMiddleMilliseconds) * (members - SmallRoom) / (MiddleRoom - SmallRoom)),
             _ => Math.Clamp(
                 (long)Math.Round(members * SendSeconds / SendingEasy * 1_000),
                 LargeMilliseconds,

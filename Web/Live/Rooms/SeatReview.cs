@@ -119,7 +119,8 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
             Session = device.Session,
         };
         var refusal = (await batcher.Submit(enter)).Refusal;
-        var isShutOut = refusal?.Rule == CommonRefusals.NotFound.Rule || refusal?.Rule == RightRefusals.ResetAccount.Rule;
+        var isShutOut =
+            refusal?.Rule == CommonRefusals.NotFound.Rule || refusal?.Rule == RightRefusals.ResetAccount.Rule;
         var mustGo = isShutOut || refusal?.Rule == RightRefusals.OfficerOnly.Rule;
         if (mustGo)
         {

@@ -44,9 +44,7 @@ public sealed partial class ActivityHub
     {
         var me = Me();
         return
-            Shape.Id(gathering)
-            && me.Seats.Find(gathering) is not null
-            && relays.Find(gathering)?.Room.Info is { } info
+            Shape.Id(gathering) && me.Seats.Find(gathering) is not null && relays.Find(gathering)?.Room.Info is { } info
             ? await rounds.FindSeated(me.Actor, info, opinion)
             : new OpinionRead(GatheringRefusals.NotInside);
     }

@@ -94,9 +94,7 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
         var frame = message.AsMemory(from, ReadyMessage.MaxHeader + _length - from);
         (_message, _length, Begun) = (null, 0, true);
         var sending =
-            Deflates && frame.Length >= PerMessageDeflate.MinOwn
-                ? SendDeflated(frame, message)
-                : Send(frame, message);
+            Deflates && frame.Length >= PerMessageDeflate.MinOwn ? SendDeflated(frame, message) : Send(frame, message);
         var flushed = _flushed;
         _flushed = null;
         flushed?.Invoke();

@@ -62,10 +62,7 @@ public sealed class SocketConnection : LiveTransport
                 Heard();
                 Inbound.Writer.Advance(part.Count);
                 // What SignalR does not want any more is read away until the client closes, or has sent too much of it.
-                if (
-                    (await Inbound.Writer.FlushAsync()).IsCompleted
-                    && (unwanted += part.Count) > SocketStream.MaxEmpty
-                )
+                if ((await Inbound.Writer.FlushAsync()).IsCompleted && (unwanted += part.Count) > SocketStream.MaxEmpty)
                 {
                     break;
                 }

@@ -49,7 +49,8 @@ public sealed class SocketStream(Stream server, Stream wire, TlsShortcut? shortc
     public void Carried(int bytes) => _carried += bytes;
 
     /// <summary>So many seconds went by.</summary>
-    public void SendHeartbeat(int seconds) => _forgiven = Math.Min(_read - _carried, _forgiven + (seconds * EmptyASecond));
+    public void SendHeartbeat(int seconds) =>
+        _forgiven = Math.Min(_read - _carried, _forgiven + (seconds * EmptyASecond));
 
     /// <summary>Without a buffer it waits until there is something to read, and holds nothing meanwhile.</summary>
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>

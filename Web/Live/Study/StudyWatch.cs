@@ -20,7 +20,10 @@ public sealed class StudyWatch(HubDatabase database, Readership readers, HubConn
             {
                 // Anyone may have an open item on their screen, and an officer any item from below.
                 if (
-                    (news.IsGone && (news.Item.Open || StudyRules.AuthorizeOversee(connection.Actor, news.Item.Path) is null))
+                    (
+                        news.IsGone
+                        && (news.Item.Open || StudyRules.AuthorizeOversee(connection.Actor, news.Item.Path) is null)
+                    )
                     || await Concerns(connection.Actor)
                     || await readers.Follows(connection.Actor, news)
                 )

@@ -8,13 +8,7 @@ namespace Web.Live;
 /// <summary>Writes a gathering as the protocol's <c>Brief</c>, and its counts.</summary>
 public static class BriefJson
 {
-    public static void Write(
-        Utf8JsonWriter writer,
-        GatheringInfo info,
-        GatheringTerms terms,
-        Counts counts,
-        Mine? mine
-    )
+    public static void Write(Utf8JsonWriter writer, GatheringInfo info, GatheringTerms terms, Counts counts, Mine? mine)
     {
         writer.WriteStartObject();
         writer.WriteString("id"u8, info.Id);

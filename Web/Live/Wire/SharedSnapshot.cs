@@ -18,7 +18,7 @@ public sealed record SharedSnapshot(byte[] Open, byte[] Muted, RoomState State)
         {
             writer.WriteStartObject();
             writer.WritePropertyName("gathering"u8);
-            BriefJson.Write(writer, of.charter, of.terms, of.counts, mine: null);
+            BriefJson.Write(writer, of.info, of.terms, of.counts, mine: null);
             writer.WriteNumber("slowSeconds"u8, of.state.SlowSeconds);
             writer.WriteStartArray("decisions"u8);
             foreach (var decision in of.state.Decisions)

@@ -8,7 +8,7 @@ namespace Modules.Admin;
 /// The files of daily backups in one folder. Each is noted before it is begun, and only what is noted is ever deleted.
 /// For the process whose turn it is.
 /// </summary>
-internal sealed class BackupShelf(HubDatabase database, string folder)
+internal sealed class BackupFiles(HubDatabase database, string folder)
 {
     private const string NameFormat = "'hub-'yyyy-MM-dd-HHmmss'.zip'";
 
