@@ -3,7 +3,7 @@ using Platform.Organisation;
 namespace Modules.Admin;
 
 /// <summary>Who has looked at lists with the member on them.</summary>
-public sealed class AccessLogData(AuditQueries audit, IOrganisationStore organisation, ShownPeople shown)
+internal sealed class AccessLogData(AuditQueries audit, IOrganisationStore organisation, ShownPeople shown)
     : IFeature,
         IComputedData
 {

@@ -1,6 +1,6 @@
 namespace Modules.Admin;
 
-public sealed class AuditData : IFeature, IPersonalData
+internal sealed class AuditData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Acts];
 

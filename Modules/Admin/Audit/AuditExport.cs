@@ -14,7 +14,7 @@ namespace Modules.Admin;
 
 /// <summary>Where a copy of the audit goes.</summary>
 [Section("Audit", Applies.OnServer)]
-public sealed class AuditOptions : IChannelSettings
+internal sealed class AuditOptions : IChannelSettings
 {
     /// <summary>
     /// A file that gets one line of JSON for each entry. In a cluster, on a volume that all silos share.
@@ -41,13 +41,13 @@ public sealed class AuditOptions : IChannelSettings
 
 /// <summary>How far a file or a syslog server has the audit.</summary>
 [method: ExplicitConstructor]
-public sealed record AuditSink(string Sink, long Position, DateTimeOffset? FailedAt, string Why);
+internal sealed record AuditSink(string Sink, long Position, DateTimeOffset? FailedAt, string Why);
 
 /// <summary>
 /// Copies the audit to a file and to syslog (RFC 5424 over TLS, RFC 5425). A position counts as sent only once the file
 /// is on disk or the server has closed in order, so after a fault an entry comes twice rather than not at all.
 /// </summary>
-public sealed class AuditExport(
+internal sealed class AuditExport(
     HubDatabase database,
     AuditTrail trail,
     IOptions<AuditOptions> options,

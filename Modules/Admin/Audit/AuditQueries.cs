@@ -12,7 +12,7 @@ namespace Modules.Admin;
 /// </param>
 /// <param name="Removed">Retention has taken who, whom and the detail.</param>
 [method: ExplicitConstructor]
-public sealed record AuditEntry(
+internal sealed record AuditEntry(
     [property: JsonIgnore] long Id,
     long At,
     string Actor,
@@ -27,7 +27,7 @@ public sealed record AuditEntry(
 
 /// <summary>A look at a list with the member on it: who, in which way, at which gathering's or organisation's list.</summary>
 [method: ExplicitConstructor]
-public sealed record AccessLogEntry(
+internal sealed record AccessLogEntry(
     [property: JsonIgnore] long Id,
     long At,
     [property: NamesInText("Actor")] string By,
@@ -41,14 +41,14 @@ public sealed record AccessLogEntry(
 }
 
 /// <summary>What an id stands for.</summary>
-public sealed record AuditName(string Id, string Name);
+internal sealed record AuditName(string Id, string Name);
 
 /// <summary>
 /// Reads the audit for officers above and for those whom it concerns. What members ask their branch in confidence
 /// (<c>consultation.*</c>) and whom they hide from (<c>privacy.*</c>) is not for offices above: it is left out. So are
 /// the lines of a case that involves the reader or has not come up to them, and of a dispute that was taken up against them. Throws where the database is away.
 /// </summary>
-public sealed class AuditQueries(HubDatabase database, IEnumerable<IAuditSource> sources) : IFeature
+internal sealed class AuditQueries(HubDatabase database, IEnumerable<IAuditSource> sources) : IFeature
 {
     public const int Page = 50;
     private const int ManyPlaces = 12;

@@ -11,7 +11,7 @@ namespace Modules.Admin;
 /// </summary>
 [Tags("Data")]
 [OpenToUnconfirmed]
-public sealed class AuditRoutes : IRoutes
+internal sealed class AuditRoutes : IRoutes
 {
     private const int MaxKind = 60;
     private const int MaxLooks = 50;
@@ -140,7 +140,7 @@ public sealed class AuditRoutes : IRoutes
 /// <param name="Nodes">Organisations whose audit the reader may choose.</param>
 /// <param name="Names">What the ids in the details stand for, as far as the reader may know.</param>
 /// <param name="Next">Ask with it as <c>before</c> for the next page; absent on the last.</param>
-public sealed record AuditPageView(
+internal sealed record AuditPageView(
     string Node,
     string NodeName,
     IReadOnlyList<AuditName> Nodes,
@@ -150,4 +150,4 @@ public sealed record AuditPageView(
 );
 
 /// <summary>Who looked at lists with the member on them, newest first.</summary>
-public sealed record AccessLogView(IReadOnlyList<AccessLogEntry> Looks, long? Next);
+internal sealed record AccessLogView(IReadOnlyList<AccessLogEntry> Looks, long? Next);

@@ -7,7 +7,7 @@ namespace Modules.Admin;
 /// <param name="Actor"><c>operator:</c> and a name, <c>hub</c>, or a member's id.</param>
 /// <param name="Detail">Only of what was done to the installation itself.</param>
 [method: ExplicitConstructor]
-public sealed record TrailEntry(
+internal sealed record TrailEntry(
     long Position,
     string Hash,
     DateTimeOffset? At,
@@ -18,7 +18,7 @@ public sealed record TrailEntry(
 );
 
 /// <summary>The audit for operators and for their log servers.</summary>
-public sealed class AuditTrail(HubDatabase database) : IFeature
+internal sealed class AuditTrail(HubDatabase database) : IFeature
 {
     private const int Page = 50;
 

@@ -1,7 +1,7 @@
 namespace Modules.Admin;
 
 /// <summary>Asks every minute whether the daily backup is due. It counts as failing until a failed backup is made up.</summary>
-public sealed class BackupJob(DailyBackups backups) : IFeature, IJob
+internal sealed class BackupJob(DailyBackups backups) : IFeature, IJob
 {
     public JobInfo Info { get; } =
         new("daily-backup", "检查并执行每日备份", "Make the daily backup when it is due")

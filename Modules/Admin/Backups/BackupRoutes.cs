@@ -11,7 +11,7 @@ namespace Modules.Admin;
 /// 备份与升级. A backup holds every name, so it is made and read on the server only, never through a route.
 /// </summary>
 [Tags("Backups")]
-public sealed class BackupRoutes : IRoutes
+internal sealed class BackupRoutes : IRoutes
 {
     private const int Listed = 10;
 
@@ -86,7 +86,7 @@ public sealed class BackupRoutes : IRoutes
 /// <param name="Schema">The database's version. Above <paramref name="Program"/>, an upgrade has begun and has not reached this process.</param>
 /// <param name="FreeBytes">Absent on PostgreSQL.</param>
 /// <param name="Damage">Names the uploads that are missing or damaged; absent where none is known.</param>
-public sealed record BackupsView(
+internal sealed record BackupsView(
     IReadOnlyList<BackupLine> Backups,
     bool Stale,
     Restored? Restored,
@@ -103,7 +103,7 @@ public sealed record BackupsView(
 
 /// <summary>A copy of the backup key.</summary>
 /// <param name="Secret">The content of the key file. A download has none once the key has been saved.</param>
-public sealed record BackupKeyCopy(string? Secret)
+internal sealed record BackupKeyCopy(string? Secret)
 {
     public override string ToString() => nameof(BackupKeyCopy);
 }

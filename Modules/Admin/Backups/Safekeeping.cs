@@ -7,12 +7,12 @@ namespace Modules.Admin;
 /// <param name="KeyIsSaved">Until it is, backups are not encrypted with the key.</param>
 /// <param name="ClockDoubt">Present while deletions wait, after a long stop or a jump of the clock.</param>
 /// <param name="Held">Amounts that are far above the usual, and are deleted only after a confirmation.</param>
-public sealed record SafekeepingView(bool KeyIsSaved, Bilingual? ClockDoubt, IReadOnlyList<HeldDeletion> Held);
+internal sealed record SafekeepingView(bool KeyIsSaved, Bilingual? ClockDoubt, IReadOnlyList<HeldDeletion> Held);
 
 /// <summary>
 /// Brings the backup key and waiting deletions to the top secretary. Operators can see to both, but a new hub has none.
 /// </summary>
-public sealed class Safekeeping(
+internal sealed class Safekeeping(
     HubDatabase database,
     BackupKeys keys,
     DailyBackups backups,

@@ -9,7 +9,7 @@ namespace Modules.Admin;
 /// <summary>数据保管: the top secretary saves the backup key and releases deletions. The set-up saves the key in the same way.</summary>
 [Tags("Backups")]
 [OpenToUnconfirmed]
-public sealed class SafekeepingRoutes : IRoutes
+internal sealed class SafekeepingRoutes : IRoutes
 {
     /// <summary>What the audit calls whoever sets the hub up.</summary>
     private const string SetupActor = "hub";
@@ -86,4 +86,4 @@ public sealed class SafekeepingRoutes : IRoutes
     ) => Answers.Done(Rights.AuthorizePolicy(acting) ?? await holds.Confirm(acting.Actor.Member, request, clock.Now()));
 }
 
-public sealed record BackupKeyState(bool IsSaved);
+internal sealed record BackupKeyState(bool IsSaved);

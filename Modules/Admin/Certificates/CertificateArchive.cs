@@ -3,7 +3,7 @@ using System.IO.Compression;
 namespace Modules.Admin;
 
 /// <summary>Takes the files of an upload out of their zips, in memory and within bounds.</summary>
-public sealed class CertificateArchive
+internal sealed class CertificateArchive
 {
     /// <summary>Of an upload, and of all that is unpacked from it. A download for every kind of server has about 30 KB.</summary>
     public const int MaxBytes = 512 * 1024;

@@ -9,7 +9,7 @@ namespace Modules.Admin;
 
 /// <summary>The hub's certificate, for operators and for whoever sets the hub up.</summary>
 [Tags("Admin")]
-public sealed class CertificateRoutes : IRoutes
+internal sealed class CertificateRoutes : IRoutes
 {
     /// <summary>With room for Base64.</summary>
     private static readonly RequestSizeLimitAttribute Upload = new(2 * CertificateArchive.MaxBytes);

@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Modules.Admin;
 
 /// <summary>Finds the certificate in an upload, and decides whether browsers will take it: key, dates, chain and name.</summary>
-public sealed class CertificateRules(HubCalendar calendar, TimeProvider clock) : IFeature
+internal sealed class CertificateRules(HubCalendar calendar, TimeProvider clock) : IFeature
 {
     internal const string ServerPurpose = "1.3.6.1.5.5.7.3.1";
     internal const int MinRsaBits = 2048;

@@ -6,16 +6,16 @@ namespace Modules.Admin;
 
 /// <param name="Files">Each in Base64.</param>
 /// <param name="Password">Of a PFX or an encrypted key, unless it is in one of the files.</param>
-public sealed record CertificateUpload(string[]? Files, [Optional] string? Password)
+internal sealed record CertificateUpload(string[]? Files, [Optional] string? Password)
 {
     public override string ToString() => nameof(CertificateUpload);
 }
 
 /// <param name="Certificate">Absent behind a proxy.</param>
-public sealed record HttpsState(CertificateSource Source, CertificateInfo? Certificate, HttpsView Https);
+internal sealed record HttpsState(CertificateSource Source, CertificateInfo? Certificate, HttpsView Https);
 
 /// <summary>What the set-up and the operators do with the hub's certificate.</summary>
-public sealed class CertificateService(
+internal sealed class CertificateService(
     CertificateRules rules,
     UploadedCertificates uploads,
     StoredCertificates stored,

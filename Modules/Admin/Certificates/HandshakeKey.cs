@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Modules.Admin;
 
 /// <summary>Windows makes no TLS handshake with a key that is only in memory (dotnet/runtime#23749).</summary>
-public static class HandshakeKey
+internal static class HandshakeKey
 {
     /// <summary>The certificate as a server on this system can use it. It takes the place of the one given.</summary>
     public static X509Certificate2 ForServer(this X509Certificate2 certificate) =>

@@ -1,6 +1,6 @@
 namespace Modules.Admin;
 
-public static class HttpsRefusals
+internal static class HttpsRefusals
 {
     public static readonly Refusal TooLarge = new(
         "https.too-large",

@@ -64,7 +64,7 @@ public sealed class UploadedCertificates(HubDatabase database, TimeProvider cloc
 }
 
 /// <summary>Audit action names.</summary>
-public static class HttpsActions
+internal static class HttpsActions
 {
     public const string Install = "https.install";
     public const string Withdraw = "https.withdraw";

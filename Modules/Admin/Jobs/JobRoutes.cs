@@ -6,7 +6,7 @@ namespace Modules.Admin;
 
 /// <summary>后台任务.</summary>
 [Tags("Jobs")]
-public sealed class JobRoutes : IRoutes
+internal sealed class JobRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -26,4 +26,4 @@ public sealed class JobRoutes : IRoutes
 
 /// <summary>The background jobs, the worst first.</summary>
 /// <param name="ClockDoubt">Present while deletions wait for somebody to confirm the clock.</param>
-public sealed record JobsView(IReadOnlyList<JobLine> Jobs, Bilingual? ClockDoubt);
+internal sealed record JobsView(IReadOnlyList<JobLine> Jobs, Bilingual? ClockDoubt);

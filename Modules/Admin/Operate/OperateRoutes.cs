@@ -11,7 +11,7 @@ namespace Modules.Admin;
 /// <summary>系统运行, for the root's officers: what the nodes told of themselves and the gatherings that run.</summary>
 [Tags("Operate")]
 [OpenToUnconfirmed]
-public sealed class OperateRoutes : IRoutes
+internal sealed class OperateRoutes : IRoutes
 {
     /// <summary>Everything live, wherever it was summoned.</summary>
     private const string Everything = "/";

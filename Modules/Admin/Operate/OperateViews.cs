@@ -5,17 +5,17 @@ using Platform.Organisation;
 namespace Modules.Admin;
 
 /// <summary>What 系统运行 shows; <c>at</c> of the last sample is what it asks after next.</summary>
-public sealed record OperateView(long At, NodeSampleView[] Samples, LiveRoomView[] Gatherings);
+internal sealed record OperateView(long At, NodeSampleView[] Samples, LiveRoomView[] Gatherings);
 
 /// <summary>What messages to phones may do.</summary>
 /// <param name="Policy">What holds now.</param>
 /// <param name="Next">What was decided last; the same unless it is still to come.</param>
 /// <param name="MaySet">The caller decides about it.</param>
 /// <param name="Troubles">What operators have to put right.</param>
-public sealed record MessagesPolicyView(MessagePolicy Policy, MessagePolicy Next, bool MaySet, Trouble[] Troubles);
+internal sealed record MessagesPolicyView(MessagePolicy Policy, MessagePolicy Next, bool MaySet, Trouble[] Troubles);
 
 /// <summary>A node's figures over about a second; see <see cref="NodeSample"/> for units.</summary>
-public sealed record NodeSampleView(
+internal sealed record NodeSampleView(
     string Node,
     long At,
     int Connections,
@@ -66,7 +66,7 @@ public sealed record NodeSampleView(
 /// <summary>A gathering that runs: figures and its heading, no names, no texts of its members.</summary>
 /// <param name="Nodes">Web nodes that carry it.</param>
 /// <param name="Rate">Entries a second.</param>
-public sealed record LiveRoomView(
+internal sealed record LiveRoomView(
     string Id,
     string Topic,
     string NodeName,

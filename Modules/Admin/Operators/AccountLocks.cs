@@ -8,10 +8,10 @@ namespace Modules.Admin;
 
 /// <summary>What an operator learns of the account whose exact number they have typed: nothing about the person.</summary>
 [method: ExplicitConstructor]
-public sealed record AccountState(long Sessions, DateTimeOffset? LockedAt);
+internal sealed record AccountState(long Sessions, DateTimeOffset? LockedAt);
 
 /// <summary>What an operator does with an account.</summary>
-public enum AccountStep
+internal enum AccountStep
 {
     Look,
     EndSessions,
@@ -22,7 +22,7 @@ public enum AccountStep
 }
 
 /// <summary>Lets operators lock a stolen account, without giving them access to it.</summary>
-public sealed class AccountLocks(HubDatabase database, TimeProvider clock) : IFeature
+internal sealed class AccountLocks(HubDatabase database, TimeProvider clock) : IFeature
 {
     /// <summary>Records the step, also a mere look. Answers the state after it and the sessions that ended.</summary>
     public Task<(AccountState State, IReadOnlyList<string> Ended)> Take(
@@ -63,7 +63,7 @@ public sealed class AccountLocks(HubDatabase database, TimeProvider clock) : IFe
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class LockActions
+internal static class LockActions
 {
     public const string Look = "account.look";
     public const string EndSessions = "account.end-sessions";

@@ -9,7 +9,7 @@ namespace Modules.Admin;
 
 /// <summary>系统管理: how operators sign in, the overview, and members' accounts.</summary>
 [Tags("Admin")]
-public sealed class AdminRoutes : IRoutes
+internal sealed class AdminRoutes : IRoutes
 {
     /// <summary>A web node reports every second.</summary>
     private static readonly TimeSpan Heard = TimeSpan.FromSeconds(10);
@@ -104,7 +104,7 @@ public sealed class AdminRoutes : IRoutes
 /// <summary>How the hub is doing. Without troubles, all is well.</summary>
 /// <param name="Reachable">Alarms reach the caller on some channel.</param>
 /// <param name="Separate">三员分立 is on.</param>
-public sealed record OverviewView(
+internal sealed record OverviewView(
     DateTimeOffset At,
     Trouble[] Troubles,
     bool Reachable,
@@ -116,7 +116,7 @@ public sealed record OverviewView(
 );
 
 /// <summary>A web node's last second.</summary>
-public sealed record NodeLoad(string Node, int Connections, double Processor, int MemoryMb, int Polling);
+internal sealed record NodeLoad(string Node, int Connections, double Processor, int MemoryMb, int Polling);
 
 /// <summary>The exact registration number of an account, and what to do with it. It is sent in the body, so that no proxy logs it.</summary>
-public sealed record AccountRequest(string? Number, AccountStep Step);
+internal sealed record AccountRequest(string? Number, AccountStep Step);

@@ -8,18 +8,18 @@ namespace Modules.Admin;
 
 /// <summary>Where a channel reaches an operator.</summary>
 [method: ExplicitConstructor]
-public sealed record OperatorAddress(DeliveryChannel Channel, string Address);
+internal sealed record OperatorAddress(DeliveryChannel Channel, string Address);
 
 /// <summary>What became of a message that an operator sent to themselves.</summary>
 /// <param name="Missed">Absent: it was sent.</param>
 /// <param name="Why">As in <see cref="ChannelFigures"/>.</param>
 /// <param name="Error">The provider's error, with its request id and what to do.</param>
-public sealed record TestMessageResult(Miss? Missed, string? Why, ProviderError? Error = null);
+internal sealed record TestMessageResult(Miss? Missed, string? Why, ProviderError? Error = null);
 
 /// <summary>
 /// Collects the hub's troubles, and tells each operator of each once, on the first of their channels that works.
 /// </summary>
-public sealed class Alarms(
+internal sealed class Alarms(
     HubDatabase database,
     CommandRunner commands,
     IEnumerable<IWatch> watches,

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Admin;
 
 /// <summary>Watches the disk of this process's data folder.</summary>
-public sealed class DiskWatch(HubDatabase database) : IFeature, IWatch
+internal sealed class DiskWatch(HubDatabase database) : IFeature, IWatch
 {
     private const int FullPercent = 85;
 

@@ -151,7 +151,7 @@ public sealed partial class OperatorAccounts(HubDatabase database, TimeProvider 
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class OperatorActions
+internal static class OperatorActions
 {
     public const string Add = "operator.add";
     public const string Reset = "operator.reset";

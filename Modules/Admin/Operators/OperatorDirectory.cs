@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Modules.Admin;
 
-public sealed class OperatorDirectory(HubDatabase database) : IFeature, IOperatorDirectory
+internal sealed class OperatorDirectory(HubDatabase database) : IFeature, IOperatorDirectory
 {
     public Sql ReceivesAlarms => $"exists (select 1 from operator_address)";
 

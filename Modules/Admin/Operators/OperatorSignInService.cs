@@ -8,12 +8,12 @@ namespace Modules.Admin;
 /// <param name="Password">At the first sign-in, the code from <c>hub operator add</c>.</param>
 /// <param name="Code">The six digits of the authenticator app.</param>
 /// <param name="Next">A new password. The first sign-in needs one.</param>
-public sealed record OperatorSignIn(string? Name, string? Password, string? Code = null, string? Next = null);
+internal sealed record OperatorSignIn(string? Name, string? Password, string? Code = null, string? Next = null);
 
 /// <summary>
 /// Signs operators in. The answer does not tell which of the name, the password and the code was wrong.
 /// </summary>
-public sealed class OperatorSignInService(
+internal sealed class OperatorSignInService(
     OperatorAccounts accounts,
     OperatorSessions sessions,
     Passwords passwords,

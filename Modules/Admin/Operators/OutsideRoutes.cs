@@ -9,7 +9,7 @@ namespace Modules.Admin;
 /// What leaves the hub, for operators: how its channels do, and the programs that are told what happens.
 /// </summary>
 [Tags("Admin")]
-public sealed class OutsideRoutes : IRoutes
+internal sealed class OutsideRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -73,13 +73,13 @@ public sealed class OutsideRoutes : IRoutes
 
 /// <summary>How the channels that are set up did within the last day, and where they reach the caller.</summary>
 /// <param name="Errors">What providers have refused within the last week, also for sign-ins and payments.</param>
-public sealed record ChannelsView(ChannelFigures[] Channels, OperatorAddress[] Addresses, NotedProviderError[] Errors);
+internal sealed record ChannelsView(ChannelFigures[] Channels, OperatorAddress[] Addresses, NotedProviderError[] Errors);
 
 /// <summary>The operator's own id at a messenger, mail address or phone number. Empty: none.</summary>
-public sealed record AddressRequest(DeliveryChannel Channel, string? Address);
+internal sealed record AddressRequest(DeliveryChannel Channel, string? Address);
 
 /// <summary>Sends a message on this channel to the operator's own address, or for web push to this browser.</summary>
-public sealed record TryRequest(DeliveryChannel Channel, [Optional] PushBrowser? Browser);
+internal sealed record TryRequest(DeliveryChannel Channel, [Optional] PushBrowser? Browser);
 
 /// <summary>Where a program takes calls, signed by Standard Webhooks.</summary>
-public sealed record WebhookRequest(string? Url);
+internal sealed record WebhookRequest(string? Url);

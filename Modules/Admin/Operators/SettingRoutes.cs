@@ -6,7 +6,7 @@ namespace Modules.Admin;
 
 /// <summary>设置: every setting with its source, and the console's own values.</summary>
 [Tags("Admin")]
-public sealed class SettingRoutes : IRoutes
+internal sealed class SettingRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -8,7 +8,7 @@ namespace Modules.Admin;
 
 /// <summary>审计, for the operator with that duty.</summary>
 [Tags("Admin")]
-public sealed class TrailRoutes : IRoutes
+internal sealed class TrailRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -33,4 +33,4 @@ public sealed class TrailRoutes : IRoutes
 }
 
 /// <summary>A page of the audit, newest first, and how far its copies are.</summary>
-public sealed record TrailView(TrailEntry[] Entries, AuditSink[] Sinks);
+internal sealed record TrailView(TrailEntry[] Entries, AuditSink[] Sinks);

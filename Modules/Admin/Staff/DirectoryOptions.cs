@@ -4,7 +4,7 @@ namespace Modules.Admin;
 
 /// <summary>The company's directory: an LDAP server or a file. With neither, nothing is read.</summary>
 [Section("Directory", Applies.OnServer)]
-public sealed partial class DirectoryOptions : IChannelSettings
+internal sealed partial class DirectoryOptions : IChannelSettings
 {
     /// <summary><c>ldaps://host</c>, or <c>ldap://host</c>, which is encrypted with StartTLS.</summary>
     public Uri? Url { get; set; }
@@ -137,7 +137,7 @@ public sealed partial class DirectoryOptions : IChannelSettings
 }
 
 /// <summary>Why a run is incomplete. The names are stored.</summary>
-public enum DirectoryFault
+internal enum DirectoryFault
 {
     /// <summary>No connection, no answer in time, or a certificate that is not trusted.</summary>
     Unreachable,

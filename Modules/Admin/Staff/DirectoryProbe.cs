@@ -3,7 +3,7 @@ using Microsoft.Extensions.Options;
 namespace Modules.Admin;
 
 /// <summary>Reads the directory to its end, as a night's run would, and keeps nothing.</summary>
-public sealed class DirectoryProbe(IOptions<DirectoryOptions> options, TimeProvider clock) : IFeature, IProbeable
+internal sealed class DirectoryProbe(IOptions<DirectoryOptions> options, TimeProvider clock) : IFeature, IProbeable
 {
     public bool IsOn => options.Value.IsOn;
 

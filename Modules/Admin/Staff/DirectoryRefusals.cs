@@ -1,6 +1,6 @@
 namespace Modules.Admin;
 
-public static class DirectoryRefusals
+internal static class DirectoryRefusals
 {
     public static readonly Refusal Off = new("directory.off", "还没有接入员工目录。", "No directory is connected.");
 

@@ -10,7 +10,7 @@ namespace Modules.Admin;
 /// <summary>The company's directory: operators see counts, and the officers of a branch see who has left.</summary>
 [Tags("Staff")]
 [OpenToUnconfirmed]
-public sealed class DirectoryRoutes : IRoutes
+internal sealed class DirectoryRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -124,7 +124,7 @@ public sealed class DirectoryRoutes : IRoutes
 /// <param name="Source">The server or the file; absent where there is neither.</param>
 /// <param name="At">The time of the nightly run.</param>
 /// <param name="Officers">Officers who have left the company and have nobody above them.</param>
-public sealed record DirectoryView(
+internal sealed record DirectoryView(
     ConnectedView[] Providers,
     int Passkeys,
     int PasskeysEnded,
@@ -136,7 +136,7 @@ public sealed record DirectoryView(
 
 /// <param name="Callback">To be registered at the provider.</param>
 /// <param name="Linked">How many members have an identity there.</param>
-public sealed record ConnectedView(Provider Provider, string Title, string Callback, int Linked);
+internal sealed record ConnectedView(Provider Provider, string Title, string Callback, int Linked);
 
 /// <param name="Accept">True: so many have left indeed. False: the directory was wrong.</param>
-public sealed record DecideRun([property: System.Text.Json.Serialization.JsonRequired] bool Accept);
+internal sealed record DecideRun([property: System.Text.Json.Serialization.JsonRequired] bool Accept);

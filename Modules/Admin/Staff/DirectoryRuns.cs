@@ -13,7 +13,7 @@ using Platform.Storage.Journal;
 namespace Modules.Admin;
 
 /// <summary>What became of a run. The names are stored.</summary>
-public enum RunState
+internal enum RunState
 {
     Waiting,
     Running,
@@ -38,7 +38,7 @@ public enum RunState
 /// <param name="Leavers">Those of them who were so for the second time, and have left.</param>
 /// <param name="Linked">Members who got a 工号.</param>
 [method: ExplicitConstructor]
-public sealed record DirectoryRun(
+internal sealed record DirectoryRun(
     string Id,
     DateTimeOffset At,
     RunState State,
@@ -67,7 +67,7 @@ public sealed record DirectoryRun(
 /// Reads the company's directory every night, and when an operator asks. A run changes links, sessions and where messages go,
 /// and never anybody's standing, password or phone.
 /// </summary>
-public sealed class DirectoryRuns(
+internal sealed class DirectoryRuns(
     HubDatabase database,
     CommandRunner commands,
     IOptions<DirectoryOptions> options,
@@ -406,7 +406,7 @@ public sealed class DirectoryRuns(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class DirectoryActions
+internal static class DirectoryActions
 {
     public const string Ask = "directory.ask";
     public const string Clear = "directory.clear";

@@ -9,7 +9,7 @@ namespace Modules.Admin;
 
 /// <summary>A member who has left the company and whose relation is still at the branch.</summary>
 [method: ExplicitConstructor]
-public sealed record Leaver(
+internal sealed record Leaver(
     string Member,
     [property: NameOf("Member", KeepsId = true)] string Name,
     [property: JsonIgnore] string Node,
@@ -18,12 +18,12 @@ public sealed record Leaver(
 );
 
 /// <summary>The relation stays where it is, as a pensioner's does.</summary>
-public sealed record KeepLeaver(string? RequestId);
+internal sealed record KeepLeaver(string? RequestId);
 
 /// <summary>
 /// Members who have left the company but are still registered at its branch. The branch starts their transfer.
 /// </summary>
-public sealed class Leavers(
+internal sealed class Leavers(
     HubDatabase database,
     CommandRunner commands,
     IOrganisationStore organisation,

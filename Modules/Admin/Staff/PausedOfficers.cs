@@ -8,7 +8,7 @@ namespace Modules.Admin;
 /// <param name="Name">Absent for operators, who see no names.</param>
 /// <param name="Reads">Somebody has decided that they read private matters again.</param>
 /// <param name="Reason">Of the latest decision; absent for operators.</param>
-public sealed record DepartedOfficer(
+internal sealed record DepartedOfficer(
     string Member,
     string? Name,
     Role Role,
@@ -21,13 +21,13 @@ public sealed record DepartedOfficer(
 );
 
 /// <summary>Ends the pause or upholds it. A later decision replaces it.</summary>
-public sealed record DecideReading(string? RequestId, bool? Reads, [Text(200)] string? Reason);
+internal sealed record DecideReading(string? RequestId, bool? Reads, [Text(200)] string? Reason);
 
 /// <summary>
 /// Decides on officers who have left the company (<see cref="Actor.IsPaused"/>). The level above does. Where nobody is
 /// there, another member of the committee or an operator does.
 /// </summary>
-public sealed class PausedOfficers(
+internal sealed class PausedOfficers(
     HubDatabase database,
     CommandRunner commands,
     IOrganisationStore organisation,

@@ -1,6 +1,6 @@
 namespace Modules.Admin;
 
-public sealed class StaffData : IFeature, IPersonalData
+internal sealed class StaffData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Leaver];
 

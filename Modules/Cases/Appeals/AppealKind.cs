@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>What became of the decision while it was appealed against. The names are stored; never rename one.</summary>
-public enum DecisionState
+internal enum DecisionState
 {
     Holds,
     Suspended,
@@ -33,7 +33,7 @@ internal sealed record AppealRow(
 }
 
 /// <summary>申诉 as a kind of case: the decider explains, and the decision follows the outcome.</summary>
-public sealed class AppealKind(HubDatabase database, IOrganisationStore organisation, IEnumerable<IAppealable> features)
+internal sealed class AppealKind(HubDatabase database, IOrganisationStore organisation, IEnumerable<IAppealable> features)
     : IFeature,
         ICaseKind
 {

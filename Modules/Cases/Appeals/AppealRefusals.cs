@@ -1,6 +1,6 @@
 namespace Modules.Cases;
 
-public static class AppealRefusals
+internal static class AppealRefusals
 {
     public static readonly Refusal Decision = new(
         "appeal.decision",

@@ -7,7 +7,7 @@ namespace Modules.Cases;
 /// <summary>Filing an appeal, and what it has beyond other cases.</summary>
 [Tags("Appeals")]
 [OpenToUnconfirmed]
-public sealed class AppealRoutes : IRoutes
+internal sealed class AppealRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -6,7 +6,7 @@ namespace Modules.Cases;
 
 /// <summary>An appeal against a decision of the hub, by its key, or against one that is typed in.</summary>
 /// <param name="Subject">Needed for one that is typed in, as are the grounds in <paramref name="Text"/>.</param>
-public sealed record FileAppeal(
+internal sealed record FileAppeal(
     [Optional] string? RequestId,
     [Optional] string? Decision,
     [Optional] TypedDecision? Typed,
@@ -17,7 +17,7 @@ public sealed record FileAppeal(
 /// <summary>A decision that was made outside the hub.</summary>
 /// <param name="Body">The node that made it: one of <see cref="AppealChoices.Bodies"/>.</param>
 /// <param name="Names">Who took part in it, as the filer types them.</param>
-public sealed record TypedDecision(
+internal sealed record TypedDecision(
     DecisionKind? Kind,
     string? Body,
     DateOnly? Day,
@@ -25,21 +25,21 @@ public sealed record TypedDecision(
 );
 
 /// <summary>A step of the reviewer that is taken in writing.</summary>
-public sealed record AppealOrder(string? RequestId, [Text(4_000, Lines = true)] string? Reason);
+internal sealed record AppealOrder(string? RequestId, [Text(4_000, Lines = true)] string? Reason);
 
 /// <summary>A decision of the hub about the reader.</summary>
 /// <param name="Case">The appeal against it, if there is one.</param>
 /// <param name="Readership">Who would review it; absent where there is an appeal, or nobody in the hub could.</param>
-public sealed record AppealableDecision(Decision Decision, string BodyName, string? Case, CaseReadership? Readership);
+internal sealed record AppealableDecision(Decision Decision, string BodyName, string? Case, CaseReadership? Readership);
 
 [method: ExplicitConstructor]
-public sealed record DecidingBody(string Id, string Name);
+internal sealed record DecidingBody(string Id, string Name);
 
 /// <summary>What a member can appeal against: decisions of the hub, newest first, and whatever a body that they belong or belonged to has decided.</summary>
-public sealed record AppealChoices(AppealableDecision[] Decisions, IReadOnlyList<DecidingBody> Bodies);
+internal sealed record AppealChoices(AppealableDecision[] Decisions, IReadOnlyList<DecidingBody> Bodies);
 
 /// <summary>What an appeal adds to its case.</summary>
-public sealed record AppealView(
+internal sealed record AppealView(
     Decision Decision,
     string BodyName,
     DecisionState State,
@@ -48,7 +48,7 @@ public sealed record AppealView(
 );
 
 /// <summary>Files appeals, and takes the steps that only they have.</summary>
-public sealed class AppealService(
+internal sealed class AppealService(
     CommandRunner commands,
     HubDatabase database,
     CaseService cases,

@@ -5,7 +5,7 @@ namespace Modules.Cases;
 /// <summary>The latest version of a text that all sides of a case have to accept.</summary>
 /// <param name="Version">Counts from 1.</param>
 /// <param name="AcceptedBy">The sides that have accepted this version.</param>
-public sealed record Accord(int Version, string Text, string[] AcceptedBy)
+internal sealed record Accord(int Version, string Text, string[] AcceptedBy)
 {
     private const string Proposed = "proposed";
     private const string Accepted = "accepted";

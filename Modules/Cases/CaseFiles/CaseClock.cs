@@ -6,7 +6,7 @@ namespace Modules.Cases;
 /// Ends pauses, sends late cases up and closes silent ones. What is due stands in the rows, so a hub that was off catches up when it
 /// starts, and the version of a case lets each clock act once.
 /// </summary>
-public sealed class CaseClock(
+internal sealed class CaseClock(
     CommandRunner commands,
     HubDatabase database,
     CaseStore store,

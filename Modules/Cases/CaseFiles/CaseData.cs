@@ -1,6 +1,6 @@
 namespace Modules.Cases;
 
-public sealed class CaseData : IFeature, IPersonalData
+internal sealed class CaseData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Cases, CaseTexts, CaseAnswers];
 

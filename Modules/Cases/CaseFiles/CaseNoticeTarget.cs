@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>News of a case, for its parties and its desk.</summary>
-public sealed class CaseNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
+internal sealed class CaseNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
 {
     public IEnumerable<NoticeCondition> Conditions => [new("cs", static _ => $"({IsInCase}) and {IsOfKindThatIsOn}")];
 

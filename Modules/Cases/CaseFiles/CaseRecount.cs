@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>Counts again the deadlines of the open cases that run over a holiday.</summary>
-public sealed class CaseRecount(
+internal sealed class CaseRecount(
     CommandRunner commands,
     HubDatabase database,
     CaseStore store,

@@ -100,7 +100,7 @@ public sealed class CaseRoutes : IRoutes
             : showing.WithAccessLog(CaseView.From(file), file.AtDesk ? file.Row.Node : null, id);
 }
 
-public sealed record OwnCasesView(CaseSummary[] Items);
+internal sealed record OwnCasesView(CaseSummary[] Items);
 
 public sealed record FiledCase(string Id);
 
@@ -110,7 +110,7 @@ public sealed record CaseCode(string? Code);
 /// <param name="Next">Made by the holder's own device. From now on it is the only one that opens anything.</param>
 public sealed record ReplaceCode(string? RequestId, string? Code, string? Next);
 
-public sealed record StepByCode(string? Code, TakeCaseStep? Step);
+internal sealed record StepByCode(string? Code, TakeCaseStep? Step);
 
 /// <param name="MaySet">The reader can add a version.</param>
-public sealed record CaseLimitsView(CaseLimitView[] Limits, bool MaySet);
+internal sealed record CaseLimitsView(CaseLimitView[] Limits, bool MaySet);

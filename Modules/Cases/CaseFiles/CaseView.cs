@@ -69,7 +69,7 @@ public sealed record CaseSummary(
 
 /// <summary>A line of the thread. It has no number, because a gap would tell of a text for somebody else.</summary>
 /// <param name="Author">Empty for the hub, and where the name is kept from the reader.</param>
-public sealed record CaseEntryView(
+internal sealed record CaseEntryView(
     DateTimeOffset At,
     CaseStep Step,
     string Word,
@@ -87,7 +87,7 @@ public sealed record CaseEntryView(
 /// <param name="Audiences">For whom the reader can write.</param>
 /// <param name="Officers">Who reads the case by virtue of a post.</param>
 /// <param name="Answers">Every version, the first one first.</param>
-public sealed record CaseView(
+internal sealed record CaseView(
     CaseSummary Summary,
     string? Side,
     DateTimeOffset DueAt,

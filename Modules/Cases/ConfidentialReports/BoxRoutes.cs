@@ -11,7 +11,7 @@ namespace Modules.Cases;
 
 /// <summary>The reporter's routes. Each is a POST, so that no address holds a word or a code.</summary>
 [Tags("Disclosures")]
-public sealed class BoxRoutes : IRoutes
+internal sealed class BoxRoutes : IRoutes
 {
     /// <summary>Units are searched while people type.</summary>
     private const int SearchesPerTry = 4;
@@ -111,10 +111,10 @@ public sealed class BoxRoutes : IRoutes
 }
 
 /// <summary>Part of a unit's name.</summary>
-public sealed record UnitSearch(string? Word);
+internal sealed record UnitSearch(string? Word);
 
 /// <summary>Asks after a report.</summary>
-public sealed record OpenBox(string? Receipt)
+internal sealed record OpenBox(string? Receipt)
 {
     /// <summary>Never printed.</summary>
     public override string ToString() => nameof(OpenBox);

@@ -7,7 +7,7 @@ namespace Modules.Cases;
 /// Counts the tries of an address within a minute. It keeps only a hash under a key of this process, and drops that within two minutes.
 /// It shares nothing with the other limits, where a colleague at the same address could see that somebody had used some up.
 /// </summary>
-public sealed class BoxThrottle : IWebFeature, IDisposable
+internal sealed class BoxThrottle : IWebFeature, IDisposable
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 

@@ -1,7 +1,7 @@
 namespace Modules.Cases;
 
 /// <summary>Gives a report's key to those who are to hold it, and takes it from everybody else.</summary>
-public sealed class Custody(DeskFinder finder, DisclosurePolicies policies, HubCalendar calendar, TimeProvider clock)
+internal sealed class Custody(DeskFinder finder, DisclosurePolicies policies, HubCalendar calendar, TimeProvider clock)
     : IFeature
 {
     internal DateOnly Today => calendar.DateOf(clock.Now());

@@ -8,7 +8,7 @@ namespace Modules.Cases;
 /// <summary>A unit that a report can be about, or be passed on to.</summary>
 /// <param name="Above">The organisation above it, because many have the same name.</param>
 [method: ExplicitConstructor]
-public sealed record NamedUnit(string Id, string Name, string? Above);
+internal sealed record NamedUnit(string Id, string Name, string? Above);
 
 /// <summary>A 纪检委员 who has a key and may read a given report.</summary>
 [method: ExplicitConstructor]
@@ -31,7 +31,7 @@ internal sealed record Seating(string Desk, ReportReader[] Holders, ReportReader
 /// Finds the barred part of a report, its desk and the desk above. Typed names are compared here, so they reach no
 /// statement.
 /// </summary>
-public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvider clock) : IFeature
+internal sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvider clock) : IFeature
 {
     private const int UnitsShown = 20;
 

@@ -4,7 +4,7 @@ using Dapper;
 namespace Modules.Cases;
 
 /// <summary>How far a report is. The names are stored.</summary>
-public enum DisclosureState
+internal enum DisclosureState
 {
     Filed,
     Accepted,
@@ -19,7 +19,7 @@ public enum DisclosureState
 }
 
 /// <summary>What a reader does with a report, as its register calls it. The names are stored.</summary>
-public enum DeskAct
+internal enum DeskAct
 {
     Open,
     Picture,
@@ -41,13 +41,13 @@ public enum DeskAct
 /// <param name="Act">What the desk did with it; absent for the reporter's own.</param>
 /// <param name="Waiting">It reaches the desk at the next full hour.</param>
 /// <param name="Body">To whom the report was passed on.</param>
-public sealed record DisclosureText(DeskAct? Act, string Text, DateOnly Day, bool Waiting, string? Body);
+internal sealed record DisclosureText(DeskAct? Act, string Text, DateOnly Day, bool Waiting, string? Body);
 
 /// <summary>A line of a report's own register.</summary>
 /// <param name="Reader">Absent for what the hub did by itself.</param>
 /// <param name="Time">Absent for the same: it may have happened while the reporter was there.</param>
 /// <param name="About">Who was looked at or given the key, or the body that the report went to.</param>
-public sealed record RegisterLine(DeskAct Act, string? Reader, DateOnly Day, TimeOnly? Time, string? About);
+internal sealed record RegisterLine(DeskAct Act, string? Reader, DateOnly Day, TimeOnly? Time, string? About);
 
 internal sealed record SealedPicture(string Id, bool Waiting);
 

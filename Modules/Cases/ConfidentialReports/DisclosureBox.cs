@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 namespace Modules.Cases;
 
 /// <summary>Adds a text to a report.</summary>
-public sealed record AddToBox(string? Receipt, string? RequestId, [Text(4_000, Lines = true)] string? Text)
+internal sealed record AddToBox(string? Receipt, string? RequestId, [Text(4_000, Lines = true)] string? Text)
 {
     /// <summary>Never printed.</summary>
     public override string ToString() => nameof(AddToBox);
@@ -14,7 +14,7 @@ public sealed record AddToBox(string? Receipt, string? RequestId, [Text(4_000, L
 /// <param name="Unit">The id of a unit that the search offered; absent where the reporter only typed its name.</param>
 /// <param name="Names">Up to 5, as typed.</param>
 /// <param name="Reporter">The real name, for who wants to give it.</param>
-public sealed record FileDisclosure(
+internal sealed record FileDisclosure(
     string? Receipt,
     [Optional] string? Unit,
     [Text(100)] string? UnitName,
@@ -29,7 +29,7 @@ public sealed record FileDisclosure(
 }
 
 /// <summary>Whom a report is about, as far as that is known yet.</summary>
-public sealed record CheckDisclosure(
+internal sealed record CheckDisclosure(
     [Optional] string? Unit,
     [Optional, Text(100)] string?[]? Names,
     [Optional, Text(4_000, Lines = true)] string? Text
@@ -42,7 +42,7 @@ public sealed record CheckDisclosure(
 /// <summary>A report as its receipt shows it. It names no desk and no reader, which would tell who holds which post.</summary>
 /// <param name="Due">The last day for what the desk has to tell next.</param>
 /// <param name="NoReader">Nobody in the hub may read it any more.</param>
-public sealed record OwnDisclosure(
+internal sealed record OwnDisclosure(
     DisclosureState State,
     DateOnly Day,
     DateOnly? Due,
@@ -52,7 +52,7 @@ public sealed record OwnDisclosure(
 );
 
 /// <summary>The reporter's side. It knows no member, session or address: a receipt is all there is.</summary>
-public sealed class DisclosureBox(
+internal sealed class DisclosureBox(
     DisclosureStore store,
     DisclosureRounds rounds,
     DeskFinder finder,

@@ -6,7 +6,7 @@ namespace Modules.Cases;
 /// <summary>
 /// The readers' side (举报办理). Whatever a reader asks for, the barred part and the desk are worked out again first.
 /// </summary>
-public sealed class DisclosureHandling(
+internal sealed class DisclosureHandling(
     HubDatabase database,
     DisclosureStore store,
     DisclosureRounds rounds,

@@ -5,7 +5,7 @@ namespace Modules.Cases;
 /// <summary>
 /// How many reports wait for a 纪检委员. The notice has no time of its own, and stays until they are opened.
 /// </summary>
-public sealed class DisclosureNoticeSource(DisclosureWorklist disclosures) : IFeature, INoticeSource
+internal sealed class DisclosureNoticeSource(DisclosureWorklist disclosures) : IFeature, INoticeSource
 {
     public bool KnowsUnread => true;
 

@@ -8,11 +8,11 @@ namespace Modules.Cases;
 /// <param name="Hours">Reports reach their desks every so many hours, counted from midnight.</param>
 /// <param name="Years">So long after its end the keys of a report are destroyed.</param>
 [method: ExplicitConstructor]
-public sealed record DisclosurePolicy(long Version, int Hours, int Years, string Reason, string Source, DateOnly Since);
+internal sealed record DisclosurePolicy(long Version, int Hours, int Years, string Reason, string Source, DateOnly Since);
 
 /// <summary>Changes the policy from a later day on. Reports that have ended keep their date, so nobody can have one destroyed early.</summary>
 /// <param name="Version">The last version the officer has seen.</param>
-public sealed record SetDisclosurePolicy(
+internal sealed record SetDisclosurePolicy(
     string? RequestId,
     long Version,
     int Hours,
@@ -23,7 +23,7 @@ public sealed record SetDisclosurePolicy(
 );
 
 /// <summary>Keeps every version of the policy on reports.</summary>
-public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
+internal sealed class DisclosurePolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
 {
     private const int DayHours = 24;
     private const int MaxYears = 30;
@@ -62,7 +62,7 @@ public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase datab
 }
 
 /// <summary>What the audit calls that which is done here. Nothing about a single report is ever in it.</summary>
-public static class DisclosureActions
+internal static class DisclosureActions
 {
     public const string Policy = "disclosure.policy";
 }

@@ -1,6 +1,6 @@
 namespace Modules.Cases;
 
-public static class DisclosureRefusals
+internal static class DisclosureRefusals
 {
     public static readonly Refusal Text = new("disclosure.text", "请填写内容。", "A text is needed.", 400);
 

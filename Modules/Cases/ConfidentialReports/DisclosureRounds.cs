@@ -5,13 +5,13 @@ namespace Modules.Cases;
 
 /// <summary>The reports of the whole hub in a past quarter.</summary>
 /// <param name="Count">Absent under 5.</param>
-public sealed record QuarterCount(string Quarter, long? Count);
+internal sealed record QuarterCount(string Quarter, long? Count);
 
 /// <summary>
 /// The full hour: what waits reaches its desk, and what has been kept long enough is destroyed. It runs the same statements whether
 /// or not there is anything to do. It is no <c>IExpiring</c>, because operators see how much of those is due.
 /// </summary>
-public sealed class DisclosureRounds(
+internal sealed class DisclosureRounds(
     HubDatabase database,
     DisclosureStore store,
     DisclosurePolicies policies,

@@ -1,7 +1,7 @@
 namespace Modules.Cases;
 
 /// <summary>Limits and pure rules of reports, after 《纪检监察机关处理检举控告工作规则》 (2020).</summary>
-public static class DisclosureRules
+internal static class DisclosureRules
 {
     public const int MaxNames = 5;
     public const int MaxLine = 100;

@@ -12,7 +12,7 @@ namespace Modules.Cases;
 /// The rows of reports. They pass neither the journal nor a grain, which count and time all that they do, and they have no versions:
 /// changes take turns instead.
 /// </summary>
-public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposable
+internal sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposable
 {
     /// <summary>In a flood, each report would otherwise copy all the others.</summary>
     private const int MaxShuffled = 200;

@@ -5,7 +5,7 @@ namespace Modules.Cases;
 /// <summary>A report on a reader's list. It says nothing of the content, because reading that goes into the register.</summary>
 /// <param name="Due">The last day for the next step.</param>
 /// <param name="Register">Only for the desk above, which reads this and nothing else.</param>
-public sealed record DisclosureLine(
+internal sealed record DisclosureLine(
     string Id,
     string Label,
     string Desk,
@@ -18,15 +18,15 @@ public sealed record DisclosureLine(
 );
 
 /// <summary>A new reader of the desk, and how many earlier reports can be handed over to them.</summary>
-public sealed record NewReader(string Member, string Name, int Reports);
+internal sealed record NewReader(string Member, string Name, int Reports);
 
 /// <summary>What a reader finds after unlocking: the earliest deadline first, and within a day in random order.</summary>
 /// <param name="Below">Those of the desks below.</param>
-public sealed record DisclosureList(DisclosureLine[] Own, DisclosureLine[] Below, NewReader[] NewReaders);
+internal sealed record DisclosureList(DisclosureLine[] Own, DisclosureLine[] Below, NewReader[] NewReaders);
 
 /// <summary>A report as its desk reads it.</summary>
 /// <param name="Reporter">Empty where the report is anonymous.</param>
-public sealed record DisclosureView(
+internal sealed record DisclosureView(
     string Id,
     string Label,
     DisclosureState State,
@@ -68,13 +68,13 @@ public sealed record DisclosureView(
 
 /// <summary>Somebody of a name that stands in a report.</summary>
 [method: ExplicitConstructor]
-public sealed record CheckedPerson(string Name, string Branch, Category Category, DateOnly? Joined, string? Phone);
+internal sealed record CheckedPerson(string Name, string Branch, Category Category, DateOnly? Joined, string? Phone);
 
 /// <summary>A step of the desk. Sent again with the same id, it is done once.</summary>
 /// <param name="Text">For the reporter, or the fact sheet.</param>
 /// <param name="Node">The body in the hub that a report is passed on to.</param>
 /// <param name="Body">Or the name of one outside, which gets the fact sheet.</param>
-public sealed record DeskStep(
+internal sealed record DeskStep(
     string? RequestId,
     DeskAct? Act,
     [Optional, Text(4_000, Lines = true)] string? Text,

@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>What 工作台 says to a 纪检委员 before they unlock: how many matters wait, and not what they are.</summary>
-public sealed class DisclosureWorklist(HubDatabase database, DisclosureRounds rounds, HubCalendar calendar)
+internal sealed class DisclosureWorklist(HubDatabase database, DisclosureRounds rounds, HubCalendar calendar)
     : IFeature,
         IWorklistSource
 {

@@ -9,14 +9,14 @@ namespace Modules.Cases;
 
 /// <summary>Opens the reader's key in this session. It belongs in the open page's memory and nowhere else.</summary>
 /// <param name="Recovery">After a new passphrase: the code to print. It is never shown again.</param>
-public sealed record Unlocked(string Token, string? Recovery)
+internal sealed record Unlocked(string Token, string? Recovery)
 {
     /// <summary>Never printed.</summary>
     public override string ToString() => nameof(Unlocked);
 }
 
 /// <summary>A 纪检委员 whose private key is open, for one request.</summary>
-public sealed class OpenReaderKey(Actor actor, ECDiffieHellman pair) : IDisposable
+internal sealed class OpenReaderKey(Actor actor, ECDiffieHellman pair) : IDisposable
 {
     public Actor Actor => actor;
 
@@ -26,7 +26,7 @@ public sealed class OpenReaderKey(Actor actor, ECDiffieHellman pair) : IDisposab
 }
 
 /// <summary>The key pairs of readers. Nothing that the hub stores opens one.</summary>
-public sealed class ReaderKeys(
+internal sealed class ReaderKeys(
     HubDatabase database,
     DisclosureStore store,
     IOptions<PasswordHasherOptions> hashing,

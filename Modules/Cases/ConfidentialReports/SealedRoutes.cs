@@ -11,7 +11,7 @@ namespace Modules.Cases;
 /// <summary>举报办理, and the statistic and policy. For anybody but a 纪检委员, the desk's routes are not there.</summary>
 [Tags("Disclosures")]
 [OpenToUnconfirmed]
-public sealed class SealedRoutes : IRoutes
+internal sealed class SealedRoutes : IRoutes
 {
     public const string TokenHeader = "X-Unlock";
     private const int GuessesPerMinute = 10;
@@ -176,12 +176,12 @@ public sealed class SealedRoutes : IRoutes
 }
 
 /// <summary>Whether the 纪检委员 has set a passphrase. Without one, no report can be sealed for them.</summary>
-public sealed record ReaderView(bool HasKey);
+internal sealed record ReaderView(bool HasKey);
 
 /// <summary>A reader's passphrase.</summary>
 /// <param name="Proof">To change it: the old one, or the recovery code.</param>
 /// <param name="Anew">Both are lost. The new key opens no earlier report.</param>
-public sealed record Passphrase(string? Text, [Optional] string? Proof, [Optional] bool? Anew)
+internal sealed record Passphrase(string? Text, [Optional] string? Proof, [Optional] bool? Anew)
 {
     /// <summary>Never printed.</summary>
     public override string ToString() => nameof(Passphrase);
@@ -189,13 +189,13 @@ public sealed record Passphrase(string? Text, [Optional] string? Proof, [Optiona
 
 /// <summary>Names a report. It is in the body, so that no address holds it.</summary>
 /// <param name="About">A picture's id, or a name that stands in the report.</param>
-public sealed record RequestSealed(string? Id, [Optional] string? About);
+internal sealed record RequestSealed(string? Id, [Optional] string? About);
 
 /// <summary>A step in a report.</summary>
-public sealed record SealedStep(string? Id, DeskStep? Step);
+internal sealed record SealedStep(string? Id, DeskStep? Step);
 
 /// <summary>Names the new reader.</summary>
-public sealed record HandOverSealed(string? Member);
+internal sealed record HandOverSealed(string? Member);
 
 /// <summary>The latest policy on reports, and their only statistic.</summary>
-public sealed record DisclosurePolicyView(DisclosurePolicy Policy, bool MayChange, QuarterCount[] Quarters);
+internal sealed record DisclosurePolicyView(DisclosurePolicy Policy, bool MayChange, QuarterCount[] Quarters);

@@ -246,7 +246,7 @@ public sealed record OpenConsultation(
 
 /// <summary>Says something: the member, or the officer who has it in hand.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-say")]
-public sealed record Say(
+internal sealed record Say(
     Actor Actor,
     [property: Id(0)] string? ClientId,
     [property: Id(1)] [Text(PlainText.MaxMessage, Lines = true)] string? Text,
@@ -256,31 +256,31 @@ public sealed record Say(
 
 /// <summary>An officer takes in hand what nobody has.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-take")]
-public sealed record TakeInHand(Actor Actor) : ConsultationCommand(Actor);
+internal sealed record TakeInHand(Actor Actor) : ConsultationCommand(Actor);
 
 /// <summary>Passes it to another officer of the desk: by who has it, or by the secretary or a deputy.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-hand-over")]
-public sealed record HandOver(Actor Actor, [property: Id(0)] string? To) : ConsultationCommand(Actor);
+internal sealed record HandOver(Actor Actor, [property: Id(0)] string? To) : ConsultationCommand(Actor);
 
 /// <summary>Ends it: by the member, or by the officer who has it in hand.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-settle")]
-public sealed record Settle(Actor Actor) : ConsultationCommand(Actor);
+internal sealed record Settle(Actor Actor) : ConsultationCommand(Actor);
 
 /// <summary>
 /// The member has more to ask: it goes back to who had it, or to the waiting list where that one holds no office any
 /// more.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("consultation-reopen")]
-public sealed record Reopen(Actor Actor) : ConsultationCommand(Actor);
+internal sealed record Reopen(Actor Actor) : ConsultationCommand(Actor);
 
 /// <summary>The member says whether it helped, once it is closed; may be said anew.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-rate")]
-public sealed record Rate(Actor Actor, [property: Id(0)] bool? Helped) : ConsultationCommand(Actor);
+internal sealed record Rate(Actor Actor, [property: Id(0)] bool? Helped) : ConsultationCommand(Actor);
 
 /// <summary>What the member does once the limit has passed: waits, or also asks the committee above.</summary>
 /// <param name="Subject">For the committee above, as is <paramref name="Text"/>. Absent: the same as here.</param>
 [GenerateSerializer, Immutable, Alias("consultation-choose")]
-public sealed record ChooseAfterWait(
+internal sealed record ChooseAfterWait(
     Actor Actor,
     [property: Id(0)] bool AsksAbove,
     [Optional] [property: Id(1)] [Text(ConsultationLimits.SubjectCodePoints)] string? Subject,
@@ -289,7 +289,7 @@ public sealed record ChooseAfterWait(
 
 /// <summary>An officer suggests the service desk. Nothing goes there unless the member files it.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-refer")]
-public sealed record ReferToServices(Actor Actor) : ConsultationCommand(Actor);
+internal sealed record ReferToServices(Actor Actor) : ConsultationCommand(Actor);
 
 /// <summary>The member has filed it as a request to the service desk.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-go-on")]
@@ -297,7 +297,7 @@ public sealed record GoOnAsRequest(Actor Actor) : ConsultationCommand(Actor);
 
 /// <summary>Read up to <paramref name="Seq"/>.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-mark-read")]
-public sealed record MarkRead(Actor Actor, [property: Id(0)] long Seq) : ConsultationCommand(Actor);
+internal sealed record MarkRead(Actor Actor, [property: Id(0)] long Seq) : ConsultationCommand(Actor);
 
 /// <summary>A refusal, or the consultation as it stands after the commit.</summary>
 /// <param name="Seq">
@@ -323,7 +323,7 @@ public sealed record ConsultationPush(
 ) : IPushContent;
 
 /// <summary>Limits of a consultation; texts of messages have those of a room.</summary>
-public static class ConsultationLimits
+internal static class ConsultationLimits
 {
     public const int SubjectCodePoints = 100;
 

@@ -6,7 +6,7 @@ namespace Modules.Cases;
 /// Wakes the consultations whose clock is due. That stands in their rows, so a hub that was off catches up, and each
 /// acts once.
 /// </summary>
-public sealed class ConsultationClock(HubDatabase database, TimeProvider clock) : IFeature, IJob
+internal sealed class ConsultationClock(HubDatabase database, TimeProvider clock) : IFeature, IJob
 {
     private const int Some = 100;
 

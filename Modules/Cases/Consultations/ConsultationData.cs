@@ -1,6 +1,6 @@
 namespace Modules.Cases;
 
-public sealed class ConsultationData : IFeature, IPersonalData
+internal sealed class ConsultationData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Consultations, ThreadReaders, ConsultationEntries];
 

@@ -5,7 +5,7 @@ using Platform.Organisation;
 namespace Modules.Cases;
 
 /// <summary>Pictures and files in consultations, for their parties.</summary>
-public sealed class ConsultationMedia(
+internal sealed class ConsultationMedia(
     ConsultationQueries consultations,
     IOrganisationStore organisation,
     MediaStore media,

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>Consultations that have an answer or wait for one.</summary>
-public sealed class ConsultationNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
+internal sealed class ConsultationNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
 {
     public IEnumerable<NoticeCondition> Conditions => [new("q", static _ => IsInConsultation)];
 

@@ -13,7 +13,7 @@ namespace Modules.Cases;
 /// </summary>
 [Tags("Consultations")]
 [OpenToUnconfirmed]
-public sealed class ConsultationRoutes : IRoutes
+internal sealed class ConsultationRoutes : IRoutes
 {
     private const int MaxLog = 500;
 
@@ -290,7 +290,7 @@ public sealed class OwnConsultations(
 }
 
 /// <summary>What every command on a consultation comes with.</summary>
-public sealed record ConsultationCall(
+internal sealed record ConsultationCall(
     string Id,
     Acting By,
     [FromServices] ConsultationQueries Consultations,
@@ -321,7 +321,7 @@ public sealed record ConsultationCall(
 
 /// <summary>Done, and how the consultation stands now.</summary>
 /// <param name="Seq">Seq of the entry; 0 where none came of it.</param>
-public sealed record ConsultationAckView(long Seq, DateTimeOffset At, string? ClientId, Consultation Consultation);
+internal sealed record ConsultationAckView(long Seq, DateTimeOffset At, string? ClientId, Consultation Consultation);
 
 /// <summary>An entry of a consultation's log, with the one-letter names that entries of rooms have.</summary>
 public sealed record ConsultationEntryView(
@@ -373,12 +373,12 @@ public sealed record OwnConsultationsView(
 
 /// <summary>An officer's waiting list, longest wait first, or what is closed.</summary>
 /// <param name="LateBelow">How many questions at desks below have waited beyond the limit.</param>
-public sealed record DeskConsultationsView(long LimitSeconds, Consultation[] Consultations, long LateBelow);
+internal sealed record DeskConsultationsView(long LimitSeconds, Consultation[] Consultations, long LateBelow);
 
 /// <summary>One consultation with its latest entries.</summary>
 /// <param name="Above">For the member: whom they can also ask once the limit has passed.</param>
 /// <param name="Newcomers">For the member: officers of the desk who read it only if the member agrees.</param>
-public sealed record ConsultationPageView(
+internal sealed record ConsultationPageView(
     Consultation Consultation,
     long LimitSeconds,
     DeskOfficer[] Officers,
@@ -391,4 +391,4 @@ public sealed record ConsultationPageView(
     public bool? MayPassOn { get; init; }
 }
 
-public sealed record ConsultationLogView(ConsultationEntryView[] Entries, long Head);
+internal sealed record ConsultationLogView(ConsultationEntryView[] Entries, long Head);

@@ -254,7 +254,7 @@ internal sealed class ConsultationRules(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class ConsultationActions
+internal static class ConsultationActions
 {
     public const string Close = "consultation.close";
     public const string HandOver = "consultation.hand-over";

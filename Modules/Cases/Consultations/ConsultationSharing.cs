@@ -1,10 +1,10 @@
 namespace Modules.Cases;
 
 /// <summary>The member agrees that an officer of the desk reads the whole thread.</summary>
-public sealed record ShareConsultation(string? RequestId, string? Officer);
+internal sealed record ShareConsultation(string? RequestId, string? Officer);
 
 /// <summary>Lets officers into a consultation that began without them.</summary>
-public sealed class ConsultationSharing(CommandRunner commands, ConsultationQueries consultations) : IFeature
+internal sealed class ConsultationSharing(CommandRunner commands, ConsultationQueries consultations) : IFeature
 {
     public Task<Refusal?> Share(Actor actor, string id, ShareConsultation request) =>
         commands.Run(actor.Member, request.RequestId, $"share {id} {request.Officer}", async now =>

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>Pictures and files for a consultation, also for one that was never opened.</summary>
-public sealed class ConsultationUploads : IFeature, IUploadUse
+internal sealed class ConsultationUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.Original, MediaPurpose.File];
 

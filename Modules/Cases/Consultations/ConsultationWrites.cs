@@ -10,7 +10,7 @@ namespace Modules.Cases;
 /// Facts of one consultation. Written only where the stored row still has the fence of <see cref="Row"/> and <see cref="Head"/>;
 /// the head then advances by the number of entries and the row becomes this one.
 /// </summary>
-public sealed record ConsultationWrites(Consultation Row, long Head) : WriteBatch
+internal sealed record ConsultationWrites(Consultation Row, long Head) : WriteBatch
 {
     public IReadOnlyList<ConsultationEntry> Entries { get; init; } = [];
     public IReadOnlyList<ReadMark> Marks { get; init; } = [];

@@ -5,10 +5,10 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>Whole hours of a working day. The desk closes at the beginning of <paramref name="Closes"/>.</summary>
-public sealed record DeskHours(int Opens, int Closes);
+internal sealed record DeskHours(int Opens, int Closes);
 
 [method: ExplicitConstructor]
-public sealed record DeskHoursVersion(
+internal sealed record DeskHoursVersion(
     int Version,
     int Opens,
     int Closes,
@@ -17,7 +17,7 @@ public sealed record DeskHoursVersion(
     string SetByName
 );
 
-public sealed record SetDeskHours(
+internal sealed record SetDeskHours(
     string? RequestId,
     int Opens,
     int Closes,
@@ -26,15 +26,15 @@ public sealed record SetDeskHours(
 );
 
 /// <param name="Officers">A week each in this order, beginning with this week. None: the secretary always.</param>
-public sealed record SetDeskRota(string? RequestId, string?[]? Officers, FieldValues? Was = null) : IEdit;
+internal sealed record SetDeskRota(string? RequestId, string?[]? Officers, FieldValues? Was = null) : IEdit;
 
-public sealed record DutyWeek(DateOnly Monday, string Member, string Name);
+internal sealed record DutyWeek(DateOnly Monday, string Member, string Name);
 
 /// <param name="Weeks">One round from this week on; empty without a rota.</param>
-public sealed record DeskRota(string Node, string NodeName, bool MaySet, DeskOfficer[] Officers, DutyWeek[] Weeks);
+internal sealed record DeskRota(string Node, string NodeName, bool MaySet, DeskOfficer[] Officers, DutyWeek[] Weeks);
 
 /// <param name="Versions">The newest first.</param>
-public sealed record DeskDutyView(
+internal sealed record DeskDutyView(
     DeskHours Hours,
     bool MaySetHours,
     IReadOnlyList<DeskHoursVersion> Versions,
@@ -44,7 +44,7 @@ public sealed record DeskDutyView(
 /// <summary>
 /// Desk hours, which the root's secretary sets for the hub, and who is on duty at a desk outside them.
 /// </summary>
-public sealed class DeskDuty(
+internal sealed class DeskDuty(
     CommandRunner commands,
     HubDatabase database,
     ConsultationQueries consultations,
@@ -207,7 +207,7 @@ public sealed class DeskDuty(
 }
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class DeskDutyActions
+internal static class DeskDutyActions
 {
     public const string Hours = "desk.hours";
     public const string Rota = "desk.rota";

@@ -7,7 +7,7 @@ namespace Modules.Cases;
 /// Tells one officer of a consultation that has waited for longer than the limit: who has it in hand, or else the first of the
 /// desk. All others read of it in the morning, with whatever else waits for them.
 /// </summary>
-public sealed class LateConsultations(
+internal sealed class LateConsultations(
     HubDatabase database,
     ConsultationQueries consultations,
     IOptions<ConsultationOptions> options

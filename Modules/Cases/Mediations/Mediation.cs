@@ -7,7 +7,7 @@ namespace Modules.Cases;
 /// <param name="Node">The body that is to mediate.</param>
 /// <param name="Own">The caller's side, whose name may be left out. Absent where an officer raises it for others.</param>
 /// <param name="AroseOn">Makes it a labour case: the day on which the worker learned of the wrong.</param>
-public sealed record RaiseMediation(
+internal sealed record RaiseMediation(
     string? RequestId,
     string? Node,
     [Text(CaseFile.MaxName)] string? Subject,
@@ -19,7 +19,7 @@ public sealed record RaiseMediation(
 );
 
 /// <summary>The steps that only a mediation has.</summary>
-public enum MediationStep
+internal enum MediationStep
 {
     // The desk
     /// <summary>Lets a side in, by its account or by a code.</summary>
@@ -45,7 +45,7 @@ public enum MediationStep
 /// <param name="Code">For a side without an account, made by the mediator's device.</param>
 /// <param name="Day">Of a visit.</param>
 /// <param name="Version">Of the agreement that is accepted.</param>
-public sealed record TakeMediationStep(
+internal sealed record TakeMediationStep(
     string? RequestId,
     [property: JsonRequired] MediationStep Step,
     [Optional, Text(4_000, Lines = true)] string? Text,
@@ -59,26 +59,26 @@ public sealed record TakeMediationStep(
 
 /// <summary>By when something in an agreement is to be done.</summary>
 [method: ExplicitConstructor]
-public sealed record AgreedDate(DateOnly Day, [Text(100)] string What);
+internal sealed record AgreedDate(DateOnly Day, [Text(100)] string What);
 
 /// <summary>How a side comes to the case.</summary>
-public enum SideAccess
+internal enum SideAccess
 {
     None,
     Code,
     Account,
 }
 
-public sealed record MediationSide(string Side, SideAccess Access, bool WantsMoreTime);
+internal sealed record MediationSide(string Side, SideAccess Access, bool WantsMoreTime);
 
 /// <param name="ArbitrationFrom">When 15 calendar days have passed; absent once there is an agreement.</param>
 /// <param name="ArbitrationUntil">The last day of the one-year limit.</param>
 /// <param name="IsNamed">The employer may know the worker's name.</param>
-public sealed record LabourView(DateTimeOffset? ArbitrationFrom, DateOnly ArbitrationUntil, bool IsNamed);
+internal sealed record LabourView(DateTimeOffset? ArbitrationFrom, DateOnly ArbitrationUntil, bool IsNamed);
 
 /// <summary>What the page of a mediation shows beside the case.</summary>
 /// <param name="May">The steps that the reader can take now.</param>
-public sealed record MediationView(
+internal sealed record MediationView(
     MediationStep[] May,
     MediationSide[] Sides,
     Accord? Agreement,
@@ -87,12 +87,12 @@ public sealed record MediationView(
 );
 
 /// <summary>A body that could mediate.</summary>
-public sealed record MediatingBody(string Id, CaseReadership Readership);
+internal sealed record MediatingBody(string Id, CaseReadership Readership);
 
 /// <param name="Bodies">The nearest first.</param>
 /// <param name="ForOthers">The reader can raise one without being a side.</param>
-public sealed record MediationChoices(MediatingBody[] Bodies, bool ForOthers);
+internal sealed record MediationChoices(MediatingBody[] Bodies, bool ForOthers);
 
 /// <summary>A member who has the name of a side.</summary>
 [method: ExplicitConstructor]
-public sealed record Namesake(string Member, string Name, string NodeName);
+internal sealed record Namesake(string Member, string Name, string NodeName);

@@ -4,7 +4,7 @@ namespace Modules.Cases;
 /// 调解 as a kind of case. The desk decides nothing, so there is no answer: it ends by agreement, by a side's word, or
 /// with its time.
 /// </summary>
-public sealed class MediationKind : IFeature, ICaseKind
+internal sealed class MediationKind : IFeature, ICaseKind
 {
     public const string First = "first";
     public const string Second = "second";

@@ -5,7 +5,7 @@ using Platform.Storage.Queries;
 namespace Modules.Cases;
 
 /// <summary>Who could mediate, and how a mediation stands.</summary>
-public sealed class MediationQueries(
+internal sealed class MediationQueries(
     HubDatabase database,
     CaseService cases,
     CaseLimits limits,

@@ -1,6 +1,6 @@
 namespace Modules.Cases;
 
-public static class MediationRefusals
+internal static class MediationRefusals
 {
     public static readonly Refusal Sides = new(
         "mediation.sides",

@@ -9,7 +9,7 @@ namespace Modules.Cases;
 /// <summary>What mediations have beside the routes of all cases. A side without an account comes by its code.</summary>
 [Tags("Mediations")]
 [OpenToUnconfirmed]
-public sealed class MediationRoutes : IRoutes
+internal sealed class MediationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -65,6 +65,6 @@ public sealed class MediationRoutes : IRoutes
             : showing.WithAccessLog(new NamesakesView(people), node, id);
 }
 
-public sealed record MediationStepByCode(string? Code, TakeMediationStep? Step);
+internal sealed record MediationStepByCode(string? Code, TakeMediationStep? Step);
 
-public sealed record NamesakesView(IReadOnlyList<Namesake> Items);
+internal sealed record NamesakesView(IReadOnlyList<Namesake> Items);

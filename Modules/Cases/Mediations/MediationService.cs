@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>Raises mediations, and takes the steps that only they have.</summary>
-public sealed class MediationService(
+internal sealed class MediationService(
     CommandRunner commands,
     CaseService cases,
     CaseLimits limits,

@@ -5,7 +5,7 @@ namespace Modules.Cases;
 /// <summary>
 /// A case between two secretaries. It has no desk, so nobody else reads it and nothing of it is audited.
 /// </summary>
-public sealed class JointKind(HubDatabase database) : IFeature, ICaseKind
+internal sealed class JointKind(HubDatabase database) : IFeature, ICaseKind
 {
     public CaseKind Kind => CaseKind.Joint;
 
@@ -26,7 +26,7 @@ public sealed class JointKind(HubDatabase database) : IFeature, ICaseKind
 }
 
 /// <summary>One secretary asks another. A yes makes the request their joint case.</summary>
-public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCards cards, WorkingDays days) : IFeature
+internal sealed class JointCases(CommandRunner commands, CaseService cases, PeerCards cards, WorkingDays days) : IFeature
 {
     private const string Asked = "asked";
     private const string Helpful = "helpful";

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Modules.Cases;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum PeerLevel
+internal enum PeerLevel
 {
     Committee,
     GeneralBranch,
@@ -11,7 +11,7 @@ public enum PeerLevel
 }
 
 /// <summary>What a secretary says of themselves in order to take part.</summary>
-public sealed record PeerCard(
+internal sealed record PeerCard(
     PeerLevel Level,
     [Text(30)] string Industry,
     [Text(30)] string[] Offers,
@@ -19,18 +19,18 @@ public sealed record PeerCard(
 );
 
 /// <param name="Card">Absent: the secretary no longer takes part.</param>
-public sealed record SetPeerCard(string? RequestId, [Optional] PeerCard? Card);
+internal sealed record SetPeerCard(string? RequestId, [Optional] PeerCard? Card);
 
 /// <summary>Another secretary in the list.</summary>
 /// <param name="Matches">Those of their offers that the reader needs, and of their needs that the reader offers.</param>
-public sealed record Peer(string Member, string Name, string NodeName, PeerCard Card, string[] Matches, bool InCluster);
+internal sealed record Peer(string Member, string Name, string NodeName, PeerCard Card, string[] Matches, bool InCluster);
 
 /// <summary>The list is for those who are in it themselves.</summary>
 /// <param name="Level">Of the reader's own organisation, for a first card.</param>
 /// <param name="Joint">Joint cases with an outcome in the whole hub; absent below 5, like <paramref name="Helpful"/>.</param>
-public sealed record PeersView(PeerCard? Card, PeerLevel Level, Peer[] Items, string? Next, long? Joint, long? Helpful);
+internal sealed record PeersView(PeerCard? Card, PeerLevel Level, Peer[] Items, string? Next, long? Joint, long? Helpful);
 
-public sealed record RequestPeerHelp(
+internal sealed record RequestPeerHelp(
     string? RequestId,
     string? Member,
     [Text(CaseFile.MaxName)] string? Subject,
@@ -38,7 +38,7 @@ public sealed record RequestPeerHelp(
 );
 
 /// <summary>The steps that only a joint case has.</summary>
-public enum JointStep
+internal enum JointStep
 {
     Yes,
     No,
@@ -48,7 +48,7 @@ public enum JointStep
 }
 
 /// <param name="Version">Of the outcome that is accepted.</param>
-public sealed record TakeJointStep(
+internal sealed record TakeJointStep(
     string? RequestId,
     [property: JsonRequired] JointStep Step,
     [Optional, Text(4_000, Lines = true)] string? Text,
@@ -56,10 +56,10 @@ public sealed record TakeJointStep(
 );
 
 /// <summary>What the page of a joint case shows beside the case.</summary>
-public sealed record JointView(JointStep[] May, Accord? Outcome);
+internal sealed record JointView(JointStep[] May, Accord? Outcome);
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class PeerActions
+internal static class PeerActions
 {
     public const string Look = "peer.look";
 }

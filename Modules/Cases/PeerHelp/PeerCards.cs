@@ -9,7 +9,7 @@ namespace Modules.Cases;
 /// <summary>
 /// The cards of the secretaries who take part in 书记找书记, and the order in which one of them reads the others.
 /// </summary>
-public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrganisationStore organisation)
+internal sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrganisationStore organisation)
     : IFeature,
         INodeEnds
 {

@@ -1,6 +1,6 @@
 namespace Modules.Cases;
 
-public sealed class PeerData : IFeature, IPersonalData
+internal sealed class PeerData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [PeerCard];
 

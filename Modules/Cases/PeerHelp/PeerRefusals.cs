@@ -1,6 +1,6 @@
 namespace Modules.Cases;
 
-public static class PeerRefusals
+internal static class PeerRefusals
 {
     public static readonly Refusal SecretaryOnly = new(
         "peer.secretary-only",

@@ -8,7 +8,7 @@ namespace Modules.Cases;
 /// <summary>书记找书记: cards, requests, and what joint cases have beside the routes of all cases.</summary>
 [Tags("Peers")]
 [OpenToUnconfirmed]
-public sealed class PeerRoutes : IRoutes
+internal sealed class PeerRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>The chat messages that suggestions were made from.</summary>
-public sealed class ChatSources(HubDatabase database, ChatQueries chats, LogQueries messages) : IFeature
+internal sealed class ChatSources(HubDatabase database, ChatQueries chats, LogQueries messages) : IFeature
 {
     /// <summary>The message as it reads now; null if the member cannot see it.</summary>
     internal async Task<Entry?> Message(string member, string chat, long? at) =>

@@ -8,7 +8,7 @@ namespace Modules.Cases;
 /// <summary>Replies to the opinions of a round, and the outcomes of what they promise.</summary>
 [Tags("Rounds")]
 [OpenToUnconfirmed]
-public sealed class PromiseRoutes : IRoutes
+internal sealed class PromiseRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -8,7 +8,7 @@ namespace Modules.Cases;
 /// <param name="Text">Up to 500 characters. Only 研究后答复 and a withdrawal need none.</param>
 /// <param name="Owner">Needed for 采纳. For 研究后答复 it is the caller if absent.</param>
 /// <param name="Due">Needed for both of these: from today to a year ahead.</param>
-public sealed record ReplyToOpinion(
+internal sealed record ReplyToOpinion(
     string? RequestId,
     ReplyKind? Kind,
     [Optional, Text(RoundLimits.MaxReplyLength, Lines = true)] string? Text,
@@ -18,7 +18,7 @@ public sealed record ReplyToOpinion(
 
 /// <param name="Text">Up to 500 characters. Everybody who was in the room reads it.</param>
 /// <param name="Due">Needed when the promise is rescheduled.</param>
-public sealed record SettlePromise(
+internal sealed record SettlePromise(
     string? RequestId,
     PromiseOutcome? Outcome,
     [Text(RoundLimits.MaxReplyLength, Lines = true)] string? Text,
@@ -26,7 +26,7 @@ public sealed record SettlePromise(
 );
 
 /// <summary>Replies to the opinions of a round. What is promised becomes a suggestion without an author.</summary>
-public sealed class PromiseService(
+internal sealed class PromiseService(
     CommandRunner commands,
     HubDatabase database,
     CaseService cases,

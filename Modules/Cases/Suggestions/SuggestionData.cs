@@ -1,6 +1,6 @@
 namespace Modules.Cases;
 
-public sealed class SuggestionData : IFeature, IPersonalData
+internal sealed class SuggestionData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Suggestions];
 

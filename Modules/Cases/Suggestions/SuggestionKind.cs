@@ -6,7 +6,7 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>建议 as a kind of case: it is done, promised by a date, or declined with a reason.</summary>
-public sealed class SuggestionKind(
+internal sealed class SuggestionKind(
     HubDatabase database,
     ChatSources sources,
     OpinionReplies replies,

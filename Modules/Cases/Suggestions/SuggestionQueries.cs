@@ -22,7 +22,7 @@ internal sealed record SuggestionRow(
 }
 
 /// <summary>Who could own a suggestion, and which others are like it.</summary>
-public sealed class SuggestionQueries(
+internal sealed class SuggestionQueries(
     HubDatabase database,
     CaseService cases,
     ChatSources sources,

@@ -1,6 +1,6 @@
 namespace Modules.Cases;
 
-public static class SuggestionRefusals
+internal static class SuggestionRefusals
 {
     public static readonly Refusal Exists = new(
         "suggestion.exists",

@@ -8,7 +8,7 @@ namespace Modules.Cases;
 /// <summary>What suggestions have beside the routes of all cases.</summary>
 [Tags("Suggestions")]
 [OpenToUnconfirmed]
-public sealed class SuggestionRoutes : IRoutes
+internal sealed class SuggestionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

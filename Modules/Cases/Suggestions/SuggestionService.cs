@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Cases;
 
 /// <summary>Makes, follows and merges suggestions. Everything else about them is a step of the engine.</summary>
-public sealed class SuggestionService(
+internal sealed class SuggestionService(
     CommandRunner commands,
     HubDatabase database,
     CaseService cases,

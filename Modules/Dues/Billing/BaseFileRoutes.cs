@@ -11,7 +11,7 @@ namespace Modules.Dues;
 [Tags("Dues")]
 [PartOf(OptionalPart.Dues)]
 [OpenToUnconfirmed]
-public sealed class BaseFileRoutes : IRoutes
+internal sealed class BaseFileRoutes : IRoutes
 {
     private const long MaxFile = 16L << 20;
     private static readonly ExportFile File = ExportFile.Xlsx("bases");

@@ -6,7 +6,7 @@ namespace Modules.Dues;
 
 /// <param name="Income">Of their latest base; null where they have none.</param>
 [method: ExplicitConstructor]
-public sealed record BasePerson(
+internal sealed record BasePerson(
     string Id,
     string Number,
     string Name,

@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Modules.Dues;
 
-public sealed record EnterBase(
+internal sealed record EnterBase(
     string? RequestId,
     IncomeKind? Income,
     long? Fen = null,
@@ -12,7 +12,7 @@ public sealed record EnterBase(
 
 /// <summary>What a file holds. With any problem, nothing is written.</summary>
 /// <param name="Fen">The sum of its bases in yuan.</param>
-public sealed record BaseImport(
+internal sealed record BaseImport(
     int People,
     long Fen,
     IReadOnlyList<TableProblem> Problems,
@@ -21,7 +21,7 @@ public sealed record BaseImport(
 );
 
 /// <summary>The finance officer enters bases, one by one or from a file.</summary>
-public sealed class BaseService(
+internal sealed class BaseService(
     CommandRunner commands,
     HubDatabase database,
     DuesAccounts accounts,

@@ -8,7 +8,7 @@ namespace Modules.Dues;
 /// <summary>
 /// Reads the bases in a table, and adds what is wrong to its problems. A problem never repeats what a cell holds.
 /// </summary>
-public sealed class BaseSheet(
+internal sealed class BaseSheet(
     TableReading reading,
     IReadOnlyList<BasePerson> people,
     DuesPolicy policy,

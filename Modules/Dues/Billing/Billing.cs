@@ -7,7 +7,7 @@ namespace Modules.Dues;
 /// Stores everybody's new month, sends reminders and opens cases; in between it follows changes of standing. It writes only
 /// what differs, so a run that was cut off simply starts again.
 /// </summary>
-public sealed class Billing(
+internal sealed class Billing(
     CommandRunner commands,
     HubDatabase database,
     DuesAccounts accounts,

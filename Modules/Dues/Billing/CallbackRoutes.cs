@@ -8,7 +8,7 @@ namespace Modules.Dues;
 
 /// <summary>Providers report payments here. They have no session: their signature says who they are.</summary>
 [Tags("Dues")]
-public sealed class CallbackRoutes : IRoutes
+internal sealed class CallbackRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
         api.MapLazyPost("/payments/{id}", Take)
@@ -46,7 +46,7 @@ public sealed class CallbackRoutes : IRoutes
 /// <summary>
 /// Only refused callbacks count against an address, so a provider can report any number of real payments.
 /// </summary>
-public sealed class CallbackThrottle : IWebFeature, IDisposable
+internal sealed class CallbackThrottle : IWebFeature, IDisposable
 {
     private readonly PartitionedRateLimiter<string> _refused = PartitionedRateLimiter.Create<string, string>(
         static address =>

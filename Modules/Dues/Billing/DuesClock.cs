@@ -4,7 +4,7 @@ namespace Modules.Dues;
 
 /// <summary>Bills each month, and follows branches that move. A new month does not hold up the moves.</summary>
 [PartOf(OptionalPart.Dues)]
-public sealed class DuesClock(HubDatabase database, Billing billing, BranchMoves moves) : IFeature, IJob
+internal sealed class DuesClock(HubDatabase database, Billing billing, BranchMoves moves) : IFeature, IJob
 {
     public JobInfo Info { get; } =
         new("dues-billing", "生成党费账单", "Bill dues") { IsHeavy = true, RetriesWithin = BadItems.RetriedWithin };
@@ -21,7 +21,7 @@ public sealed class DuesClock(HubDatabase database, Billing billing, BranchMoves
 
 /// <summary>Asks providers about orders, refunds and statements. A slow provider holds up no other.</summary>
 [PartOf(OptionalPart.Dues)]
-public sealed class PaymentClock(DuesClock dues, Orders orders, Refunds refunds, Statements statements) : IFeature, IJob
+internal sealed class PaymentClock(DuesClock dues, Orders orders, Refunds refunds, Statements statements) : IFeature, IJob
 {
     private bool _hasRun;
 

@@ -2,7 +2,7 @@ using Platform.Organisation;
 
 namespace Modules.Dues;
 
-public sealed class DuesData : IFeature, IPersonalData
+internal sealed class DuesData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts =>
         [DuesBases, DuesMonths, DuesOrders, DuesReceipts, DuesRequests, DuesNotices, DuesLinks, DuesRoutes];

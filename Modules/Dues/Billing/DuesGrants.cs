@@ -6,10 +6,10 @@ namespace Modules.Dues;
 
 /// <summary>Ends relief, quarterly payment or a stay abroad that was granted.</summary>
 /// <param name="From">The first month without it. If it is absent, the grant is taken back altogether.</param>
-public sealed record EndDuesGrant(string? RequestId, [Text(200)] string? Reason, DateOnly? From = null);
+internal sealed record EndDuesGrant(string? RequestId, [Text(200)] string? Reason, DateOnly? From = null);
 
 /// <summary>An officer who may grant a request about dues may also end the grant.</summary>
-public sealed class DuesGrants(
+internal sealed class DuesGrants(
     CommandRunner commands,
     HubDatabase database,
     DuesAccounts accounts,

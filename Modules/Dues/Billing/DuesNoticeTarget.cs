@@ -4,7 +4,7 @@ namespace Modules.Dues;
 
 /// <summary>Reminders of dues, for members and for finance officers.</summary>
 [PartOf(OptionalPart.Dues)]
-public sealed class DuesNoticeTarget : IFeature, INoticeTarget
+internal sealed class DuesNoticeTarget : IFeature, INoticeTarget
 {
     public IEnumerable<NoticeCondition> Conditions =>
         [new(DuesAccounts.Place, DuesAreOwed), new(DuesOverviews.Place, ArrearsRemain)];

@@ -3,9 +3,9 @@ using System.Text.Json;
 namespace Modules.Dues;
 
 /// <summary>The policy carries the next version number.</summary>
-public sealed record SetDuesPolicy(string? RequestId, DuesPolicy? Policy);
+internal sealed record SetDuesPolicy(string? RequestId, DuesPolicy? Policy);
 
-public sealed record SetExchangeRate(
+internal sealed record SetExchangeRate(
     string? RequestId,
     string? Currency,
     DateOnly? Month,
@@ -13,14 +13,14 @@ public sealed record SetExchangeRate(
     FieldValues? Was = null
 ) : IEdit;
 
-public sealed record DuesPoliciesView(
+internal sealed record DuesPoliciesView(
     IReadOnlyList<DuesPolicy> Policies,
     IReadOnlyList<ExchangeRate> Rates,
     bool MaySet
 );
 
 /// <summary>The root's secretary sets policies, always from a coming month, and enters exchange rates.</summary>
-public sealed class DuesPolicies(CommandRunner commands, BooksDirectory directory, HubCalendar calendar) : IFeature
+internal sealed class DuesPolicies(CommandRunner commands, BooksDirectory directory, HubCalendar calendar) : IFeature
 {
     public async Task<DuesPoliciesView> Read(Actor actor)
     {

@@ -1,6 +1,6 @@
 namespace Modules.Dues;
 
-public static class DuesRefusals
+internal static class DuesRefusals
 {
     public static readonly Refusal MergePaidTwice = new(
         "dues.merge-paid-twice",

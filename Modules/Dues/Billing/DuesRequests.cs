@@ -90,7 +90,7 @@ public sealed record DuesRequest(
 
 /// <summary>A member's request.</summary>
 /// <param name="Quarters">Relief: 0 to waive, or 1 to 3 quarters of the normal dues.</param>
-public sealed record RequestDues(
+internal sealed record RequestDues(
     string? RequestId,
     DuesRequestKind? Kind,
     DateOnly? Since = null,
@@ -103,14 +103,14 @@ public sealed record RequestDues(
     string? Receipt = null
 );
 
-public sealed record DecideDues(string? RequestId, bool? Grant, [Text(200)] string? Answer = null);
+internal sealed record DecideDues(string? RequestId, bool? Grant, [Text(200)] string? Answer = null);
 
 /// <summary>Confirms that reset accounts are in their owners' hands.</summary>
 /// <param name="Ids">Of the checks.</param>
-public sealed record ConfirmIdentities(string? RequestId, string[]? Ids);
+internal sealed record ConfirmIdentities(string? RequestId, string[]? Ids);
 
 /// <summary>Members ask and officers decide. Nobody decides on their own request.</summary>
-public sealed class DuesRequests(
+internal sealed class DuesRequests(
     CommandRunner commands,
     HubDatabase database,
     DuesAccounts accounts,

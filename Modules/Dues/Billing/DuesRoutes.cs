@@ -9,7 +9,7 @@ namespace Modules.Dues;
 [Tags("Dues")]
 [PartOf(OptionalPart.Dues)]
 [OpenToUnconfirmed]
-public sealed class DuesRoutes : IRoutes
+internal sealed class DuesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

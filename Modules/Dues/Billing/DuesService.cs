@@ -477,7 +477,7 @@ public sealed class DuesService(
 /// The audit's names for what is done here. No entry names the member, a branch or an amount. The names are stored:
 /// never rename one.
 /// </summary>
-public static class DuesActions
+internal static class DuesActions
 {
     public const string PayersLook = "members.payers.look";
     public const string Base = "dues.base";

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Dues;
 
 /// <summary>What a member wrote when asking for relief.</summary>
-public sealed class HardshipNotes : IFeature, ISensitiveData
+internal sealed class HardshipNotes : IFeature, ISensitiveData
 {
     public Sensitive Field => Sensitive.Hardship;
 

@@ -7,7 +7,7 @@ namespace Modules.Dues;
 /// Accounts that wait to be confirmed after a reset. They stand on the worklist of dues. But a lock also closes earlier
 /// consultations and cases, so they get a line of their own while dues are off.
 /// </summary>
-public sealed class IdentityChecks(HubDatabase database, BooksDirectory directory, PartSwitches parts)
+internal sealed class IdentityChecks(HubDatabase database, BooksDirectory directory, PartSwitches parts)
     : IFeature,
         IWorklistSource
 {

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Dues;
 
 /// <summary>The incomes from which dues are worked out.</summary>
-public sealed class IncomeRecords(BooksDirectory books, HubCalendar calendar, TimeProvider clock)
+internal sealed class IncomeRecords(BooksDirectory books, HubCalendar calendar, TimeProvider clock)
     : IFeature,
         ISensitiveData
 {

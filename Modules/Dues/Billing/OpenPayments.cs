@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Dues;
 
 /// <summary>Money that is on its way has to arrive before dues stop asking the providers about it.</summary>
-public sealed class OpenPayments : IFeature, IPartGuard
+internal sealed class OpenPayments : IFeature, IPartGuard
 {
     public OptionalPart Part => OptionalPart.Dues;
 

@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Dues;
 
 /// <summary>An order only moves down this list. The names are stored.</summary>
-public enum OrderState
+internal enum OrderState
 {
     Open,
     Closed,

@@ -82,7 +82,7 @@ public sealed record DuesPolicy(
 public sealed record DuesPrice(long Fen, DuesBase Base, int Permille, int Article, ExchangeRate? Rate);
 
 /// <summary>What a month costs. Pure rules.</summary>
-public static class Pricing
+internal static class Pricing
 {
     public const long MaxMonth = 100_000;
     private const long FlatFen = 20;

@@ -3,7 +3,7 @@ using Platform.Storage;
 
 namespace Modules.Dues;
 
-public sealed class ReceiptMonths : IFeature, IPaidMonths
+internal sealed class ReceiptMonths : IFeature, IPaidMonths
 {
     public Sql PaidAt(string member, string node) =>
         $"""

@@ -51,7 +51,7 @@ internal sealed record StoredRefund(
 /// Sends refunds until the provider confirms or finally refuses them. Each keeps its id, so the provider pays it once.
 /// One whose outcome is unknown is never given up.
 /// </summary>
-public sealed class Refunds(
+internal sealed class Refunds(
     CommandRunner commands,
     HubDatabase database,
     BooksDirectory directory,

@@ -6,7 +6,7 @@ namespace Modules.Dues;
 /// A refused request about dues can be appealed against. Undone, it waits again, for somebody else than who refused it. The reviewer
 /// learns its kind and no more, because the reason may speak of the member's income.
 /// </summary>
-public sealed class RefusedRequests(HubDatabase database, DuesAccounts accounts, BooksDirectory directory)
+internal sealed class RefusedRequests(HubDatabase database, DuesAccounts accounts, BooksDirectory directory)
     : IFeature,
         IAppealable
 {

@@ -7,7 +7,7 @@ namespace Modules.Dues;
 /// Dues follow the roster. Billing drops the open months of somebody who has left, so they are kept here for the case that the
 /// change is undone. A merge hands over receipts and paid months, and never a base or a request. No voucher changes.
 /// </summary>
-public sealed class RosterDues(HubDatabase database, HubCalendar calendar) : IFeature, IRosterFollower, INodeEnds
+internal sealed class RosterDues(HubDatabase database, HubCalendar calendar) : IFeature, IRosterFollower, INodeEnds
 {
     private const string Receipt = "receipt";
 

@@ -30,7 +30,7 @@ public sealed record StatementLine(
 /// Matches the providers' daily statements and books the money to the bank. No statement ever sets a member back to
 /// unpaid.
 /// </summary>
-public sealed class Statements(
+internal sealed class Statements(
     CommandRunner commands,
     HubDatabase database,
     BooksDirectory directory,

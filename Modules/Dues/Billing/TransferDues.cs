@@ -3,7 +3,7 @@ using Modules.Registry;
 namespace Modules.Dues;
 
 /// <summary>Dues follow a transfer whose acceptance is taken back. Paid months stay where they were booked.</summary>
-public sealed class TransferDues(HubCalendar calendar) : IFeature, ITransferDues
+internal sealed class TransferDues(HubCalendar calendar) : IFeature, ITransferDues
 {
     public Changes Keep(string transfer, string member) =>
         new Changes().May(

@@ -1,6 +1,6 @@
 namespace Modules.Dues;
 
-public static class CollectionRefusals
+internal static class CollectionRefusals
 {
     public static readonly Refusal People = new(
         "dues.people",

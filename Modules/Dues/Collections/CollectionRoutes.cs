@@ -8,7 +8,7 @@ namespace Modules.Dues;
 [Tags("Dues")]
 [PartOf(OptionalPart.Dues)]
 [OpenToUnconfirmed]
-public sealed class CollectionRoutes : IRoutes
+internal sealed class CollectionRoutes : IRoutes
 {
     private const long MaxFile = 16L << 20;
     private static readonly ExportFile File = ExportFile.Xlsx("dues");

@@ -14,11 +14,11 @@ public enum DuesPaymentMethod
 }
 
 /// <param name="Fen">The total that the officer was shown. It is checked, never used.</param>
-public sealed record CollectedLine(string? Member, DateOnly? UpTo, long? Fen);
+internal sealed record CollectedLine(string? Member, DateOnly? UpTo, long? Fen);
 
 /// <param name="Day">When the money was received. Absent: today.</param>
 /// <param name="IsAnother">False refuses a payment whose day and amount a statement has booked for that member.</param>
-public sealed record CollectDues(
+internal sealed record CollectDues(
     string? RequestId,
     DuesPaymentMethod? Way,
     CollectedLine[]? Lines,
@@ -39,7 +39,7 @@ internal sealed record Taking(
 );
 
 /// <summary>Takes many people's dues in one commit: each gets a receipt, or nobody does.</summary>
-public sealed class DuesCollections(
+internal sealed class DuesCollections(
     CommandRunner commands,
     HubDatabase database,
     DuesAccounts accounts,

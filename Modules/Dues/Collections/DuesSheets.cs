@@ -7,11 +7,11 @@ using Platform.Storage.Queries;
 namespace Modules.Dues;
 
 /// <param name="Month">The last month shown, and the one up to which bills run. Absent: this month.</param>
-public sealed record OpenDuesSheet(DateOnly? Month = null);
+internal sealed record OpenDuesSheet(DateOnly? Month = null);
 
 /// <param name="Fen">What the month costs; absent without a base.</param>
 /// <param name="BeforeHub">It was paid before Hub, so the books hold nothing for it.</param>
-public sealed record SheetMonth(DateOnly Month, DuesState State, long? Fen, long Paid, bool BeforeHub)
+internal sealed record SheetMonth(DateOnly Month, DuesState State, long? Fen, long Paid, bool BeforeHub)
 {
     /// <summary>The branch, which may have been merged since.</summary>
     internal string OwedTo { get; init; } = "";
@@ -22,7 +22,7 @@ public sealed record SheetMonth(DateOnly Month, DuesState State, long? Fen, long
 /// <param name="Own">The reader's own line, which a second officer confirms.</param>
 /// <param name="Waits">Their own payment has been sent to that officer.</param>
 /// <param name="Here">False for somebody who has left.</param>
-public sealed record SheetPerson(
+internal sealed record SheetPerson(
     string Member,
     string Name,
     string Branch,
@@ -40,14 +40,14 @@ public sealed record SheetPerson(
     public string? Group { get; init; }
 }
 
-public sealed record SheetBranch(string Id, string Name);
+internal sealed record SheetBranch(string Id, string Name);
 
 /// <summary>Dues that were taken at once.</summary>
 /// <param name="Standing">How many of its receipts are not void.</param>
 /// <param name="Fen">Of those receipts.</param>
 /// <param name="Reversals">1 while its reversal waits to be signed, and afterwards.</param>
 [method: ExplicitConstructor]
-public sealed record CollectedDues(
+internal sealed record CollectedDues(
     string Id,
     string Node,
     DuesPaymentMethod Way,
@@ -62,7 +62,7 @@ public sealed record CollectedDues(
 /// <summary>People by months, in the order of their names.</summary>
 /// <param name="Months">The twelve that end with <paramref name="Month"/>.</param>
 /// <param name="TooMany">Nobody is listed: one of <paramref name="Branches"/> has to be chosen.</param>
-public sealed record DuesSheet(
+internal sealed record DuesSheet(
     string Name,
     DateOnly Month,
     DateOnly[] Months,
@@ -73,7 +73,7 @@ public sealed record DuesSheet(
 );
 
 /// <summary>The finance officer's sheet. It has names with amounts, so reading it is a look at everybody on it.</summary>
-public sealed class DuesSheets(
+internal sealed class DuesSheets(
     CommandRunner commands,
     HubDatabase database,
     DuesAccounts accounts,

@@ -1,13 +1,13 @@
 namespace Modules.Dues;
 
 /// <param name="Month">The last month that was paid before Hub. Absent: none was, which takes an entry back.</param>
-public sealed record EnterPaidUntil(string? RequestId, string[]? Members, DateOnly? Month = null);
+internal sealed record EnterPaidUntil(string? RequestId, string[]? Members, DateOnly? Month = null);
 
 /// <summary>
 /// Months that were paid before Hub. They are settled without a receipt or a voucher, because their money is in the
 /// opening balance or long spent.
 /// </summary>
-public sealed class PaidUntilService(
+internal sealed class PaidUntilService(
     CommandRunner commands,
     DuesAccounts accounts,
     BooksDirectory directory,

@@ -5,14 +5,14 @@ namespace Modules.Dues;
 /// <summary>What a statement holds. With any problem, nothing is written.</summary>
 /// <param name="Lines">The incoming ones, by day.</param>
 /// <param name="Fen">The sum of those that are matched.</param>
-public sealed record TransferImport(TransferMatch[] Lines, long Fen, bool Imported, TablePreview Preview);
+internal sealed record TransferImport(TransferMatch[] Lines, long Fen, bool Imported, TablePreview Preview);
 
 /// <summary>Books the matched lines of a statement.</summary>
 /// <param name="Fen">Their sum as the officer was shown it. It is checked, never used.</param>
-public sealed record BookTransfers(string? RequestId, long? Fen);
+internal sealed record BookTransfers(string? RequestId, long? Fen);
 
 /// <summary>Takes dues from a statement of 微信, 支付宝 or a bank. Of the file, only a hash of each booked line is kept.</summary>
-public sealed class TransferImports(
+internal sealed class TransferImports(
     CommandRunner commands,
     HubDatabase database,
     DuesAccounts accounts,

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Modules.Dues;
 
 /// <summary>What becomes of an incoming line. Only the first is booked.</summary>
-public enum MatchState
+internal enum MatchState
 {
     Matched,
 
@@ -32,7 +32,7 @@ public enum MatchState
 /// <param name="Member">Whose it is taken to be.</param>
 /// <param name="Candidates">Whose it might be.</param>
 /// <param name="Covers">What it pays, or would pay once confirmed.</param>
-public sealed record TransferMatch(
+internal sealed record TransferMatch(
     string Sheet,
     int Line,
     DateOnly Day,
@@ -50,7 +50,7 @@ public sealed record TransferMatch(
 }
 
 /// <param name="Covers">Absent where the share fits none of the member's open months.</param>
-public sealed record TransferShare(string Member, long Fen, DuesBill? Covers);
+internal sealed record TransferShare(string Member, long Fen, DuesBill? Covers);
 
 /// <summary>
 /// Finds whose dues each line is. It decides alone only where one person has exactly that name and owes exactly that

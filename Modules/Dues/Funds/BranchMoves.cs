@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Dues;
 
 /// <summary>A merged branch hands over its months and entries in the tree's own commit.</summary>
-public sealed class BranchSuccession(HubDatabase database) : IFeature, INodeEnds
+internal sealed class BranchSuccession(HubDatabase database) : IFeature, INodeEnds
 {
     public void Merges(Changes changes, string node, string into, TreeEvent change)
     {
@@ -73,7 +73,7 @@ public sealed class BranchSuccession(HubDatabase database) : IFeature, INodeEnds
 }
 
 /// <summary>After the tree has changed, moves the balances of merged and moved branches by voucher.</summary>
-public sealed class BranchMoves(
+internal sealed class BranchMoves(
     CommandRunner commands,
     HubDatabase database,
     BooksDirectory directory,

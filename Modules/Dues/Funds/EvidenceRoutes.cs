@@ -10,7 +10,7 @@ namespace Modules.Dues;
 [Tags("Funds")]
 [PartOf(OptionalPart.Dues)]
 [OpenToUnconfirmed]
-public sealed class EvidenceRoutes : IRoutes
+internal sealed class EvidenceRoutes : IRoutes
 {
     private const string Bytes = "application/octet-stream";
 
@@ -103,6 +103,6 @@ public sealed class EvidenceRoutes : IRoutes
     }
 }
 
-public sealed record CitableMinutesView(IReadOnlyList<CitableMinutes> Minutes);
+internal sealed record CitableMinutesView(IReadOnlyList<CitableMinutes> Minutes);
 
-public sealed record FundDocumentView(string Id);
+internal sealed record FundDocumentView(string Id);

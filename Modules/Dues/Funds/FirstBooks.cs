@@ -3,7 +3,7 @@ using Platform.Organisation;
 namespace Modules.Dues;
 
 /// <summary>Opens the books of a branch that runs a hub on its own.</summary>
-public sealed class FirstBooks(HubCalendar calendar) : IFeature, IBranchSetup
+internal sealed class FirstBooks(HubCalendar calendar) : IFeature, IBranchSetup
 {
     // A committee's finance officer opens its books with the balances that they take over. A branch may have no such officer.
     public Changes Prepare(string branch, DateTimeOffset now)

@@ -4,7 +4,7 @@ using static Modules.Dues.FundAccount;
 namespace Modules.Dues;
 
 /// <summary>The vouchers that each kind of entry comes to once it is signed.</summary>
-public sealed class FundPostings(
+internal sealed class FundPostings(
     HubDatabase database,
     FundQueries queries,
     Receipts receipts,

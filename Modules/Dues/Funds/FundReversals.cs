@@ -7,7 +7,7 @@ namespace Modules.Dues;
 /// Takes back entries other than income and spending. Each voucher of the entry gets its mirror image, and what the entry
 /// settled is open again.
 /// </summary>
-public sealed class FundReversals(HubDatabase database, FundQueries queries, Orders orders, HubCalendar calendar)
+internal sealed class FundReversals(HubDatabase database, FundQueries queries, Orders orders, HubCalendar calendar)
     : IFeature
 {
     /// <summary>

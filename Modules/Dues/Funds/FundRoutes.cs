@@ -10,7 +10,7 @@ namespace Modules.Dues;
 [Tags("Funds")]
 [PartOf(OptionalPart.Dues)]
 [OpenToUnconfirmed]
-public sealed class FundRoutes : IRoutes
+internal sealed class FundRoutes : IRoutes
 {
     private const string JsonLines = "application/x-ndjson";
     private static readonly ExportFile Workbook = ExportFile.Xlsx("funds");
@@ -148,4 +148,4 @@ public sealed class FundRoutes : IRoutes
     }
 }
 
-public sealed record MadeEntryView(string Id);
+internal sealed record MadeEntryView(string Id);

@@ -6,7 +6,7 @@ namespace Modules.Dues;
 /// Makes and signs fund entries. Nothing reaches the ledger before the last signature, and everything is checked again
 /// then.
 /// </summary>
-public sealed class FundService(
+internal sealed class FundService(
     CommandRunner commands,
     HubDatabase database,
     BooksDirectory directory,

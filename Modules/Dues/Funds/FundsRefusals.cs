@@ -1,6 +1,6 @@
 namespace Modules.Dues;
 
-public static class FundsRefusals
+internal static class FundsRefusals
 {
     public static readonly Refusal AccountClosed = new(
         "funds.account-closed",

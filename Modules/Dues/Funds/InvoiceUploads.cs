@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Dues;
 
 /// <summary>The documents behind entries of spending.</summary>
-public sealed class InvoiceUploads : IFeature, IUploadUse
+internal sealed class InvoiceUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.Invoice];
 

@@ -7,10 +7,10 @@ namespace Modules.Dues;
 /// <summary>A meeting with signed minutes.</summary>
 /// <param name="Topic">Empty unless the reader was invited or leads the organisation: the post of finance officer opens no meetings.</param>
 [method: ExplicitConstructor]
-public sealed record CitableMinutes(string Id, string NodeName, string Topic, DateTimeOffset At);
+internal sealed record CitableMinutes(string Id, string NodeName, string Topic, DateTimeOffset At);
 
 /// <summary>The decision and the document that spending needs (Art. 20).</summary>
-public sealed class SpendingEvidence(
+internal sealed class SpendingEvidence(
     HubDatabase database,
     BooksDirectory directory,
     FundQueries queries,

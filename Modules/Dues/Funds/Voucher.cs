@@ -81,12 +81,12 @@ public enum YearPhase
 /// Under whom it is recorded: the branch that paid dues in, or the books to which something is owed.
 /// </param>
 [method: ExplicitConstructor]
-public sealed record Posting(string Holder, string Node, FundSource Source, FundAccount Account, long Fen);
+internal sealed record Posting(string Holder, string Node, FundSource Source, FundAccount Account, long Fen);
 
 /// <summary>
 /// The only way to write to the ledger. It balances for each source, posts once per id, and is never edited.
 /// </summary>
-public sealed class Voucher(string id, string books, DateOnly day, string memo, YearPhase phase = YearPhase.Running)
+internal sealed class Voucher(string id, string books, DateOnly day, string memo, YearPhase phase = YearPhase.Running)
 {
     private readonly List<Posting> _lines = [];
 

@@ -14,7 +14,7 @@ public enum PayChannel
     Credit,
 }
 
-public enum TradeState
+internal enum TradeState
 {
     Unknown,
     Waiting,
@@ -23,7 +23,7 @@ public enum TradeState
 }
 
 /// <summary>What a provider says about an order, after its signature and the merchant were verified.</summary>
-public sealed record Trade(
+internal sealed record Trade(
     string Order,
     TradeState State,
     long Fen = 0,
@@ -33,7 +33,7 @@ public sealed record Trade(
 
 /// <summary>Everything a provider learns about an order: no name, no branch and no month.</summary>
 /// <param name="OpenId">For JSAPI: the payer at 微信.</param>
-public sealed record NewTrade(
+internal sealed record NewTrade(
     string Order,
     PayProduct Product,
     long Fen,
@@ -59,10 +59,10 @@ public sealed record WeChatPayRequest(
 
 /// <summary>The way to a provider's cashier.</summary>
 /// <param name="Link">A page, the content of a QR code, or for JSAPI the provider's name for the order.</param>
-public sealed record Cashier(string Link, WeChatPayRequest? WeChat = null);
+internal sealed record Cashier(string Link, WeChatPayRequest? WeChat = null);
 
 /// <summary>A line of a daily statement: an order, or a refund with a negative amount.</summary>
-public sealed record ProviderLine(string Id, long Fen, long Fee);
+internal sealed record ProviderLine(string Id, long Fen, long Fee);
 
 /// <summary>A callback or an answer as it arrived.</summary>
 public sealed record ProviderMessage(int Status, Func<string, string?> Header, byte[] Body)
@@ -71,14 +71,14 @@ public sealed record ProviderMessage(int Status, Func<string, string?> Header, b
 }
 
 /// <summary>The provider did not answer, refused, or sent something that does not verify.</summary>
-public sealed class ProviderException(ProviderError error, string? requestId = null) : Exception(error.Code)
+internal sealed class ProviderException(ProviderError error, string? requestId = null) : Exception(error.Code)
 {
     // Through the constructor, which makes the id fit for the log.
     public ProviderError Error { get; } = new(error.Kind, error.Code, error.Zh, error.En, requestId ?? error.RequestId);
 }
 
 /// <summary>The payment port: one merchant at one provider. Every call can be repeated safely.</summary>
-public interface IPaymentProvider
+internal interface IPaymentProvider
 {
     /// <summary>Those that the merchant has contracted.</summary>
     PayProduct[] Products { get; }

@@ -15,7 +15,7 @@ public sealed record Nominee(string Member, string Name)
 }
 
 /// <summary>A step that needs nothing but the press of a button.</summary>
-public sealed record Proceed(string? RequestId);
+internal sealed record Proceed(string? RequestId);
 
 /// <summary>An organisation that elects or evaluates, and what one person is to it.</summary>
 public sealed record Constituency(NodeRow Node, Actor Actor)

@@ -3,7 +3,7 @@ using Grains.Gatherings;
 namespace Modules.Elections;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ElectionStage
+internal enum ElectionStage
 {
     Nominating,
 
@@ -21,7 +21,7 @@ public enum ElectionStage
 /// <param name="Candidates">In ballot order.</param>
 /// <param name="Tied">They stand again for the seats left.</param>
 /// <param name="Ballots">How many ballots have been counted.</param>
-public sealed record Race(Role Role, int Seats, Nominee[] Candidates, Nominee[] Elected, Nominee[] Tied, int Ballots)
+internal sealed record Race(Role Role, int Seats, Nominee[] Candidates, Nominee[] Elected, Nominee[] Tied, int Ballots)
 {
     public int MinCandidates => Role == Role.CommitteeMember ? Seats + ((Seats + 4) / 5) : Vacant;
 
@@ -51,15 +51,15 @@ public sealed record Race(Role Role, int Seats, Nominee[] Candidates, Nominee[] 
 
 /// <summary>How the ballots are held and who watches the count.</summary>
 /// <param name="AdoptedIn">The meeting that voted for it. Another meeting has to adopt it again.</param>
-public sealed record ElectionMethod(bool OnPhones, Nominee[] Scrutineers, string? AdoptedIn);
+internal sealed record ElectionMethod(bool OnPhones, Nominee[] Scrutineers, string? AdoptedIn);
 
 /// <summary>One person's post.</summary>
-public sealed record HeldPost(string Member, Role Role);
+internal sealed record HeldPost(string Member, Role Role);
 
 /// <summary>The election of an organisation's committee, or of its secretary where it is too small for one.</summary>
 /// <param name="Since">When the stage began.</param>
 /// <param name="Races">In the order in which they are held.</param>
-public sealed record Election(
+internal sealed record Election(
     string Id,
     string Node,
     ElectionStage Stage,

@@ -1,6 +1,6 @@
 namespace Modules.Elections;
 
-public sealed class ElectionData : IFeature, IPersonalData
+internal sealed class ElectionData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [SuggestedCandidates, ElectionNotices];
 

@@ -4,7 +4,7 @@ namespace Modules.Elections;
 
 /// <summary>News of elections and evaluations.</summary>
 [PartOf(OptionalPart.Elections)]
-public sealed class ElectionNoticeSource(ElectionNotices elections) : IFeature, INoticeSource
+internal sealed class ElectionNoticeSource(ElectionNotices elections) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow($"election_notice where member = {request.Member} and at > {request.Since}");

@@ -4,7 +4,7 @@ namespace Modules.Elections;
 
 /// <summary>News of an election or evaluation.</summary>
 [PartOf(OptionalPart.Elections)]
-public sealed class ElectionNoticeTarget : IFeature, INoticeTarget
+internal sealed class ElectionNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "election";
 

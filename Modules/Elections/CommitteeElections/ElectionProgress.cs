@@ -3,7 +3,7 @@ using Platform.Storage;
 
 namespace Modules.Elections;
 
-public sealed class ElectionProgress(HubDatabase database) : IFeature, IElectionProgress
+internal sealed class ElectionProgress(HubDatabase database) : IFeature, IElectionProgress
 {
     public async Task<bool> IsUnfinished(string election) =>
         await database.First<string>(

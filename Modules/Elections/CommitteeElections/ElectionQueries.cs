@@ -7,31 +7,31 @@ using Platform.Storage.Queries;
 namespace Modules.Elections;
 
 [method: ExplicitConstructor]
-public sealed record ElectionLine(string Id, string Node, string NodeName, ElectionStage Stage, DateTimeOffset Since);
+internal sealed record ElectionLine(string Id, string Node, string NodeName, ElectionStage Stage, DateTimeOffset Since);
 
 /// <summary>An organisation's elections, newest first. Its members also find those of the organisations above it.</summary>
 /// <param name="MaxSeats">0 where the members elect their secretary directly.</param>
-public sealed record ElectionsView(string Node, bool MayCall, int MaxSeats, IReadOnlyList<ElectionLine> Elections);
+internal sealed record ElectionsView(string Node, bool MayCall, int MaxSeats, IReadOnlyList<ElectionLine> Elections);
 
 /// <summary>A name and how many members suggested it. Who they were is shown to nobody.</summary>
 [method: ExplicitConstructor]
-public sealed record SuggestedName(string Member, string Name, int Times);
+internal sealed record SuggestedName(string Member, string Name, int Times);
 
 /// <summary>A name in ballot order. The chair places one that is <paramref name="Unlisted"/> in the stroke table.</summary>
-public sealed record BallotName(string Name, int Given, bool Unlisted);
+internal sealed record BallotName(string Name, int Given, bool Unlisted);
 
 /// <summary>The next ballot.</summary>
 /// <param name="Voters">The size of the new committee, if only it votes.</param>
-public sealed record NextBallot(Role Role, int Seats, Nominee[] Candidates, bool Runoff, bool MayReduce, int? Voters);
+internal sealed record NextBallot(Role Role, int Seats, Nominee[] Candidates, bool Runoff, bool MayReduce, int? Voters);
 
 /// <summary>A post that confirmation ends, unless it is an appointment that is kept.</summary>
-public sealed record OutgoingPost(OfficeLine Post, bool MayStay);
+internal sealed record OutgoingPost(OfficeLine Post, bool MayStay);
 
 /// <summary>An election as one person sees it.</summary>
 /// <param name="Approves">The reader consents and confirms.</param>
 /// <param name="IsRoot">Approvals come from outside the hub and are recorded with their reference.</param>
 /// <param name="Selected">Names of those whom a 双荐双考双选 has made candidates for secretary.</param>
-public sealed record ElectionDeskView(
+internal sealed record ElectionDeskView(
     Election Election,
     string NodeName,
     bool IsMember,
@@ -50,7 +50,7 @@ public sealed record ElectionDeskView(
 );
 
 [PartOf(OptionalPart.Elections)]
-public sealed class ElectionQueries(
+internal sealed class ElectionQueries(
     HubDatabase database,
     ElectionStore store,
     Constituencies constituencies,

@@ -1,6 +1,6 @@
 namespace Modules.Elections;
 
-public static class ElectionRefusals
+internal static class ElectionRefusals
 {
     public static readonly Refusal Committee = new(
         "election.committee",

@@ -10,7 +10,7 @@ namespace Modules.Elections;
 [Tags("Elections")]
 [PartOf(OptionalPart.Elections)]
 [OpenToUnconfirmed]
-public sealed class ElectionRoutes : IRoutes
+internal sealed class ElectionRoutes : IRoutes
 {
     private static readonly WorkItemKind[] FromBelow =
     [
@@ -114,10 +114,10 @@ public sealed class ElectionRoutes : IRoutes
     }
 }
 
-public sealed record SortNames(string[]? Names);
+internal sealed record SortNames(string[]? Names);
 
 /// <summary>The id of the election or evaluation that was started.</summary>
-public sealed record StartedView(string Id)
+internal sealed record StartedView(string Id)
 {
     internal static Answer<StartedView> Get(CommandOutcome outcome) =>
         outcome.Refusal ?? Answers.Created(new StartedView(outcome.Result));

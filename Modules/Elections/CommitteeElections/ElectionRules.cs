@@ -5,18 +5,18 @@ namespace Modules.Elections;
 
 /// <summary>Starts an election and invites the members to suggest names.</summary>
 /// <param name="Seats">The size of the committee; 0 with fewer than 7 full members.</param>
-public sealed record CallElection(string? RequestId, int Seats, int Deputies, int Years);
+internal sealed record CallElection(string? RequestId, int Seats, int Deputies, int Years);
 
 /// <summary>Replaces the names that the sender suggests.</summary>
-public sealed record SuggestNames(string? RequestId, string[]? Members);
+internal sealed record SuggestNames(string? RequestId, string[]? Members);
 
 /// <summary>Sends the candidates to the level above. 委员 are sorted by strokes, except for names that the table lacks: those keep their place.</summary>
-public sealed record ProposeCandidates(string? RequestId, HeldPost[]? Candidates);
+internal sealed record ProposeCandidates(string? RequestId, HeldPost[]? Candidates);
 
 /// <summary>The level above consents to the candidates or sends them back.</summary>
 /// <param name="Version">The version that the officer has read.</param>
 /// <param name="Order">The candidates for 书记 and 副书记 in another order than proposed.</param>
-public sealed record ConsentToCandidates(
+internal sealed record ConsentToCandidates(
     string? RequestId,
     long Version,
     [property: JsonRequired] bool Consents,
@@ -25,22 +25,22 @@ public sealed record ConsentToCandidates(
 );
 
 /// <summary>The method and scrutineers to put to the meeting.</summary>
-public sealed record ProposeMethod(string? RequestId, bool OnPhones, string[]? Scrutineers, FieldValues? Was = null)
+internal sealed record ProposeMethod(string? RequestId, bool OnPhones, string[]? Scrutineers, FieldValues? Was = null)
     : IEdit;
 
 /// <summary>Records who looks after 组织, 宣传 and 纪检 on the new committee.</summary>
-public sealed record SharePortfolios(string? RequestId, HeldPost[]? Portfolios, FieldValues? Was = null) : IEdit;
+internal sealed record SharePortfolios(string? RequestId, HeldPost[]? Portfolios, FieldValues? Was = null) : IEdit;
 
 /// <summary>The level above confirms the result.</summary>
 /// <param name="Keep">The appointments that stay. By default, those made with a reason stay and imported ones end.</param>
-public sealed record ConfirmElection(
+internal sealed record ConfirmElection(
     string? RequestId,
     long Version,
     [Optional, Text(200)] string? Note,
     [Optional] HeldPost[]? Keep
 );
 
-public static class ElectionRules
+internal static class ElectionRules
 {
     public const int MembersForCommittee = 7;
     public const int MaxCandidates = 20;

@@ -8,7 +8,7 @@ namespace Modules.Elections;
 /// The steps of an election before and after its meeting. None of them can elect anybody: only
 /// <see cref="ElectionVotes"/> does.
 /// </summary>
-public sealed class ElectionService(
+internal sealed class ElectionService(
     CommandRunner commands,
     ElectionStore store,
     ElectionQueries queries,
@@ -320,7 +320,7 @@ public sealed class ElectionService(
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>
-public static class ElectionActions
+internal static class ElectionActions
 {
     public const string Call = "election.call";
     public const string Cancel = "election.cancel";

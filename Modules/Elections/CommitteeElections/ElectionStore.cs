@@ -9,7 +9,7 @@ namespace Modules.Elections;
 /// <summary>
 /// An election is one versioned row, changed both by commands and by the results of its meeting's votes.
 /// </summary>
-public sealed class ElectionStore(HubDatabase database, Constituencies constituencies, OfficeService offices)
+internal sealed class ElectionStore(HubDatabase database, Constituencies constituencies, OfficeService offices)
     : IFeature,
         IRunningElections
 {

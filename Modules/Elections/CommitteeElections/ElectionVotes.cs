@@ -7,7 +7,7 @@ namespace Modules.Elections;
 /// The votes of an election in a 党员大会. The chair only says "next": what is on the ballot follows from the results so
 /// far.
 /// </summary>
-public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
+internal sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
 {
     public const string Method = VoteTopics.ElectionMethod;
     public const string Ballot = VoteTopics.ElectionBallot;

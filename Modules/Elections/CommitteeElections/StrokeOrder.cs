@@ -6,7 +6,7 @@ namespace Modules.Elections;
 /// Orders names by the strokes of the surname (按姓氏笔画). ICU's stroke collation goes by radicals within a stroke count,
 /// so it can't be used.
 /// </summary>
-public static class StrokeOrder
+internal static class StrokeOrder
 {
     private static readonly FrozenDictionary<char, string> Strokes = Load();
 

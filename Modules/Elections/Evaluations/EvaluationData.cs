@@ -1,6 +1,6 @@
 namespace Modules.Elections;
 
-public sealed class EvaluationData : IFeature, IPersonalData
+internal sealed class EvaluationData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Grades];
 

@@ -10,7 +10,7 @@ namespace Modules.Elections;
 [Tags("Evaluations")]
 [PartOf(OptionalPart.Elections)]
 [OpenToUnconfirmed]
-public sealed class EvaluationFileRoutes : IRoutes
+internal sealed class EvaluationFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

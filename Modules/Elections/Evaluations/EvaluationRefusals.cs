@@ -1,6 +1,6 @@
 namespace Modules.Elections;
 
-public static class EvaluationRefusals
+internal static class EvaluationRefusals
 {
     public static readonly Refusal Year = new(
         "evaluation.year",

@@ -4,7 +4,7 @@ using Platform.Organisation;
 namespace Modules.Elections;
 
 /// <summary>A new version of a grade that has been released.</summary>
-public sealed record ReviseGrade(
+internal sealed record ReviseGrade(
     string? RequestId,
     string? Member,
     Grade? Grade,
@@ -13,7 +13,7 @@ public sealed record ReviseGrade(
 ) : IEdit;
 
 /// <summary>A new version of the count of the paper forms. The figures are as in <see cref="CloseForms"/>.</summary>
-public sealed record RecountForms(
+internal sealed record RecountForms(
     string? RequestId,
     int? Forms,
     [Optional] int[][]? Counts,
@@ -22,7 +22,7 @@ public sealed record RecountForms(
 
 /// <summary>Released grades and paper counts change only by a new version. The earlier one stays beside it.</summary>
 [PartOf(OptionalPart.Elections)]
-public sealed class EvaluationRevisions(CommandRunner commands, EvaluationQueries queries, SecretBoxes boxes) : IFeature
+internal sealed class EvaluationRevisions(CommandRunner commands, EvaluationQueries queries, SecretBoxes boxes) : IFeature
 {
     public Task<Refusal?> Revise(Actor actor, string id, ReviseGrade request) =>
         commands.Run(actor.Member, request.RequestId, $"revise {id} {request.Member}", async now =>

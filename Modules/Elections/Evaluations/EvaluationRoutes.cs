@@ -9,7 +9,7 @@ namespace Modules.Elections;
 [Tags("Evaluations")]
 [PartOf(OptionalPart.Elections)]
 [OpenToUnconfirmed]
-public sealed class EvaluationRoutes : IRoutes
+internal sealed class EvaluationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -8,7 +8,7 @@ namespace Modules.Elections;
 /// <summary>Hands out the secret form, after members have assessed themselves and each other aloud.</summary>
 /// <param name="Elsewhere">Mobile members who are evaluated at their other branch.</param>
 /// <param name="HeldOn">The day of an evaluation on paper. Its people are those of that day, and otherwise today's.</param>
-public sealed record StartEvaluation(
+internal sealed record StartEvaluation(
     string? RequestId,
     int Year,
     [property: JsonRequired] bool OnPaper,
@@ -17,7 +17,7 @@ public sealed record StartEvaluation(
 );
 
 /// <summary>A secret form: a grade for each person on it, by member id.</summary>
-public sealed record RateMembers(string? RequestId, Dictionary<string, Grade>? Grades);
+internal sealed record RateMembers(string? RequestId, Dictionary<string, Grade>? Grades);
 
 /// <summary>Ends the rating. Figures are given for paper forms only.</summary>
 /// <param name="Counts">For each line of the evaluation, how often each of the four grades was given.</param>
@@ -30,7 +30,7 @@ public sealed record CloseForms(
 );
 
 /// <summary>Sets a grade, or answers its dispute with the same grade or another.</summary>
-public sealed record SetGrade(
+internal sealed record SetGrade(
     string? RequestId,
     string? Member,
     Grade? Grade,
@@ -40,7 +40,7 @@ public sealed record SetGrade(
 
 /// <summary>The steps of the yearly evaluation. The audit never holds a grade.</summary>
 [PartOf(OptionalPart.Elections)]
-public sealed class EvaluationService(
+internal sealed class EvaluationService(
     CommandRunner commands,
     HubDatabase database,
     EvaluationQueries queries,
@@ -397,7 +397,7 @@ public sealed class EvaluationService(
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>
-public static class EvaluationActions
+internal static class EvaluationActions
 {
     public const string Look = "evaluation.look";
     public const string Cancel = "evaluation.cancel";

@@ -5,7 +5,7 @@ namespace Modules.Elections;
 /// <summary>
 /// A grade below 优秀 can be appealed against once it is released. Undone, the member has no grade for that year.
 /// </summary>
-public sealed class GradeDecisions(HubDatabase database) : IFeature, IAppealable
+internal sealed class GradeDecisions(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Grade;
 

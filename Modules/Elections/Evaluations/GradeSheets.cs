@@ -3,14 +3,14 @@ namespace Modules.Elections;
 /// <summary>One person on a sheet: either a grade, or <paramref name="Exempt"/>.</summary>
 /// <param name="Reason">优秀 and 合格 may leave it out, and then take the sheet's.</param>
 /// <param name="Exempt">They get no grade, for example because they have left.</param>
-public sealed record SheetLine(Grade? Grade = null, [Text(200)] string? Reason = null, bool Exempt = false);
+internal sealed record SheetLine(Grade? Grade = null, [Text(200)] string? Reason = null, bool Exempt = false);
 
 /// <summary>Sets many grades at once: all of them, or none.</summary>
 /// <param name="Lines">By member id.</param>
 /// <param name="RestQualified">其余合格: also grades everybody who is still undecided and whom the caller may grade.</param>
 /// <param name="Reason">For the rest, and for lines without a reason of their own.</param>
 /// <param name="Was">Its <c>lines</c> holds what was read of the lines that are sent.</param>
-public sealed record GradeSheet(
+internal sealed record GradeSheet(
     string? RequestId,
     Dictionary<string, SheetLine>? Lines = null,
     bool RestQualified = false,
@@ -20,7 +20,7 @@ public sealed record GradeSheet(
 
 /// <summary>Grades a whole branch in one step, by the rules for a single grade.</summary>
 [PartOf(OptionalPart.Elections)]
-public sealed class GradeSheets(CommandRunner commands, EvaluationQueries queries, Constituencies constituencies)
+internal sealed class GradeSheets(CommandRunner commands, EvaluationQueries queries, Constituencies constituencies)
     : IFeature
 {
     public Task<Refusal?> Save(Actor actor, string id, GradeSheet request) =>

@@ -3,7 +3,7 @@ using Platform.Storage;
 
 namespace Modules.Elections;
 
-public sealed class RunningEvaluations(HubDatabase database) : IFeature, IRunningEvaluations
+internal sealed class RunningEvaluations(HubDatabase database) : IFeature, IRunningEvaluations
 {
     public async Task<bool> IsEvaluating(string path) =>
         await database.First<string>(

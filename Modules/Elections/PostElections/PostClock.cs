@@ -5,7 +5,7 @@ namespace Modules.Elections;
 
 /// <summary>Moves elections to posts on when a stage ends. A step that fails is still due at the next turn.</summary>
 [PartOf(OptionalPart.Elections)]
-public sealed class PostClock(
+internal sealed class PostClock(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

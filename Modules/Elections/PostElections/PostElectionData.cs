@@ -1,6 +1,6 @@
 namespace Modules.Elections;
 
-public sealed class PostElectionData : IFeature, IPersonalData
+internal sealed class PostElectionData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Candidacies];
 

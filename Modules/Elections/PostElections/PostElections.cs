@@ -6,10 +6,10 @@ using Platform.Storage;
 namespace Modules.Elections;
 
 /// <summary>Opens a post for self-nomination. The vote follows by itself.</summary>
-public sealed record CallPostElection(string? RequestId, Role? Role, int NominationDays, int VotingDays, int Years);
+internal sealed record CallPostElection(string? RequestId, Role? Role, int NominationDays, int VotingDays, int Years);
 
 /// <summary>Nominates the sender, changes their statement, or withdraws.</summary>
-public sealed record NominateSelf(
+internal sealed record NominateSelf(
     string? RequestId,
     [property: JsonRequired] bool Stands,
     [Optional, Text(200)] string? Statement
@@ -17,13 +17,13 @@ public sealed record NominateSelf(
 
 /// <summary>A secret ballot.</summary>
 /// <param name="Choice">From 0: the round's candidates, then "no" if there is only one, then abstention.</param>
-public sealed record VoteForPost(string? RequestId, int Round, [property: JsonRequired] int Choice);
+internal sealed record VoteForPost(string? RequestId, int Round, [property: JsonRequired] int Choice);
 
 /// <summary>The winner's answer.</summary>
-public sealed record WinnersAnswer(string? RequestId, [property: JsonRequired] bool Accepts);
+internal sealed record WinnersAnswer(string? RequestId, [property: JsonRequired] bool Accepts);
 
 /// <summary>What people do in an election to a post. <see cref="PostClock"/> does the rest.</summary>
-public sealed class PostElections(
+internal sealed class PostElections(
     CommandRunner commands,
     HubDatabase database,
     PostQueries queries,
@@ -226,7 +226,7 @@ public sealed class PostElections(
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>
-public static class PostActions
+internal static class PostActions
 {
     public const string Call = "election.post-call";
     public const string Cancel = "election.post-cancel";

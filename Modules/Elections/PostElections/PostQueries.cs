@@ -7,15 +7,15 @@ namespace Modules.Elections;
 /// <summary>Somebody who nominated themselves.</summary>
 /// <param name="Round">The last ballot they are on.</param>
 [method: ExplicitConstructor]
-public sealed record PostCandidate(string Member, string Name, string Statement, int Round);
+internal sealed record PostCandidate(string Member, string Name, string Statement, int Round);
 
 /// <summary>One ballot. While it is open, only the turnout is known.</summary>
 /// <param name="Counts">The votes for each candidate, then the noes if there is only one, then the abstentions. Never of fewer than 5 ballots.</param>
-public sealed record PostRound(int Round, int Voters, int Ballots, int[]? Counts);
+internal sealed record PostRound(int Round, int Voters, int Ballots, int[]? Counts);
 
 /// <summary>An election as one person sees it.</summary>
 /// <param name="CannotStand">Why the reader can't be a candidate.</param>
-public sealed record PostElectionView(
+internal sealed record PostElectionView(
     PostElection Election,
     string NodeName,
     IReadOnlyList<PostCandidate> Candidates,
@@ -26,9 +26,9 @@ public sealed record PostElectionView(
 );
 
 /// <summary>A branch's elections to posts, newest first.</summary>
-public sealed record PostElectionsView(bool MayCall, IReadOnlyList<PostElection> Elections);
+internal sealed record PostElectionsView(bool MayCall, IReadOnlyList<PostElection> Elections);
 
-public sealed class PostQueries(HubDatabase database, Constituencies constituencies, SecretBoxes boxes) : IFeature
+internal sealed class PostQueries(HubDatabase database, Constituencies constituencies, SecretBoxes boxes) : IFeature
 {
     public async Task<PostElectionsView?> List(Actor actor, string node) =>
         await constituencies.FindOnRecord(actor, node) is { Sees: true } branch

@@ -8,7 +8,7 @@ namespace Modules.Elections;
 [Tags("Posts")]
 [PartOf(OptionalPart.Elections)]
 [OpenToUnconfirmed]
-public sealed class PostRoutes : IRoutes
+internal sealed class PostRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

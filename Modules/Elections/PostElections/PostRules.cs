@@ -4,7 +4,7 @@ using Platform.Organisation;
 namespace Modules.Elections;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum PostStage
+internal enum PostStage
 {
     Nominating,
     Voting,
@@ -23,7 +23,7 @@ public enum PostStage
 /// <param name="EndsAt">When the current stage ends.</param>
 /// <param name="Reason">Why it was cancelled.</param>
 [method: ExplicitConstructor]
-public sealed record PostElection(
+internal sealed record PostElection(
     string Id,
     string Node,
     Role Role,
@@ -46,7 +46,7 @@ public sealed record PostElection(
 }
 
 /// <summary>Who may stand for a post, and who wins it.</summary>
-public static class PostRules
+internal static class PostRules
 {
     public static readonly TimeSpan Runoff = TimeSpan.FromHours(24);
 

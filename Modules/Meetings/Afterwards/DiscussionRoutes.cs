@@ -10,7 +10,7 @@ namespace Modules.Meetings;
 /// <param name="Units">Turnout by branch, for those who may read the roster.</param>
 /// <param name="Quotes">The messages that the signer picked.</param>
 /// <param name="IsErased">The log is past its retention, so the rounds are those of the signed record.</param>
-public sealed record DiscussionView(
+internal sealed record DiscussionView(
     BriefView Gathering,
     UnitTurnout[] Units,
     Discussion? Discussion,
@@ -22,7 +22,7 @@ public sealed record DiscussionView(
 /// <summary>What a gathering's discussion came to.</summary>
 [Tags("Rounds")]
 [OpenToUnconfirmed]
-public sealed class DiscussionRoutes : IRoutes
+internal sealed class DiscussionRoutes : IRoutes
 {
     private static readonly ExportFile Workbook = ExportFile.Xlsx("discussion");
 
@@ -56,7 +56,7 @@ public sealed class DiscussionRoutes : IRoutes
         );
 }
 
-public sealed class DiscussionReader(
+internal sealed class DiscussionReader(
     GatheringAccess access,
     Discussions discussions,
     RoundResults rounds,

@@ -7,7 +7,7 @@ namespace Modules.Meetings;
 /// Signs or voids the meetings of a batch together. Each is its own commit, so one that is refused does not hold up the
 /// others, and asking again finishes the rest.
 /// </summary>
-public sealed class BackfillBatches(
+internal sealed class BackfillBatches(
     CommandRunner commands,
     BackfillQueries batches,
     BackfillEntries entries,

@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public sealed class BackfillData : IFeature, IPersonalData
+internal sealed class BackfillData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts =>
         [

@@ -6,12 +6,12 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>The level above's answer. Declining needs a reason.</summary>
-public sealed record DecideBackfill(string? RequestId, bool Agree, [Optional, Text(200)] string? Reason);
+internal sealed record DecideBackfill(string? RequestId, bool Agree, [Optional, Text(200)] string? Reason);
 
 /// <summary>What became of a meeting that was entered.</summary>
 /// <param name="Meeting">Absent while it waits for the level above.</param>
 /// <param name="Batch">Absent for a meeting of the last 7 days, which is 事后录入 and not 补录.</param>
-public sealed record PastMeetingEntered(string? Meeting, string? Batch);
+internal sealed record PastMeetingEntered(string? Meeting, string? Batch);
 
 /// <summary>A meeting to enter, and the organisation or group that held it.</summary>
 internal sealed record PastMeeting(NodeRow Host, EnterLate Entry);
@@ -20,7 +20,7 @@ internal sealed record PastMeeting(NodeRow Host, EnterLate Entry);
 /// Enters meetings of this year and the last as 补录. Where the level above has to agree, they are kept as they were
 /// typed and become meetings only then, so that no figure has to leave them out.
 /// </summary>
-public sealed class BackfillEntries(
+internal sealed class BackfillEntries(
     CommandRunner commands,
     HubDatabase database,
     Summoning summoning,
@@ -250,7 +250,7 @@ public sealed class BackfillEntries(
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>
-public static class BackfillActions
+internal static class BackfillActions
 {
     public const string Agree = "minutes.backfill-agree";
     public const string Decline = "minutes.backfill-decline";

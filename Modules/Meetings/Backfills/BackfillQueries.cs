@@ -8,7 +8,7 @@ using Platform.Storage.Queries;
 namespace Modules.Meetings;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum BackfillState
+internal enum BackfillState
 {
     /// <summary>For the level above. Its meetings don't exist yet.</summary>
     Waiting,
@@ -19,11 +19,11 @@ public enum BackfillState
 
 /// <summary>One table of past meetings, or a single one.</summary>
 [method: ExplicitConstructor]
-public sealed record BackfillLine(string Id, BackfillState State, string By, DateTimeOffset At, int Meetings);
+internal sealed record BackfillLine(string Id, BackfillState State, string By, DateTimeOffset At, int Meetings);
 
 /// <param name="State">Absent unless the batch was entered.</param>
 /// <param name="Text">What the level above is asked to agree to: place, items and speeches. Only while it waits.</param>
-public sealed record BackfilledMeeting(
+internal sealed record BackfilledMeeting(
     string Id,
     GatheringType Type,
     string Topic,
@@ -42,7 +42,7 @@ public sealed record BackfilledMeeting(
 }
 
 /// <param name="Reason">Why it was declined or withdrawn.</param>
-public sealed record BackfillBatch(
+internal sealed record BackfillBatch(
     string Id,
     string Node,
     string NodeName,
@@ -81,7 +81,7 @@ internal sealed record BatchRow(
 }
 
 /// <summary>Reads batches of 补录 for those who entered them, the branch's officers and the level above.</summary>
-public sealed class BackfillQueries(
+internal sealed class BackfillQueries(
     HubDatabase database,
     GatheringQueries gatherings,
     FigureQueries figures,

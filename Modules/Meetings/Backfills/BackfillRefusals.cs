@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public static class BackfillRefusals
+internal static class BackfillRefusals
 {
     public static readonly Refusal Chair = new(
         "backfill.chair",

@@ -9,7 +9,7 @@ namespace Modules.Meetings;
 /// <summary>补录: meetings of this year and the last, singly or from a table.</summary>
 [Tags("Minutes")]
 [OpenToUnconfirmed]
-public sealed class BackfillRoutes : IRoutes
+internal sealed class BackfillRoutes : IRoutes
 {
     private const long MaxFile = 2L << 20;
     private static readonly ExportFile File = ExportFile.Xlsx("meetings");
@@ -104,4 +104,4 @@ public sealed class BackfillRoutes : IRoutes
     }
 }
 
-public sealed record BackfillLinesView(IReadOnlyList<BackfillLine> Batches);
+internal sealed record BackfillLinesView(IReadOnlyList<BackfillLine> Batches);

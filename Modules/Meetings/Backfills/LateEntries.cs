@@ -14,7 +14,7 @@ namespace Modules.Meetings;
 /// <param name="Ledger">Only for 补录.</param>
 /// <param name="ForYear">The year that a yearly meeting is for: that of its date, which is the default, or the one before.</param>
 /// <param name="NoEnd">Only for 补录: its length is not known, and <paramref name="Minutes"/> only stands in for it.</param>
-public sealed record EnterLate(
+internal sealed record EnterLate(
     string? RequestId,
     [property: JsonRequired] GatheringType Type,
     [Text(RoomLimits.TopicCodePoints)] string? Topic,
@@ -35,7 +35,7 @@ public sealed record EnterLate(
 /// 事后录入. The meeting is stored as already closed, so nobody is summoned and nobody earns points. Until its minutes are signed,
 /// its votes go through the same gates, paper desk and scrutineers as any other.
 /// </summary>
-public sealed class LateEntries(CommandRunner commands, HubDatabase database, Summoning summoning, NameRule names)
+internal sealed class LateEntries(CommandRunner commands, HubDatabase database, Summoning summoning, NameRule names)
     : IFeature
 {
     private const int ShortestMinutes = 5;

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Modules.Meetings;
 
 /// <summary>The columns of a table of past meetings.</summary>
-public static class MeetingColumns
+internal static class MeetingColumns
 {
     private const string Of = "(会议|活动|召开|开会|开展|学习|党课|授课|讲课|上课|组织生活|三会一课|主题党日){0,2}";
     private const string People = "(人员|党员|委员|人|同志|者)?(名单|姓名|情况)?";

@@ -6,9 +6,9 @@ namespace Modules.Meetings;
 /// <summary>A name in a table of meetings that is nobody's on the roster, or several people's.</summary>
 /// <param name="Key">Under this key, the choices' <c>values</c> take a member's id, or <c>-</c> to leave the name out.</param>
 /// <param name="Line">Only for namesakes, who are asked about line by line.</param>
-public sealed record NameQuestion(string Key, string Name, int? Line, NameChoice[] Choices);
+internal sealed record NameQuestion(string Key, string Name, int? Line, NameChoice[] Choices);
 
-public sealed record NameChoice(string Member, [property: NameOf("Member")] string Name)
+internal sealed record NameChoice(string Member, [property: NameOf("Member")] string Name)
 {
     public NamesakeHint? Namesake { get; init; }
 }

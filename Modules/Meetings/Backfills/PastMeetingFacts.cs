@@ -12,7 +12,7 @@ namespace Modules.Meetings;
 /// <param name="Others">Beside counts: whether those who are not named were present or absent. They get that mark once the year's people are confirmed.</param>
 /// <param name="StatedExpected">Beside <paramref name="Others"/>: 应到 as it was written down. The day's roster has to agree with it.</param>
 /// <param name="Reasons">Of those who had leave.</param>
-public sealed record PastMeetingFacts(
+internal sealed record PastMeetingFacts(
     GatheringType[]? Also = null,
     bool NoStart = false,
     bool NoEnd = false,
@@ -24,10 +24,10 @@ public sealed record PastMeetingFacts(
     LeaveReason[]? Reasons = null
 );
 
-public sealed record LeaveReason(string? Member, string? Reason);
+internal sealed record LeaveReason(string? Member, string? Reason);
 
 /// <summary>应到, 实到 and 请假 as figures.</summary>
-public sealed record HeadCount(int Expected, int Present, int Excused = 0)
+internal sealed record HeadCount(int Expected, int Present, int Excused = 0)
 {
     private const int Max = 100_000;
 

@@ -14,7 +14,7 @@ namespace Modules.Meetings;
 /// </summary>
 [Tags("Organisation")]
 [OpenToUnconfirmed]
-public sealed class NodeRoutes : IRoutes
+internal sealed class NodeRoutes : IRoutes
 {
     /// <summary>Names of those online that one look shows.</summary>
     private const int MaxOnline = 200;
@@ -260,9 +260,9 @@ public sealed record NodeView(
 public sealed record NowView(BriefView[] Live, BriefView[] Planned, BriefView[] Recent, NodeView Branch);
 
 /// <summary>Who is online, for officers: the first of them by id.</summary>
-public sealed record OnlineView(int Online, OnlineMemberView[] Members);
+internal sealed record OnlineView(int Online, OnlineMemberView[] Members);
 
-public sealed record OnlineMemberView(
+internal sealed record OnlineMemberView(
     string Member,
     [property: NameOf("Member", At = "Path", Line = WithheldLine.IsDropped)] string Name,
     [property: JsonIgnore] string Path
@@ -275,4 +275,4 @@ public sealed record CategoryCountView(Category Category, Relation Relation, int
 public sealed record ChildView(string Id, string Name, NodeKind Kind, int Members);
 
 /// <summary>A node the member may summon for.</summary>
-public sealed record SummonNodeView(string Id, string Name, NodeKind Kind, int Members, int SubtreeMembers);
+internal sealed record SummonNodeView(string Id, string Name, NodeKind Kind, int Members, int SubtreeMembers);

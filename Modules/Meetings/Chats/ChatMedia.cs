@@ -5,7 +5,7 @@ using Platform.Organisation;
 namespace Modules.Meetings;
 
 /// <summary>Pictures, recordings and files in chats.</summary>
-public sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisationStore organisation, TimeProvider clock)
+internal sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisationStore organisation, TimeProvider clock)
     : IWebFeature,
         IMediaOwner
 {

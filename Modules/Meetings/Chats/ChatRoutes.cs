@@ -12,7 +12,7 @@ namespace Modules.Meetings;
 /// </summary>
 [Tags("Chats")]
 [OpenToUnconfirmed]
-public sealed class ChatRoutes : IRoutes
+internal sealed class ChatRoutes : IRoutes
 {
     private const int Page = 200;
     private const int MaxPage = 500;
@@ -161,7 +161,7 @@ public sealed class OwnChats(ChatQueries chats, IGrainFactory grains) : IWebFeat
 
 /// <summary>The organisation in charge decides about a message that it was shown.</summary>
 /// <param name="Stands">It stands, or stands again; else it is hidden, or stays so.</param>
-public sealed record JudgeMessage(long Seq, bool Stands, [Optional, Text(RoomLimits.ReasonCodePoints)] string? Reason);
+internal sealed record JudgeMessage(long Seq, bool Stands, [Optional, Text(RoomLimits.ReasonCodePoints)] string? Reason);
 
 /// <summary>The member's chats, that with the fewest people first.</summary>
 public sealed record ChatsView(ChatView[] Chats);
@@ -182,15 +182,15 @@ public sealed record ChatView(
 }
 
 /// <summary>Files that were sent in a chat, newest first, and how much of its room is taken.</summary>
-public sealed record ChatFilesView(ChatFile[] Files, long Bytes, long Most);
+internal sealed record ChatFilesView(ChatFile[] Files, long Bytes, long Most);
 
 /// <summary>Flagged messages that wait for a decision.</summary>
-public sealed record ChatFlagsView(FlaggedMessage[] Flags);
+internal sealed record ChatFlagsView(FlaggedMessage[] Flags);
 
 /// <summary>Messages of chats below that the officer decides about; nothing else of those chats is told.</summary>
-public sealed record ChatWorkItemsView(ChatWorkItemView[] Matters);
+internal sealed record ChatWorkItemsView(ChatWorkItemView[] Matters);
 
-public sealed record ChatWorkItemView(
+internal sealed record ChatWorkItemView(
     string Chat,
     string NodeName,
     long Seq,

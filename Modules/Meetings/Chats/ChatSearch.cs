@@ -6,10 +6,10 @@ namespace Modules.Meetings;
 /// <summary>What to look for in one chat. Every part that is given has to fit.</summary>
 /// <param name="Pictures">Only pictures and videos.</param>
 /// <param name="Before">Only entries before this one.</param>
-public sealed record ChatFilter(string Words, string? Author, DateOnly? Day, bool Pictures, long? Before);
+internal sealed record ChatFilter(string Words, string? Author, DateOnly? Day, bool Pictures, long? Before);
 
 /// <summary>Searches a chat's log itself, so it needs no words and finds a single character.</summary>
-public sealed class ChatSearch(HubDatabase database, ChatQueries chats, LogQueries log, HubCalendar calendar) : IFeature
+internal sealed class ChatSearch(HubDatabase database, ChatQueries chats, LogQueries log, HubCalendar calendar) : IFeature
 {
     private const int PageSize = 30;
     private const int BatchSize = 250;

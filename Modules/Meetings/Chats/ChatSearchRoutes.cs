@@ -9,7 +9,7 @@ namespace Modules.Meetings;
 /// <param name="Author">A member's id.</param>
 /// <param name="Pictures">Only pictures and videos.</param>
 /// <param name="Before">The <c>next</c> of the previous page.</param>
-public sealed record SearchChat(
+internal sealed record SearchChat(
     string? Chat,
     [Optional, Text(SearchWords.MaxCodePoints)] string? Words,
     [Optional] string? Author,
@@ -19,11 +19,11 @@ public sealed record SearchChat(
 );
 
 /// <summary>Messages, newest first. A page may be short or empty although <paramref name="Next"/> leads on.</summary>
-public sealed record ChatHits(EntryView[] Items, long? Next);
+internal sealed record ChatHits(EntryView[] Items, long? Next);
 
 [Tags("Chats")]
 [OpenToUnconfirmed]
-public sealed class ChatSearchRoutes : IRoutes
+internal sealed class ChatSearchRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

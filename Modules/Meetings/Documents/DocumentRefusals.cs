@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public static class DocumentRefusals
+internal static class DocumentRefusals
 {
     public static readonly Refusal NoRecord = new(
         "document.no-record",

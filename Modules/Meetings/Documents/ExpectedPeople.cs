@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 [method: ExplicitConstructor]
-public sealed record ExpectedLine(
+internal sealed record ExpectedLine(
     string Member,
     [property: NameOf("Member", Line = WithheldLine.IsDropped)] string Name,
     string Unit,
@@ -14,7 +14,7 @@ public sealed record ExpectedLine(
 );
 
 /// <summary>Who is expected at a meeting: by its frozen roster, or before the opening as that would be frozen now.</summary>
-public sealed class ExpectedPeople(HubDatabase database) : IFeature
+internal sealed class ExpectedPeople(HubDatabase database) : IFeature
 {
     public Task<IReadOnlyList<ExpectedLine>> GetAll(GatheringSummary meeting, int max, CancellationToken cancellation)
     {

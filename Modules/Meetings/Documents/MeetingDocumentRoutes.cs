@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 /// <summary>A meeting's papers as Word files: the notice, the sign-in sheet and the record.</summary>
 [Tags("Documents")]
 [OpenToUnconfirmed]
-public sealed class MeetingDocumentRoutes : IRoutes
+internal sealed class MeetingDocumentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -8,12 +8,12 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>The form that holds for an organisation, absent where that is the hub's own layout, and what a form may ask for.</summary>
-public sealed record RecordFormView(RecordForm? Form, string[] Placeholders);
+internal sealed record RecordFormView(RecordForm? Form, string[] Placeholders);
 
 /// <summary>An office's own Word form for 会议记录.</summary>
 [Tags("Documents")]
 [OpenToUnconfirmed]
-public sealed class RecordFormRoutes : IRoutes
+internal sealed class RecordFormRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>The offices' own forms for 会议记录.</summary>
-public sealed class RecordFormUploads : IFeature, IUploadUse
+internal sealed class RecordFormUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.File];
 

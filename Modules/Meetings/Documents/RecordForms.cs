@@ -9,7 +9,7 @@ namespace Modules.Meetings;
 /// <param name="Node">Whose it is: the organisation that was asked about, or one above it.</param>
 /// <param name="By">The name of who uploaded it.</param>
 [method: ExplicitConstructor]
-public sealed record RecordForm(
+internal sealed record RecordForm(
     string Node,
     string NodeName,
     [property: JsonIgnore] string Media,
@@ -19,7 +19,7 @@ public sealed record RecordForm(
 );
 
 /// <summary>Keeps the offices' forms. The nearest one on the way up the tree holds.</summary>
-public sealed class RecordForms(CommandRunner commands, HubDatabase database, MediaStore media) : IFeature
+internal sealed class RecordForms(CommandRunner commands, HubDatabase database, MediaStore media) : IFeature
 {
     public const int MaxBytes = 5 * 1024 * 1024;
 
@@ -69,7 +69,7 @@ public sealed class RecordForms(CommandRunner commands, HubDatabase database, Me
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>
-public static class DocumentActions
+internal static class DocumentActions
 {
     public const string Export = "document.export";
     public const string RemoveForm = "document.remove-form";

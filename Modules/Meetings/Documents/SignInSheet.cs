@@ -6,7 +6,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>签到表: the people expected, each with room to sign.</summary>
-public sealed class SignInSheet(
+internal sealed class SignInSheet(
     ExpectedPeople expected,
     ShownPeople shownPeople,
     NamesakeHints namesakes,

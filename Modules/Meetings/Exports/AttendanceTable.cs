@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 /// The attendance as a table of text and whole numbers, the same for every format. Names of categories are the Party's
 /// own.
 /// </summary>
-public static class AttendanceTable
+internal static class AttendanceTable
 {
     public static readonly string[] Header =
     [

@@ -11,7 +11,7 @@ namespace Modules.Meetings;
 /// <summary>Attendance and polls of a gathering as files, for its officers; each export is on record.</summary>
 [Tags("Exports")]
 [OpenToUnconfirmed]
-public sealed class ExportRoutes : IRoutes
+internal sealed class ExportRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -67,7 +67,7 @@ public sealed class ExportRoutes : IRoutes
 internal sealed record NextSheet(string Name);
 
 /// <summary>Checks who exports, and writes the file line by line.</summary>
-public sealed class GatheringExports(
+internal sealed class GatheringExports(
     ShownPeople shown,
     GatheringRosterReader rosters,
     GroupBranches groups,

@@ -4,7 +4,7 @@ using Platform.Organisation;
 namespace Modules.Meetings;
 
 /// <summary>The result of a poll as a table: how it stands, the tally, and where it is named a line a ballot.</summary>
-public static class PollTable
+internal static class PollTable
 {
     private const string Sealed = "未公布";
 

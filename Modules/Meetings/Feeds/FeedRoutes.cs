@@ -11,7 +11,7 @@ namespace Modules.Meetings;
 /// <param name="Resume">The page still holds it. Refused if it was closed meanwhile.</param>
 /// <param name="Sound">A screen brings the sound of its tab.</param>
 /// <param name="Overtakes">The sender of a screen replaces a picture that is still on its way, and keeps to <c>rate</c> itself.</param>
-public sealed record FeedRequest(
+internal sealed record FeedRequest(
     FeedKind? Kind,
     string? ClientId,
     bool Resume = false,
@@ -19,12 +19,12 @@ public sealed record FeedRequest(
     bool Overtakes = false
 );
 
-public sealed record FeedView(int Feed);
+internal sealed record FeedView(int Feed);
 
 /// <summary>Sharing a screen or a camera (docs/api/pictures.md).</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class FeedRoutes : IRoutes
+internal sealed class FeedRoutes : IRoutes
 {
     private const string Binary = "application/octet-stream";
 
@@ -149,7 +149,7 @@ public sealed class FeedRoutes : IRoutes
 /// Who sends frames into the gathering in the route. For a member it reads nothing from the database, because the room takes
 /// frames only for that person's open feed.
 /// </summary>
-public sealed record FeedSender(string Gathering, string Member)
+internal sealed record FeedSender(string Gathering, string Member)
 {
     public static async ValueTask<FeedSender?> BindAsync(HttpContext context)
     {

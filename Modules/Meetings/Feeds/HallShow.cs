@@ -3,7 +3,7 @@ using Grains.Gatherings;
 namespace Modules.Meetings;
 
 /// <summary>The screen, the cameras and the film of a room, without anybody's id: for the hall's screen and for guests.</summary>
-public sealed record HallShow(HallScreenShare? Screen, HallFilm? Film, bool? Cameras)
+internal sealed record HallShow(HallScreenShare? Screen, HallFilm? Film, bool? Cameras)
 {
     /// <param name="reader">The id of a guest.</param>
     public static HallShow? From(Proceedings proceedings, string? reader) =>
@@ -33,10 +33,10 @@ public sealed record HallShow(HallScreenShare? Screen, HallFilm? Film, bool? Cam
             );
 }
 
-public sealed record HallScreenShare(int Feed, string Name);
+internal sealed record HallScreenShare(int Feed, string Name);
 
 /// <summary>As <see cref="StageFilm"/>.</summary>
-public sealed record HallFilm(
+internal sealed record HallFilm(
     string Id,
     string Name,
     bool Video,

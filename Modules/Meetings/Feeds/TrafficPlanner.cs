@@ -7,13 +7,13 @@ namespace Modules.Meetings;
 /// <param name="Rate">Bytes a second of a screen for each of them; absent without a limit.</param>
 /// <param name="Scrolls">A screen can be followed while it scrolls.</param>
 /// <param name="PageSeconds">Until a page of dense text has reached the last viewer.</param>
-public sealed record TrafficPlan(int Viewers, int? Rate, bool Scrolls, int PageSeconds, FilmPlan[] Films);
+internal sealed record TrafficPlan(int Viewers, int? Rate, bool Scrolls, int PageSeconds, FilmPlan[] Films);
 
 /// <param name="Fits">False if even that rendition is too large, so that it will stall.</param>
-public sealed record FilmPlan(string Film, FilmQuality Quality, FilmQuality HallQuality, bool Fits);
+internal sealed record FilmPlan(string Film, FilmQuality Quality, FilmQuality HallQuality, bool Fits);
 
 /// <summary>Plans a room's pictures before they are sent. The presenter is shown the plan by which a film is then played.</summary>
-public sealed class TrafficPlanner(IRoomTraffic traffic, IGrainFactory grains, FilmAccess access, MediaStore media)
+internal sealed class TrafficPlanner(IRoomTraffic traffic, IGrainFactory grains, FilmAccess access, MediaStore media)
     : IWebFeature
 {
     /// <summary>Bytes a second: one voice on its way to one listener, and scrolling text.</summary>

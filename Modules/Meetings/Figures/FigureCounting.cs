@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Stores the figures of gatherings that have ended, or whose attendance has been corrected since they were stored.</summary>
-public sealed class FigureCounting(HubDatabase database, CommandRunner commands) : IFeature, IJob
+internal sealed class FigureCounting(HubDatabase database, CommandRunner commands) : IFeature, IJob
 {
     /// <summary>After an upgrade all past meetings are due. The latest come first, and each has a commit of its own.</summary>
     private const int BatchSize = 200;

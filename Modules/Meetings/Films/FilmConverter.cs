@@ -6,7 +6,7 @@ using Platform.Http;
 namespace Modules.Meetings;
 
 /// <summary>This node's ffmpeg for films. It converts one at a time.</summary>
-public sealed class FilmConverter(IOptions<UploadOptions> options, TimeProvider clock, ILogger<FilmConverter> log)
+internal sealed class FilmConverter(IOptions<UploadOptions> options, TimeProvider clock, ILogger<FilmConverter> log)
     : IWebFeature,
         IDisposable
 {

@@ -11,7 +11,7 @@ namespace Modules.Meetings;
 /// Makes films of files. The request only brings the file; it is converted afterwards, and the film's row tells how far that
 /// is. Asked again with the same id, it answers the same film.
 /// </summary>
-public sealed class FilmMaker(
+internal sealed class FilmMaker(
     Films films,
     CommandStore commands,
     FilmAccess access,

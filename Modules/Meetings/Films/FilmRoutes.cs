@@ -9,16 +9,16 @@ namespace Modules.Meetings;
 
 /// <param name="Id">The caller's own: <c>f-</c> and 22 letters, digits, hyphens or underscores.</param>
 /// <param name="Lesson">A 微党课 that the caller may play.</param>
-public sealed record FilmSource(string? Id, string? Lesson);
+internal sealed record FilmSource(string? Id, string? Lesson);
 
 /// <param name="Film">If absent, the film is taken off the stage.</param>
 /// <param name="Position">In milliseconds. If absent, it stays where it is.</param>
-public sealed record CueRequest(string? Film = null, bool Playing = false, long? Position = null);
+internal sealed record CueRequest(string? Film = null, bool Playing = false, long? Position = null);
 
 /// <summary>Adding films and music, and playing them on stage.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class FilmRoutes : IRoutes
+internal sealed class FilmRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>The files of films and music, with their smaller renditions.</summary>
-public sealed class FilmUploads : IFeature, IUploadUse
+internal sealed class FilmUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.Film];
 

@@ -5,41 +5,41 @@ using Platform.Http;
 
 namespace Modules.Meetings;
 
-public sealed record SplitView(GroupSize[] Groups);
+internal sealed record SplitView(GroupSize[] Groups);
 
 /// <param name="Rounds">The first one first.</param>
-public sealed record GroupRoundsView(GroupRound[] Rounds);
+internal sealed record GroupRoundsView(GroupRound[] Rounds);
 
 /// <param name="At">A later end, in Unix milliseconds. If absent, everybody returns now.</param>
-public sealed record GroupsEnd(long? At = null);
+internal sealed record GroupsEnd(long? At = null);
 
-public sealed record GroupsNotice(string? ClientId, [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text);
+internal sealed record GroupsNotice(string? ClientId, [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text);
 
 /// <param name="Text">If absent, the text stays.</param>
 /// <param name="Replaces">After the recall: the text that the writer saw. If it is given, no other is overwritten.</param>
-public sealed record SummaryRequest(
+internal sealed record SummaryRequest(
     SummaryStep? Step,
     [Text(Breakout.SummaryCodePoints, Lines = true)] string? Text = null,
     string? Replaces = null
 );
 
 /// <param name="Member">A member or a guest.</param>
-public sealed record GroupMove(string? Member, string? Group);
+internal sealed record GroupMove(string? Member, string? Group);
 
-public sealed record GroupCallRequest(bool? On);
+internal sealed record GroupCallRequest(bool? On);
 
-public sealed record GroupPeopleView(GroupPeople[] Groups);
+internal sealed record GroupPeopleView(GroupPeople[] Groups);
 
 /// <param name="Calls">The one that has waited longest first.</param>
-public sealed record GroupCallsView(GroupCall[] Calls);
+internal sealed record GroupCallsView(GroupCall[] Calls);
 
 /// <param name="Groups">The latest first.</param>
-public sealed record FormerGroupsView(FormerGroup[] Groups);
+internal sealed record FormerGroupsView(FormerGroup[] Groups);
 
 /// <summary>分组讨论: the chair's side, and what a group needs beside its live room.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class BreakoutRoutes : IRoutes
+internal sealed class BreakoutRoutes : IRoutes
 {
     private const int LogPage = 200;
 

@@ -4,7 +4,7 @@ using Platform.Http;
 namespace Modules.Meetings;
 
 /// <summary>Brings a request about a group to the room that decides it, for members and guests alike.</summary>
-public sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrainFactory grains) : IWebFeature
+internal sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrainFactory grains) : IWebFeature
 {
     public static bool IsGroup(string id) => Shape.Id(id) && RoomId.IsGroup(id);
 

@@ -8,12 +8,12 @@ namespace Modules.Meetings;
 
 /// <param name="Room">Absent if nothing has changed.</param>
 /// <param name="Notice">What was last written to all groups.</param>
-public sealed record GuestGroupView(long Head, GuestGroup? Room, GuestLine? Notice);
+internal sealed record GuestGroupView(long Head, GuestGroup? Room, GuestLine? Notice);
 
 /// <summary>All that a guest sees of their group. It has nobody's id.</summary>
 /// <param name="Own">The guest's place in <paramref name="People"/>.</param>
 /// <param name="OtherWriter">Present while somebody else writes the 小结.</param>
-public sealed record GuestGroup(
+internal sealed record GuestGroup(
     string Name,
     string[] People,
     int? Own,
@@ -42,11 +42,11 @@ public sealed record GuestGroup(
     }
 }
 
-public sealed record GuestGroupWords(string? ClientId, [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text);
+internal sealed record GuestGroupWords(string? ClientId, [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text);
 
 /// <summary>A guest in a discussion group. Each route names the group, so nothing reaches another after a move.</summary>
 [Tags("Gatherings")]
-public sealed class GuestGroupRoutes : IRoutes
+internal sealed class GuestGroupRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

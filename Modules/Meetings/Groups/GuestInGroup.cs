@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 namespace Modules.Meetings;
 
 /// <summary>A guest who belongs to the group in the route right now. Null for anybody else.</summary>
-public sealed record GuestInGroup(string Group, GuestCaller Guest)
+internal sealed record GuestInGroup(string Group, GuestCaller Guest)
 {
     public Actor Actor => Guest.Actor;
 

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>The check-in code on a hall's screen. It changes every 30 s and is the same on every web node.</summary>
-public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeature
+internal sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeature
 {
     private const int MaxMissesPerMinute = 10;
 

@@ -6,7 +6,7 @@ namespace Modules.Meetings;
 /// <param name="Item">The current agenda item, from 1; 0 during the roll call.</param>
 /// <param name="Pinned">The text of a message that an officer has pinned.</param>
 /// <param name="Code">The check-in code, while the meeting is open.</param>
-public sealed record HallView(
+internal sealed record HallView(
     string Id,
     string Organisation,
     GatheringType Type,
@@ -45,34 +45,34 @@ public sealed record HallView(
 }
 
 /// <summary>The page on stage.</summary>
-public sealed record HallSlide(string Deck, int Page, int Pages, int? Scroll = null, StagePointer? Pointer = null)
+internal sealed record HallSlide(string Deck, int Page, int Pages, int? Scroll = null, StagePointer? Pointer = null)
 {
     public static HallSlide? From(StagePage? page) =>
         page is null ? null : new HallSlide(page.Deck, page.Page, page.Pages, page.Scroll, page.Pointer);
 }
 
 /// <summary>What the groups discuss, and until when.</summary>
-public sealed record HallGroups(string Question, long EndsAt)
+internal sealed record HallGroups(string Question, long EndsAt)
 {
     public static HallGroups? From(GroupSplit? split) =>
         split is null ? null : new HallGroups(split.Question, split.EndsAt);
 }
 
 /// <summary>应到, 实到 and 请假. <paramref name="Here"/> are the people in the room now, or after the end those who came.</summary>
-public sealed record HallSeats(int Expected, int Present, int Here, int Excused);
+internal sealed record HallSeats(int Expected, int Present, int Here, int Excused);
 
 /// <summary>How many voters are present, and how many must be.</summary>
-public sealed record HallQuorum(int Present, int Needed);
+internal sealed record HallQuorum(int Present, int Needed);
 
 /// <summary>Who has the floor; <paramref name="Left"/>: milliseconds left while the time is stopped.</summary>
-public sealed record HallSpeaker(string Name, long? EndsAt, long? Left, bool Paused)
+internal sealed record HallSpeaker(string Name, long? EndsAt, long? Left, bool Paused)
 {
     public static HallSpeaker? From(Speaker? speaker) =>
         speaker is null ? null : new HallSpeaker(speaker.Name, speaker.EndsAt, speaker.Left, speaker.Paused);
 }
 
 /// <summary>The poll, and how many have voted. <paramref name="Counts"/> is absent while a partial result could sway anybody.</summary>
-public sealed record HallPoll(string Title, string[] Options, long Eligible, int Ballots, int[]? Counts, bool Closed)
+internal sealed record HallPoll(string Title, string[] Options, long Eligible, int Ballots, int[]? Counts, bool Closed)
 {
     public static HallPoll? From(PollState? poll)
     {
@@ -95,7 +95,7 @@ public sealed record HallPoll(string Title, string[] Options, long Eligible, int
 
 /// <summary>A vote. Until it is closed, the number of ballots is its only count.</summary>
 /// <param name="Counts">Of a closed motion: ayes, noes and abstentions.</param>
-public sealed record HallVote(
+internal sealed record HallVote(
     string Title,
     VoteState State,
     VoteMethod Method,
@@ -151,7 +151,7 @@ public sealed record HallVote(
             : null;
 }
 
-public sealed record HallCandidate(string Name, int? Ayes, bool Elected)
+internal sealed record HallCandidate(string Name, int? Ayes, bool Elected)
 {
     /// <summary>For namesakes: their place on the ballot, from 1.</summary>
     public int? Place { get; init; }
@@ -161,7 +161,7 @@ public sealed record HallCandidate(string Name, int? Ayes, bool Elected)
 /// Builds the picture for the wall from records of its own, so that a field added to the room never reaches it by
 /// accident.
 /// </summary>
-public sealed class HallReader(
+internal sealed class HallReader(
     ILiveRooms rooms,
     IGrainFactory grains,
     LogQueries log,

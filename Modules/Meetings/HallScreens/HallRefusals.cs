@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public static class HallRefusals
+internal static class HallRefusals
 {
     public static readonly Refusal Pairing = new(
         "hall.pairing",

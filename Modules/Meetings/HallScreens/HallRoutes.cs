@@ -84,13 +84,13 @@ public sealed class HallRoutes : IRoutes
 }
 
 /// <summary>A screen has a pairing code, then a meeting. It has neither if it is unknown, its code has expired or its meeting is over.</summary>
-public sealed record HallScreenView(string? Code, HallView? Hall);
+internal sealed record HallScreenView(string? Code, HallView? Hall);
 
 /// <summary>How many screens are paired, and the text pinned to them.</summary>
-public sealed record HallScreensView(int Paired, string? Pinned);
+internal sealed record HallScreensView(int Paired, string? Pinned);
 
 /// <summary>Pins a message to the hall's screens; without <paramref name="Seq"/>, removes it.</summary>
-public sealed record PinRequest([Optional] long? Seq);
+internal sealed record PinRequest([Optional] long? Seq);
 
 /// <summary>The six digits on the hall's screen.</summary>
-public sealed record CheckInRequest(string? Code);
+internal sealed record CheckInRequest(string? Code);

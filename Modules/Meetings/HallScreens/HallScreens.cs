@@ -136,7 +136,7 @@ public sealed class HallScreens(
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>
-public static class HallActions
+internal static class HallActions
 {
     public const string Pair = "room.pair-screen";
     public const string Pin = "room.pin";

@@ -9,7 +9,7 @@ namespace Modules.Meetings;
 /// <summary>Putting a meeting's course right: start it early, reopen it, void it.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class LifecycleRoutes : IRoutes
+internal sealed class LifecycleRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -89,7 +89,7 @@ public sealed class LifecycleRoutes : IRoutes
 /// <summary>How an open meeting would stand if it ended now.</summary>
 /// <param name="Shortfall">Absent if it would count.</param>
 /// <param name="NoPoints">It is too short or too small to earn points for attending.</param>
-public sealed record EndingView(int Minutes, int Present, int Expected, DutyShortfall? Shortfall, bool NoPoints);
+internal sealed record EndingView(int Minutes, int Present, int Expected, DutyShortfall? Shortfall, bool NoPoints);
 
 /// <summary>What the caller can do about a meeting that is over.</summary>
 /// <param name="ReopenUntil">Absent if the caller can't reopen it.</param>
@@ -97,7 +97,7 @@ public sealed record EndingView(int Minutes, int Present, int Expected, DutyShor
 /// <param name="HasResult">A vote was counted in it.</param>
 /// <param name="MayVoid">The caller may void it, or restore it if it is void.</param>
 /// <param name="WhyNot">For its officers: why they may not.</param>
-public sealed record RemediesView(
+internal sealed record RemediesView(
     DateTimeOffset? ReopenUntil,
     VoidNote? Voided,
     bool HasResult,

@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 /// <summary>会议: all of the member's meetings that are over, and the search in their minutes.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class MeetingRoutes : IRoutes
+internal sealed class MeetingRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -72,13 +72,13 @@ public sealed class MeetingRoutes : IRoutes
 }
 
 /// <summary>Meetings that are over, the latest first. <paramref name="Next"/> is the <c>before</c> of the next page.</summary>
-public sealed record PastMeetings(BriefView[] Items, string? Next);
+internal sealed record PastMeetings(BriefView[] Items, string? Next);
 
 /// <summary>Words that all have to stand in the minutes. Without any, the latest minutes are found.</summary>
-public sealed record FindMinutes([Text(SearchWords.MaxCodePoints)] string? Words);
+internal sealed record FindMinutes([Text(SearchWords.MaxCodePoints)] string? Words);
 
 /// <param name="Passage">A decision, gist or remark with one of the words; empty where the topic has them.</param>
-public sealed record FoundMinutes(
+internal sealed record FoundMinutes(
     string Id,
     string Topic,
     GatheringType Type,

@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public sealed class MinutesData : IFeature, IPersonalData
+internal sealed class MinutesData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Minutes, CatchUps, CatchUpMaterials];
 

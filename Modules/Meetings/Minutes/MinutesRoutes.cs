@@ -10,7 +10,7 @@ namespace Modules.Meetings;
 /// <summary>What follows a meeting: its minutes, published decisions, and the reader's own mark with 补学.</summary>
 [Tags("Minutes")]
 [OpenToUnconfirmed]
-public sealed class MinutesRoutes : IRoutes
+internal sealed class MinutesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -114,4 +114,4 @@ public sealed class MinutesRoutes : IRoutes
 }
 
 /// <summary>A page of 党务公开. <paramref name="Next"/> is the <c>after</c> of the next page.</summary>
-public sealed record CommitteeMeetingsView(CommitteeMeeting[] Items, int? Next);
+internal sealed record CommitteeMeetingsView(CommitteeMeeting[] Items, int? Next);

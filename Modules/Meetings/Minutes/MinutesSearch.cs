@@ -5,7 +5,7 @@ using Platform.Storage.Queries;
 namespace Modules.Meetings;
 
 /// <summary>Finds signed minutes by their topic, votes, decisions, gists and remarks. The names of people in them are not searched.</summary>
-public sealed class MinutesSearch(
+internal sealed class MinutesSearch(
     HubDatabase database,
     MinutesService minutes,
     RecordQueries records,

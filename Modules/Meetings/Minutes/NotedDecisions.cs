@@ -5,14 +5,14 @@ namespace Modules.Meetings;
 
 /// <summary>Takes a decision that was noted without a vote out of unsigned minutes.</summary>
 /// <param name="Decision">Its id in the minutes.</param>
-public sealed record WithdrawNotedDecision(
+internal sealed record WithdrawNotedDecision(
     string? RequestId,
     string? Decision,
     [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
 );
 
 /// <summary>The room's log keeps what was said. The minutes leave the decision out, and say who withdrew it and why.</summary>
-public sealed class NotedDecisions(CommandRunner commands, GatheringQueries gatherings, MinutesService minutes)
+internal sealed class NotedDecisions(CommandRunner commands, GatheringQueries gatherings, MinutesService minutes)
     : IFeature
 {
     public Task<Refusal?> Withdraw(Actor actor, string id, WithdrawNotedDecision request) =>

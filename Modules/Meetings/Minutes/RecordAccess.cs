@@ -5,9 +5,9 @@ using Platform.Organisation;
 namespace Modules.Meetings;
 
 /// <summary>Marks a route that gives no more of a meeting than its record.</summary>
-public sealed record ReadsRecord;
+internal sealed record ReadsRecord;
 
-public static class RecordAccessRoutes
+internal static class RecordAccessRoutes
 {
     /// <summary>Opens the route to those whom <see cref="RecordAccess"/> lets in.</summary>
     public static RouteHandlerBuilder ReadsRecord(this RouteHandlerBuilder route) =>

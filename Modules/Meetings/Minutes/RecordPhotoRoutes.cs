@@ -10,7 +10,7 @@ namespace Modules.Meetings;
 /// <summary>The photos and scans in a meeting's record.</summary>
 [Tags("Minutes")]
 [OpenToUnconfirmed]
-public sealed class RecordPhotoRoutes : IRoutes
+internal sealed class RecordPhotoRoutes : IRoutes
 {
     private const string Bytes = "application/octet-stream";
     private const int MaxName = 100;

@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 /// <summary>The working copy of a meeting's record.</summary>
 [Tags("Minutes")]
 [OpenToUnconfirmed]
-public sealed class RecordRoutes : IRoutes
+internal sealed class RecordRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -88,7 +88,7 @@ public sealed class RecordRoutes : IRoutes
 /// <param name="Own">What the meeting itself holds, such as votes and 小结, before any field is laid over it.</param>
 /// <param name="CanMark">The caller can edit attendance now.</param>
 /// <param name="Correcting">It is signed, and something was changed since.</param>
-public sealed record RecordView(
+internal sealed record RecordView(
     [property: SaidInRoom] RecordField[] Fields,
     [property: SaidInRoom] MinutesContent Own,
     MinutesPhoto[] Photos,
@@ -98,4 +98,4 @@ public sealed record RecordView(
 );
 
 /// <param name="Next">The <c>after</c> of the next page.</param>
-public sealed record RecordLinesView(RecordLine[] Lines, int? Next);
+internal sealed record RecordLinesView(RecordLine[] Lines, int? Next);

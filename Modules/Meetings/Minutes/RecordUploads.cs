@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>The photos and scans in a meeting's record.</summary>
-public sealed class RecordUploads : IFeature, IUploadUse
+internal sealed class RecordUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.Record];
 

@@ -10,7 +10,7 @@ namespace Modules.Meetings;
 /// <summary>Who came to the year's meetings: one table of people by meetings, in the order of the roster.</summary>
 [Tags("Participation")]
 [OpenToUnconfirmed]
-public sealed class AttendanceRoutes : IRoutes
+internal sealed class AttendanceRoutes : IRoutes
 {
     private static readonly ExportFile Workbook = ExportFile.Xlsx("attendance");
 
@@ -106,7 +106,7 @@ public sealed class AttendanceRoutes : IRoutes
 }
 
 /// <summary>A page of an organisation's own people, with its groups. <paramref name="Next"/> is the <c>after</c> of the next page.</summary>
-public sealed record AttendanceSheet(
+internal sealed record AttendanceSheet(
     string Name,
     int Year,
     IReadOnlyList<YearMeeting> Meetings,
@@ -117,7 +117,7 @@ public sealed record AttendanceSheet(
 /// <summary>Id and name are empty where the member withholds them from this reader.</summary>
 /// <param name="Marks">By meeting; none where the member was not expected.</param>
 /// <param name="Disputed">The meetings whose mark the member disputes.</param>
-public sealed record AttendanceRow(
+internal sealed record AttendanceRow(
     string Member,
     [property: NameOf("Member", Also = ["Elsewhere"], Line = WithheldLine.GoesLast)] string Name,
     Dictionary<string, YearMark> Marks,
@@ -134,7 +134,7 @@ public sealed record AttendanceRow(
 }
 
 /// <summary>Reads the table for those who keep the organisation's roster.</summary>
-public sealed class AttendanceSheets(NodeAccess access, YearAttendance attendance) : IWebFeature
+internal sealed class AttendanceSheets(NodeAccess access, YearAttendance attendance) : IWebFeature
 {
     public async Task<(Refusal? Refusal, AttendanceSheet? Sheet)> Read(
         Actor caller,

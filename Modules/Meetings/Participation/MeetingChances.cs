@@ -5,7 +5,7 @@ using Platform.Organisation;
 namespace Modules.Meetings;
 
 /// <summary>The points that today's meetings still offer, and those for catching up on missed ones.</summary>
-public sealed class MeetingChances(
+internal sealed class MeetingChances(
     GatheringAccess gatherings,
     CatchUps catchUps,
     IOptions<RoomOptions> options,

@@ -9,7 +9,7 @@ namespace Modules.Meetings;
 /// <summary>A member's file, the same for the member and for those who keep it.</summary>
 [Tags("Participation")]
 [OpenToUnconfirmed]
-public sealed class MemberFileRoutes : IRoutes
+internal sealed class MemberFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -30,7 +30,7 @@ public sealed class MemberFileRoutes : IRoutes
 /// <param name="Number">登记号码, for its owner only.</param>
 /// <param name="Ways">How messages reach the member while no page is open.</param>
 /// <param name="Meetings">The latest first.</param>
-public sealed record MemberFileView(
+internal sealed record MemberFileView(
     MemberLine Person,
     string? Phone,
     DateOnly? JoinedOn,
@@ -54,7 +54,7 @@ public sealed record MemberFileView(
     public YearMeeting[]? Unrecorded { get; init; }
 }
 
-public sealed class MemberFiles(
+internal sealed class MemberFiles(
     IOrganisationStore organisation,
     MemberQueries members,
     Identities identities,

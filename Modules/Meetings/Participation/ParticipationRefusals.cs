@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public static class ParticipationRefusals
+internal static class ParticipationRefusals
 {
     public static readonly Refusal MergeWhileOpen = new(
         "participation.merge-while-open",

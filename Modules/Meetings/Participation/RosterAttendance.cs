@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 /// Past meetings follow the roster. Somebody who was no member then is no longer expected, and a duplicate's attendance goes to
 /// the record that is kept. The figures of a signed meeting, all ballots and the reasons for absence stay as they are.
 /// </summary>
-public sealed class RosterAttendance(HubDatabase database) : IFeature, IRosterFollower
+internal sealed class RosterAttendance(HubDatabase database) : IFeature, IRosterFollower
 {
     private const string Struck = "struck";
     private const string Line = "line";

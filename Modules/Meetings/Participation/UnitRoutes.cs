@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 /// <summary>Who is here now, branch by branch.</summary>
 [Tags("Participation")]
 [OpenToUnconfirmed]
-public sealed class UnitRoutes : IRoutes
+internal sealed class UnitRoutes : IRoutes
 {
     /// <summary>Reminders that wait in the room's queue at once, so that messages get through between them.</summary>
     private const int AtOnce = 100;
@@ -58,4 +58,4 @@ public sealed class UnitRoutes : IRoutes
 }
 
 /// <summary>Calls the absent of one branch once more.</summary>
-public sealed record RemindUnit(string? Node);
+internal sealed record RemindUnit(string? Node);

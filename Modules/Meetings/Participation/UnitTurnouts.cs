@@ -7,10 +7,10 @@ namespace Modules.Meetings;
 /// <param name="Present">实到: came in at least once.</param>
 /// <param name="Inside">Have their seat now.</param>
 [method: ExplicitConstructor]
-public sealed record UnitTurnout(string Node, string Name, int Expected, int Present, int Inside, int Excused);
+internal sealed record UnitTurnout(string Node, string Name, int Expected, int Present, int Inside, int Excused);
 
 /// <summary>Splits a large gathering by the branches to which its people belong today.</summary>
-public sealed class UnitTurnouts(HubDatabase database) : IFeature
+internal sealed class UnitTurnouts(HubDatabase database) : IFeature
 {
     /// <summary>In the order of their names, never by turnout.</summary>
     public Task<IReadOnlyList<UnitTurnout>> GetAll(string gathering, CancellationToken cancellation) =>

@@ -7,10 +7,10 @@ using Platform.Storage.Queries;
 namespace Modules.Meetings;
 
 /// <summary>A member proposes an agenda item.</summary>
-public sealed record ProposeItem(string? RequestId, [Text(RoomLimits.TopicCodePoints)] string? Title);
+internal sealed record ProposeItem(string? RequestId, [Text(RoomLimits.TopicCodePoints)] string? Title);
 
 /// <summary>Accepts a proposal, or says in <paramref name="Answer"/> why not.</summary>
-public sealed record DecideProposal(
+internal sealed record DecideProposal(
     string? RequestId,
     [property: JsonRequired] bool Accept,
     [Optional, Text(200)] string? Answer
@@ -18,7 +18,7 @@ public sealed record DecideProposal(
 
 /// <summary>A proposed agenda item. Only its author and the people who decide see it.</summary>
 [method: ExplicitConstructor]
-public sealed record AgendaProposal(
+internal sealed record AgendaProposal(
     string Id,
     string Gathering,
     [property: JsonIgnore] string Member,
@@ -31,7 +31,7 @@ public sealed record AgendaProposal(
 );
 
 /// <summary>Members propose agenda items, and each proposal gets an answer.</summary>
-public sealed class AgendaProposals(
+internal sealed class AgendaProposals(
     CommandRunner commands,
     HubDatabase database,
     GatheringQueries gatherings,

@@ -12,7 +12,7 @@ namespace Modules.Meetings;
 /// <summary>Meetings for calendar apps: one as a file, or all of a member's at a secret address.</summary>
 [Tags("Plans")]
 [OpenToUnconfirmed]
-public sealed class CalendarRoutes : IRoutes
+internal sealed class CalendarRoutes : IRoutes
 {
     private const string Calendar = "text/calendar";
 

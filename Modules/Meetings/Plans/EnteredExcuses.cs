@@ -5,14 +5,14 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Takes back 请假 that an officer entered for a member.</summary>
-public sealed record WithdrawEnteredExcuse(
+internal sealed record WithdrawEnteredExcuse(
     string? RequestId,
     string? Member,
     [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
 );
 
 /// <summary>The member is told first, so that nobody becomes absent without knowing. Then the room takes the excuse away.</summary>
-public sealed class EnteredExcuses(
+internal sealed class EnteredExcuses(
     CommandRunner commands,
     HubDatabase database,
     GatheringQueries gatherings,

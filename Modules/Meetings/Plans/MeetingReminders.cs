@@ -7,7 +7,7 @@ namespace Modules.Meetings;
 /// An hour before a planned gathering opens, everybody who is invited and has not asked to be excused gets a reminder
 /// in the inbox. When it opens, the summons replaces the reminder. If it was planned at shorter notice, they get it at once.
 /// </summary>
-public sealed class MeetingReminders(HubDatabase database) : IFeature, IJob
+internal sealed class MeetingReminders(HubDatabase database) : IFeature, IJob
 {
     public static readonly TimeSpan Ahead = TimeSpan.FromHours(1);
 

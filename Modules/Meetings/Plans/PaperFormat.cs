@@ -6,7 +6,7 @@ using Platform.Http;
 namespace Modules.Meetings;
 
 /// <summary>Recognises a paper by its content. The name and type that the sender claims are not trusted.</summary>
-public static class PaperFormat
+internal static class PaperFormat
 {
     private const int MaxManifestChars = 1_000_000;
     private const string OfficePrefix = "application/vnd.openxmlformats-officedocument.";

@@ -7,7 +7,7 @@ namespace Modules.Meetings;
 /// <summary>A meeting's papers: checked by their content, and served as downloads to the people invited.</summary>
 [Tags("Plans")]
 [OpenToUnconfirmed]
-public sealed class PaperRoutes : IRoutes
+internal sealed class PaperRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -80,4 +80,4 @@ public sealed class PaperRoutes : IRoutes
 }
 
 /// <summary>Every version of every paper, and whether the caller can add or remove one.</summary>
-public sealed record MeetingPapersView(MeetingPaper[] Papers, bool CanChange);
+internal sealed record MeetingPapersView(MeetingPaper[] Papers, bool CanChange);

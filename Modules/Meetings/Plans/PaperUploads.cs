@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>The papers of a meeting.</summary>
-public sealed class PaperUploads : IFeature, IUploadUse
+internal sealed class PaperUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.File];
 

@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public sealed class PlanData : IFeature, IPersonalData
+internal sealed class PlanData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [MeetingReplies, AgendaProposals];
 

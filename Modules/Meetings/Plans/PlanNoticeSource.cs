@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Invitations, cancellations, and answers to proposals for an agenda.</summary>
-public sealed class PlanNoticeSource(PlanQueries plans, AgendaProposals proposals) : IFeature, INoticeSource
+internal sealed class PlanNoticeSource(PlanQueries plans, AgendaProposals proposals) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow(

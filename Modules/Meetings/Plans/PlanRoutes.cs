@@ -9,7 +9,7 @@ namespace Modules.Meetings;
 /// <summary>A planned meeting: replies, proposals and changes.</summary>
 [Tags("Plans")]
 [OpenToUnconfirmed]
-public sealed class PlanRoutes : IRoutes
+internal sealed class PlanRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -144,13 +144,13 @@ public sealed class PlanRoutes : IRoutes
 }
 
 /// <summary>参加, or 请假 without a reason.</summary>
-public sealed record ReplyRequest([property: JsonRequired] bool Coming);
+internal sealed record ReplyRequest([property: JsonRequired] bool Coming);
 
 /// <summary>请假 for oneself, with a reason of at most 200 code points.</summary>
-public sealed record ExcuseRequest([Text(RoomLimits.ReasonCodePoints)] string? Reason);
+internal sealed record ExcuseRequest([Text(RoomLimits.ReasonCodePoints)] string? Reason);
 
 /// <summary>The new start in Unix milliseconds, and the place, topic and year if they change.</summary>
-public sealed record TimeRequest(
+internal sealed record TimeRequest(
     long OpensAt,
     [Optional, Text(RoomLimits.PlaceCodePoints)] string? Place,
     FieldValues? Was = null,
@@ -159,12 +159,12 @@ public sealed record TimeRequest(
 ) : IEdit;
 
 /// <summary>Cancels a planned meeting, and with <paramref name="Following"/> the rest of its series.</summary>
-public sealed record CancelRequest([Text(RoomLimits.ReasonCodePoints)] string? Reason, [Optional] bool Following);
+internal sealed record CancelRequest([Text(RoomLimits.ReasonCodePoints)] string? Reason, [Optional] bool Following);
 
 /// <summary>The invitation to a meeting.</summary>
 /// <param name="Reply">The caller's own.</param>
 /// <param name="Replies">For officers.</param>
-public sealed record MeetingPlanView(
+internal sealed record MeetingPlanView(
     BriefView Brief,
     string Place,
     AgendaItem[] Agenda,

@@ -7,12 +7,12 @@ using Platform.Http;
 
 namespace Modules.Meetings;
 
-public sealed record RecordingRequest(bool? On);
+internal sealed record RecordingRequest(bool? On);
 
 /// <summary>A recording. Positions and lengths are milliseconds; long silences are left out.</summary>
 /// <param name="MayPublish">The caller is the lecturer, and was recorded.</param>
 /// <param name="MayCut">The caller may cut or delete it.</param>
-public sealed record ReplayView(
+internal sealed record ReplayView(
     int Length,
     [property: SaidInRoom] ReplayTurn[] Turns,
     bool MayDownload,
@@ -23,11 +23,11 @@ public sealed record ReplayView(
 
 /// <summary>Moments of the meeting in Unix milliseconds, as in <see cref="ReplayTurn.At"/>. Positions would shift with a cut.</summary>
 /// <param name="Exact">Refuses instead of losing any of the screen after the cut.</param>
-public sealed record CutRequest(long? From, long? To, bool Exact = false);
+internal sealed record CutRequest(long? From, long? To, bool Exact = false);
 
 /// <summary>What one person said in one go.</summary>
 /// <param name="At">When it began, to keep pages and messages in step.</param>
-public sealed record ReplayTurn(int Position, int Length, long At, [property: NameOf("Member")] string Name, bool Own)
+internal sealed record ReplayTurn(int Position, int Length, long At, [property: NameOf("Member")] string Name, bool Own)
 {
     [JsonIgnore]
     public string? Member { get; init; }
@@ -36,16 +36,16 @@ public sealed record ReplayTurn(int Position, int Length, long At, [property: Na
     public TakeSource? Shows { get; init; }
 }
 
-public sealed record ReplaySound(ReplayTake[] Takes);
+internal sealed record ReplaySound(ReplayTake[] Takes);
 
 /// <param name="Speaker">The same number for the same person within this answer.</param>
 /// <param name="Packets">As in a live room, but numbered from 0 at the position.</param>
-public sealed record ReplayTake(int Position, int Speaker, byte[] Packets);
+internal sealed record ReplayTake(int Position, int Speaker, byte[] Packets);
 
 /// <summary>Recording a gathering, and its replay.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class ReplayRoutes : IRoutes
+internal sealed class ReplayRoutes : IRoutes
 {
     /// <summary>Milliseconds of sound in one answer.</summary>
     private const int Window = 30_000;

@@ -7,7 +7,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>This node's ffmpeg for cuts in a recorded screen. It does not wait behind the conversion of films.</summary>
-public sealed class ScreenEncoder(
+internal sealed class ScreenEncoder(
     IOptions<UploadOptions> options,
     Spool spool,
     TimeProvider clock,

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>What stays of a gathering besides its text: pictures and recordings, and who was inside when.</summary>
-public sealed class RoomRemains(
+internal sealed class RoomRemains(
     HubDatabase database,
     CommandRunner commands,
     MediaStore media,

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Why a member asked for leave.</summary>
-public sealed class AbsenceReasons(HubDatabase database, IGrainFactory grains) : IFeature, ISensitiveData
+internal sealed class AbsenceReasons(HubDatabase database, IGrainFactory grains) : IFeature, ISensitiveData
 {
     public Sensitive Field => Sensitive.Absence;
 

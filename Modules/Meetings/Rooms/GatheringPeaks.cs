@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Modules.Meetings;
 
-public sealed class GatheringPeaks(HubDatabase database, TimeProvider clock) : IFeature, IPeakLoad
+internal sealed class GatheringPeaks(HubDatabase database, TimeProvider clock) : IFeature, IPeakLoad
 {
     /// <summary>
     /// A gathering is at its peak from this long before it opens until it has been quiet for as long.

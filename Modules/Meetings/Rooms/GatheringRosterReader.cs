@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 /// Reads a roster from the live gathering while it is open, else from the database. Names that the viewer may not see
 /// are left out of their lines (ADR 14); the lines stay.
 /// </summary>
-public sealed class GatheringRosterReader(
+internal sealed class GatheringRosterReader(
     IGrainFactory grains,
     AttendanceQueries attendance,
     FigureQueries figures,

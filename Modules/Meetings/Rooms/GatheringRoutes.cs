@@ -9,7 +9,7 @@ namespace Modules.Meetings;
 /// <summary>Reading a gathering.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class GatheringRoutes : IRoutes
+internal sealed class GatheringRoutes : IRoutes
 {
     private const int LogPage = 200;
     private const int MaxLogPage = 500;

@@ -10,7 +10,7 @@ namespace Modules.Meetings;
 /// <param name="Agenda">If absent, the agenda that is offered for the kind.</param>
 /// <param name="Trial">试开: a flash gathering that begins now and leaves nothing behind.</param>
 /// <param name="ForYear">The year that a yearly meeting is for: that of its date, which is the default, or the one before.</param>
-public sealed record SummonRequest(
+internal sealed record SummonRequest(
     string? Id,
     string? Node,
     bool Subtree,
@@ -211,9 +211,9 @@ public sealed record PictureView(string Media, int W, int H)
 }
 
 /// <summary>What a message said, oldest first; the last is what it says now.</summary>
-public sealed record VersionsView(VersionView[] Versions);
+internal sealed record VersionsView(VersionView[] Versions);
 
-public sealed record VersionView(string Text, DateTimeOffset At);
+internal sealed record VersionView(string Text, DateTimeOffset At);
 
 /// <summary>What waits for an officer's decision, and what was decided. <paramref name="Version"/> changes with any of it.</summary>
 public sealed record FlagsView(FlaggedMessage[] Flags, AppealedMessage[] Appeals, string Version)
@@ -226,7 +226,7 @@ public sealed record FlagsView(FlaggedMessage[] Flags, AppealedMessage[] Appeals
 }
 
 /// <summary>The polls of a gathering; those prepared are told to officers only.</summary>
-public sealed record PollsView(PollForm[] Prepared, PollView[] Polls);
+internal sealed record PollsView(PollForm[] Prepared, PollView[] Polls);
 
 /// <summary>A poll that was put to the room; <paramref name="Counts"/> is absent while the ballots are sealed.</summary>
 public sealed record PollView(
@@ -252,17 +252,17 @@ public sealed record PollView(
 }
 
 /// <summary>The ballots of a poll, for officers.</summary>
-public sealed record BallotsView(NamedBallot[] Ballots);
+internal sealed record BallotsView(NamedBallot[] Ballots);
 
 /// <summary>A page of the roster; <paramref name="Next"/> is the <c>after</c> of the next page, absent at the end.</summary>
-public sealed record RosterPageView(RosterLineView[] Lines, int? Next, Counts Counts)
+internal sealed record RosterPageView(RosterLineView[] Lines, int? Next, Counts Counts)
 {
     /// <summary>By member, for the names that are on the page more than once; absent if none is.</summary>
     public Dictionary<string, NamesakeHint>? Namesakes { get; init; }
 }
 
 /// <summary>One line of the roster as it stands, for officers only. <paramref name="Withheld"/>: who it is is not for this officer.</summary>
-public sealed record RosterLineView(
+internal sealed record RosterLineView(
     string Member,
     [property: NameOf("Member")] string Name,
     string Unit,

@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>A line of a gathering's roster keeps the name of a 党小组, which says little without its branch.</summary>
-public sealed class GroupBranches(HubDatabase database) : IFeature
+internal sealed class GroupBranches(HubDatabase database) : IFeature
 {
     /// <summary>By member, for those who were in a 党小组 at the opening: the name of its branch.</summary>
     public async Task<Dictionary<string, string>> Get(GatheringInfo info, CancellationToken cancellation)

@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 
 /// <summary>Takes a guest's seat from plain HTTP to the secure address, also in another browser.</summary>
 [Tags("Gatherings")]
-public sealed class GuestHandOverRoutes : IRoutes
+internal sealed class GuestHandOverRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -8,33 +8,33 @@ using Platform.Organisation;
 
 namespace Modules.Meetings;
 
-public sealed record GuestLinkRequest(bool Renew = false);
+internal sealed record GuestLinkRequest(bool Renew = false);
 
-public sealed record GuestLinkView(string Code);
+internal sealed record GuestLinkView(string Code);
 
 /// <param name="Code">From the meeting's link or the hall's screen.</param>
-public sealed record GuestEntry([Text(Guests.NameCodePoints)] string? Name, string? Code);
+internal sealed record GuestEntry([Text(Guests.NameCodePoints)] string? Name, string? Code);
 
 /// <param name="Head">The head of the room that the page shows already.</param>
-public sealed record GuestFollow(long Head = 0);
+internal sealed record GuestFollow(long Head = 0);
 
 /// <param name="Rules">The version of the posting rules that the guest accepts with this.</param>
-public sealed record GuestWords(
+internal sealed record GuestWords(
     string? ClientId,
     [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text,
     bool Question = false,
     int? Rules = null
 );
 
-public sealed record GuestHand(bool Up);
+internal sealed record GuestHand(bool Up);
 
 /// <param name="Room">Absent if nothing has changed.</param>
 /// <param name="Group">The guest's discussion group, while the hall is split.</param>
-public sealed record GuestView(long Head, GuestRoom? Room, string? Group = null);
+internal sealed record GuestView(long Head, GuestRoom? Room, string? Group = null);
 
 /// <summary>All that a guest sees. It has no ids, no roster, no polls and no files.</summary>
 /// <param name="Rules">Posting rules that the guest has yet to accept.</param>
-public sealed record GuestRoom(
+internal sealed record GuestRoom(
     string Topic,
     string Organisation,
     GatheringType Type,
@@ -116,9 +116,9 @@ public sealed record GuestRoom(
         };
 }
 
-public sealed record GuestRules(int Version, string Text);
+internal sealed record GuestRules(int Version, string Text);
 
-public sealed record GuestLine(long Seq, DateTimeOffset At, string Name, string Text, string? Answer)
+internal sealed record GuestLine(long Seq, DateTimeOffset At, string Name, string Text, string? Answer)
 {
     public static GuestLine From(Entry entry, string? answer) =>
         new(entry.Seq, entry.At, entry.AuthorName ?? "", entry.Text ?? "", answer);
@@ -150,7 +150,7 @@ public sealed record GuestCaller(string Gathering, Actor Actor, ILiveRooms Rooms
 /// <summary>Everything a guest can do. Guests stay off the live hub, whose methods all assume a member.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class GuestRoutes : IRoutes
+internal sealed class GuestRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>A meeting's slides and recording. The recording of a trial is not kept.</summary>
-public sealed class MeetingUploads : IFeature, IUploadUse
+internal sealed class MeetingUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.Slide, MediaPurpose.Sound, MediaPurpose.Screen];
 

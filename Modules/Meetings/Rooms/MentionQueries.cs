@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 /// The names that <c>@</c> offers: those of the member's own branch who take part and let themselves be seen. An office
 /// adds none, because what officers see beyond that goes on record.
 /// </summary>
-public sealed class MentionQueries(HubDatabase database, NameRule names, NamesakeHints namesakes) : IFeature
+internal sealed class MentionQueries(HubDatabase database, NameRule names, NamesakeHints namesakes) : IFeature
 {
     private const int Max = 1000;
 
@@ -132,7 +132,7 @@ public sealed class MentionQueries(HubDatabase database, NameRule names, Namesak
 }
 
 /// <param name="People">Those present first; within that, recent speakers first.</param>
-public sealed record MentionableView(string[] Names, Mentionable[] People);
+internal sealed record MentionableView(string[] Names, Mentionable[] People);
 
 /// <param name="Pinyin">The name's syllables, in each way that it can be read.</param>
-public sealed record Mentionable(string Member, string Name, string[][] Pinyin, NamesakeHint? Namesake);
+internal sealed record Mentionable(string Member, string Name, string[][] Pinyin, NamesakeHint? Namesake);

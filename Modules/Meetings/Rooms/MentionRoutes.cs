@@ -9,7 +9,7 @@ namespace Modules.Meetings;
 /// <summary>The names that are offered after an <c>@</c>.</summary>
 [Tags("Chats")]
 [OpenToUnconfirmed]
-public sealed class MentionRoutes : IRoutes
+internal sealed class MentionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

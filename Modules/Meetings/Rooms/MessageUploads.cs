@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>What messages carry in meetings, discussion groups, chats and reflections.</summary>
-public sealed class MessageUploads : IFeature, IUploadUse
+internal sealed class MessageUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes =>
         [MediaPurpose.Original, MediaPurpose.Voice, MediaPurpose.Video, MediaPurpose.File];

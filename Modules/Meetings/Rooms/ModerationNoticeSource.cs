@@ -6,7 +6,7 @@ using Platform.Storage.Queries;
 namespace Modules.Meetings;
 
 /// <summary>The member's own messages that were hidden.</summary>
-public sealed class ModerationNoticeSource(HubDatabase database, IThreadSource threads) : IFeature, INoticeSource
+internal sealed class ModerationNoticeSource(HubDatabase database, IThreadSource threads) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow(
@@ -77,7 +77,7 @@ public sealed class ModerationNoticeSource(HubDatabase database, IThreadSource t
 /// while nobody has decided. <paramref name="Body"/> has the reason for the hiding, or for denying the appeal.
 /// </summary>
 [method: ExplicitConstructor]
-public sealed record HiddenMessage(
+internal sealed record HiddenMessage(
     string Gathering,
     string Topic,
     string Node,

@@ -6,26 +6,26 @@ using Platform.Organisation;
 
 namespace Modules.Meetings;
 
-public sealed record AgendaRequest(AgendaItem[]? Items, FieldValues? Was = null) : IEdit;
+internal sealed record AgendaRequest(AgendaItem[]? Items, FieldValues? Was = null) : IEdit;
 
 /// <param name="Item">Its number on the agenda, from 1.</param>
-public sealed record ItemRequest(int Item);
+internal sealed record ItemRequest(int Item);
 
 /// <param name="Member">If absent, the caller takes the chair, or there is no 记录人 or 主讲人.</param>
-public sealed record PersonRequest(string? Member = null);
+internal sealed record PersonRequest(string? Member = null);
 
 /// <param name="Mistaken">With <c>on: false</c>: the member was never in the hall, so the mark does not count as a stay.</param>
-public sealed record OnSiteRequest(string? Member, bool On, bool Mistaken = false);
+internal sealed record OnSiteRequest(string? Member, bool On, bool Mistaken = false);
 
 /// <summary>What officers need to run a meeting.</summary>
 /// <param name="Chairs">Everyone who may chair, in a meeting that votes.</param>
 /// <param name="Proof">Once it is over.</param>
-public sealed record ChairingView(NamedPerson Chair, NamedPerson[] Chairs, UnitGaps Gaps, DutyProof? Proof);
+internal sealed record ChairingView(NamedPerson Chair, NamedPerson[] Chairs, UnitGaps Gaps, DutyProof? Proof);
 
 /// <summary>Running a meeting: the agenda, the chair, the 记录人 and the 现场 marks.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class ProceedingsRoutes : IRoutes
+internal sealed class ProceedingsRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -136,7 +136,7 @@ public sealed class ProceedingsRoutes : IRoutes
 /// <summary>
 /// The checks of an agenda, a 记录人 and a 主讲人 that need the database, which a room doesn't read while it decides.
 /// </summary>
-public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning summoning, IStudyMaterial readers)
+internal sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning summoning, IStudyMaterial readers)
     : IWebFeature
 {
     /// <summary>Null unless the person belongs to the organisation or is invited.</summary>

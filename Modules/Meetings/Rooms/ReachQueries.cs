@@ -6,7 +6,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Tells officers how far a summons has got.</summary>
-public sealed class ReachQueries(
+internal sealed class ReachQueries(
     HubDatabase database,
     FigureQueries figures,
     IEnumerable<IChannel> channels,

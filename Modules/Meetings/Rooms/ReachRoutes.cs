@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 /// <summary>How far a summons has got.</summary>
 [Tags("Inbox")]
 [OpenToUnconfirmed]
-public sealed class ReachRoutes : IRoutes
+internal sealed class ReachRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
         api.MapLazyGet("/gatherings/{id}/reached", Reached).Shows(Shown.Attendance);

@@ -7,7 +7,7 @@ namespace Modules.Meetings;
 /// <param name="Notified">They have come, excused themselves, or a message went to their phone. Nobody learns which.</param>
 /// <param name="Unreachable">Somebody has to call them.</param>
 /// <param name="Members">The first of those, for who answers for the attendance.</param>
-public sealed record Reached(int Notified, int Unreachable, string[] Members)
+internal sealed record Reached(int Notified, int Unreachable, string[] Members)
 {
     /// <summary>Only where it is asked for.</summary>
     public AbsentReach? Absent { get; init; }
@@ -18,16 +18,16 @@ public sealed record Reached(int Notified, int Unreachable, string[] Members)
 /// <param name="Waiting">Their turn is yet to come.</param>
 /// <param name="Reasons">通知不到: all others, by their reason.</param>
 /// <param name="Lines">The first of the unreachable and of the reminded, for who answers for the attendance.</param>
-public sealed record AbsentReach(int Reminded, int Waiting, ReasonCount[] Reasons, AbsentLine[] Lines);
+internal sealed record AbsentReach(int Reminded, int Waiting, ReasonCount[] Reasons, AbsentLine[] Lines);
 
-public sealed record ReasonCount(Unreached Why, int Count);
+internal sealed record ReasonCount(Unreached Why, int Count);
 
 /// <param name="RemindedAt">When the last call was made that reached them.</param>
 /// <param name="Why">Why none did.</param>
-public sealed record AbsentLine(string Member, DateTimeOffset? RemindedAt, Unreached? Why);
+internal sealed record AbsentLine(string Member, DateTimeOffset? RemindedAt, Unreached? Why);
 
 /// <summary>Why somebody can't be reached. None of it depends on whether they have read the summons.</summary>
-public enum Unreached
+internal enum Unreached
 {
     /// <summary>未激活: they have never signed in.</summary>
     NotJoined,

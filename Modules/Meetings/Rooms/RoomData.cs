@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public sealed class RoomData : IFeature, IPersonalData
+internal sealed class RoomData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts =>
         [Gatherings, Attendance, Excuses, Messages, Reactions, Ballots, Appeals, Summons, Consents];

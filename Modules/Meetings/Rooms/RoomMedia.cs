@@ -4,7 +4,7 @@ using Platform.Http;
 namespace Modules.Meetings;
 
 /// <summary>Pictures, recordings and files in gatherings.</summary>
-public sealed class RoomMedia(GatheringAccess access, LogQueries log, MeetingLogs logs, CatchUps catchUps)
+internal sealed class RoomMedia(GatheringAccess access, LogQueries log, MeetingLogs logs, CatchUps catchUps)
     : IWebFeature,
         IMediaOwner
 {

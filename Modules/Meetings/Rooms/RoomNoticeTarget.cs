@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Summons, reminders of meetings, and what was said to the member in a room or chat.</summary>
-public sealed class RoomNoticeTarget : IFeature, INoticeTarget, ISummonsSource
+internal sealed class RoomNoticeTarget : IFeature, INoticeTarget, ISummonsSource
 {
     public Sql Summonses =>
         $"""

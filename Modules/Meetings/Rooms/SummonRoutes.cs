@@ -10,7 +10,7 @@ namespace Modules.Meetings;
 /// <summary>召集: the kinds on offer, who would be expected, and the summons itself.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed partial class SummonRoutes : IRoutes
+internal sealed partial class SummonRoutes : IRoutes
 {
     private const int ShortestMinutes = 5;
 

@@ -9,7 +9,7 @@ namespace Modules.Meetings;
 /// <summary>Posting without the live socket, for programs.</summary>
 [Tags("Tokens")]
 [OpenToUnconfirmed]
-public sealed class TokenPostRoutes : IRoutes
+internal sealed class TokenPostRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -54,7 +54,7 @@ public sealed class TokenPostRoutes : IRoutes
 
 /// <summary>Posts a text. In a gathering the member has to be inside: a program attends for nobody.</summary>
 /// <param name="ClientId">The sender's own id of the message: sent again, it is posted once.</param>
-public sealed record PostText(string? ClientId, [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text);
+internal sealed record PostText(string? ClientId, [Text(RoomLimits.TextCodePoints, Lines = true)] string? Text);
 
 /// <summary>Where the message stands in the log.</summary>
-public sealed record Posted(long Seq);
+internal sealed record Posted(long Seq);

@@ -7,7 +7,7 @@ namespace Modules.Meetings;
 /// <summary>
 /// Recent lines of the inbox that lead to a room, a chat or an <see cref="IWaitingPlace"/>, in one query.
 /// </summary>
-public sealed class WaitingNoticeSource(
+internal sealed class WaitingNoticeSource(
     HubDatabase database,
     IEnumerable<IWaitingPlace> places,
     IThreadSource threads,
@@ -110,7 +110,7 @@ public sealed class WaitingNoticeSource(
 /// <param name="Body">Of the message.</param>
 /// <param name="Answers">It answers the member.</param>
 [method: ExplicitConstructor]
-public sealed record Waiting(
+internal sealed record Waiting(
     string Id,
     string Place,
     Urgency Urgency,

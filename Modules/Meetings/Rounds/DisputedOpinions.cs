@@ -7,7 +7,7 @@ using Platform.Storage.Queries;
 namespace Modules.Meetings;
 
 /// <summary>A disputed hiding waits for the gathering's other officers and for the level above.</summary>
-public sealed class DisputedOpinions(HubDatabase database) : IFeature, IWorklistSource
+internal sealed class DisputedOpinions(HubDatabase database) : IFeature, IWorklistSource
 {
     public async Task<IEnumerable<WorkItem>> GetWorkItems(
         Actor officer,

@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public sealed class RoundData : IFeature, IPersonalData
+internal sealed class RoundData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Opinions, Rounds, Replies];
 

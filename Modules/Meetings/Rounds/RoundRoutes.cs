@@ -6,12 +6,12 @@ using Platform.Http;
 namespace Modules.Meetings;
 
 /// <summary>The id is in the body, because a proxy's log of addresses would tell who asks for which opinion.</summary>
-public sealed record FindOpinion(string? Opinion);
+internal sealed record FindOpinion(string? Opinion);
 
 /// <summary>大家说: what a round came to, and what officers do with its opinions.</summary>
 [Tags("Rounds")]
 [OpenToUnconfirmed]
-public sealed class RoundRoutes : IRoutes
+internal sealed class RoundRoutes : IRoutes
 {
     private const string One = "/gatherings/{id}/rounds/opinions/{opinion}";
 

@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Where something was found.</summary>
-public enum SearchKind
+internal enum SearchKind
 {
     Article,
     Reflection,
@@ -20,7 +20,7 @@ public enum SearchKind
 /// <param name="Seq">The entry of the log; absent where the place itself was found, or stands open at what was found.</param>
 /// <param name="Root">Of a reflection: what stands at the top of its branch.</param>
 /// <param name="File">An upload that is there for the reader although the message with it is not: they came later.</param>
-public sealed record SearchHit(
+internal sealed record SearchHit(
     SearchKind Kind,
     string Place,
     string[] Name,
@@ -33,13 +33,13 @@ public sealed record SearchHit(
 );
 
 /// <summary>What was found, the newest first. <paramref name="Next"/> is the <c>after</c> of what follows, also where nothing was found so far; absent at the end.</summary>
-public sealed record SearchPage(SearchHit[] Items, string? Next);
+internal sealed record SearchPage(SearchHit[] Items, string? Next);
 
 /// <summary>
 /// Finds what a member may read at this moment. The index only says where to look: whether the member comes to the place, and
 /// what stands there now, is read from the places themselves, by their rules.
 /// </summary>
-public sealed class SearchQueries(
+internal sealed class SearchQueries(
     HubDatabase database,
     SearchIndex index,
     ChatQueries chats,

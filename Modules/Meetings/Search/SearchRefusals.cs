@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public static class SearchRefusals
+internal static class SearchRefusals
 {
     public static readonly Refusal Short = new(
         "search.short",

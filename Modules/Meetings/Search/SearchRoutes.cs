@@ -7,14 +7,14 @@ namespace Modules.Meetings;
 
 /// <summary>What somebody looks for.</summary>
 /// <param name="After">The <c>next</c> of the page before.</param>
-public sealed record SearchFor([Text(SearchWords.MaxCodePoints)] string? Words, [Optional] string? After);
+internal sealed record SearchFor([Text(SearchWords.MaxCodePoints)] string? Words, [Optional] string? After);
 
 /// <summary>
 /// Searches what the member may read. The words come in the body: addresses are kept by proxies and browsers.
 /// </summary>
 [Tags("Search")]
 [OpenToUnconfirmed]
-public sealed class SearchRoutes : IRoutes
+internal sealed class SearchRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapLazyPost("/search", Find).Shows(Shown.Speech);
 

@@ -4,7 +4,7 @@ namespace Modules.Meetings;
 /// Words that all have to stand in a text, each as it was typed: signs are characters like others, and what reads the same
 /// is the same (<see cref="Folded"/>).
 /// </summary>
-public sealed class SearchWords
+internal sealed class SearchWords
 {
     public const int MaxCodePoints = 100;
 

@@ -7,7 +7,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Makes decks of files, papers, study items and 小结. Asked again with the same id, it answers the same deck.</summary>
-public sealed class DeckMaker(
+internal sealed class DeckMaker(
     Decks decks,
     CommandStore commands,
     StageAccess access,

@@ -13,12 +13,12 @@ namespace Modules.Meetings;
 /// <param name="Paper">The <c>media</c> of one of the meeting's papers.</param>
 /// <param name="Item">A study item that the caller may read.</param>
 /// <param name="Group">A discussion group, for its 小结.</param>
-public sealed record DeckSource(string? Id, string? Paper = null, string? Item = null, string? Group = null);
+internal sealed record DeckSource(string? Id, string? Paper = null, string? Item = null, string? Group = null);
 
 /// <summary>Adding and removing what can be put on stage.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class DeckRoutes : IRoutes
+internal sealed class DeckRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

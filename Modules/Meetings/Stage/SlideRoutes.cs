@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 /// <summary>One page of a deck, for members, guests and the hall's screen.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class SlideRoutes : IRoutes
+internal sealed class SlideRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -5,12 +5,12 @@ namespace Modules.Meetings;
 /// <param name="Decks">The caller's own and those that were shown; for the chair and the lecturer all. The newest first.</param>
 /// <param name="MayPresent">The caller may add a deck now.</param>
 /// <param name="Conference">The link to the video conference, for those who have a seat and for the chair.</param>
-public sealed record StageView(DeckView[] Decks, bool MayPresent, string? Conference);
+internal sealed record StageView(DeckView[] Decks, bool MayPresent, string? Conference);
 
 /// <param name="Drawn">Pages that have been converted.</param>
 /// <param name="Shown">The furthest page that the room has seen.</param>
 /// <param name="LeftOn">The page that was on stage last.</param>
-public sealed record DeckView(
+internal sealed record DeckView(
     string Id,
     string Name,
     int Pages,
@@ -26,7 +26,7 @@ public sealed record DeckView(
 public sealed record DeckFault(string Rule, string Zh, string En);
 
 /// <summary>Who may add, show and see decks. Pages follow the access rules of the room's log.</summary>
-public sealed class StageAccess(Decks decks, MeetingLogs logs, ILiveRooms rooms, TimeProvider clock) : IWebFeature
+internal sealed class StageAccess(Decks decks, MeetingLogs logs, ILiveRooms rooms, TimeProvider clock) : IWebFeature
 {
     public async Task<StageView> Read(StageCaller caller)
     {

@@ -10,15 +10,15 @@ namespace Modules.Meetings;
 /// <param name="Page">From 1.</param>
 /// <param name="Scroll">Shows the page at full width, scrolled from 0 at its top to 100 at its end. If absent, the whole page.</param>
 /// <param name="Pointer">If absent, there is none.</param>
-public sealed record ShowRequest(string? Deck = null, int Page = 1, int? Scroll = null, StagePointer? Pointer = null);
+internal sealed record ShowRequest(string? Deck = null, int Page = 1, int? Scroll = null, StagePointer? Pointer = null);
 
 /// <param name="Link">The link or the whole invitation. If absent, there is no conference.</param>
-public sealed record ConferenceRequest(string? Link = null);
+internal sealed record ConferenceRequest(string? Link = null);
 
 /// <summary>What is on stage, and the link to a video conference.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class StageRoutes : IRoutes
+internal sealed class StageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

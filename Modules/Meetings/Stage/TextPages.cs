@@ -4,7 +4,7 @@ using System.Text;
 namespace Modules.Meetings;
 
 /// <summary>Cuts a text into pages that can be read on a phone and from the back of a hall.</summary>
-public static class TextPages
+internal static class TextPages
 {
     /// <summary>Characters of a page. A paragraph counts some more, for the line that it ends.</summary>
     public const int PageLength = 180;

@@ -6,7 +6,7 @@ using Platform.Http;
 namespace Modules.Meetings;
 
 /// <summary>What a room holds beside its messages, from its whole log.</summary>
-public sealed record OutlineView(
+internal sealed record OutlineView(
     long Head,
     [property: SaidInRoom] QuestionView[] Questions,
     PollView[] Polls,
@@ -16,7 +16,7 @@ public sealed record OutlineView(
 /// <summary>Ways to read a room other than from beginning to end.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class ViewRoutes : IRoutes
+internal sealed class ViewRoutes : IRoutes
 {
     private const int Page = 50;
     private const int MaxPage = 200;

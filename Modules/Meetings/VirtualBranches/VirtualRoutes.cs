@@ -17,7 +17,7 @@ namespace Modules.Meetings;
 /// </summary>
 [Tags("VirtualBranches")]
 [OpenToUnconfirmed]
-public sealed class VirtualRoutes : IRoutes
+internal sealed class VirtualRoutes : IRoutes
 {
     private const int CountiesShown = 20;
 
@@ -430,7 +430,7 @@ public sealed class VirtualRoutes : IRoutes
 }
 
 /// <summary>How large a virtual branch is, as strangers are told: never the number itself.</summary>
-public static class SizeBand
+internal static class SizeBand
 {
     private static readonly (int From, string Band)[] Bands =
     [
@@ -447,7 +447,7 @@ public static class SizeBand
 }
 
 /// <summary>One line of the public register: no member, no number of members.</summary>
-public sealed record RegisterLineView(
+internal sealed record RegisterLineView(
     string Id,
     string Name,
     string Topic,
@@ -457,21 +457,21 @@ public sealed record RegisterLineView(
 );
 
 /// <summary>A page of the register; <paramref name="Next"/> continues it.</summary>
-public sealed record RegisterView(RegisterLineView[] Branches, string? Next);
+internal sealed record RegisterView(RegisterLineView[] Branches, string? Next);
 
 /// <summary>For the officers in charge. <paramref name="Queue"/>: they see the central queue too.</summary>
-public sealed record SupervisedPageView(bool Queue, IReadOnlyList<VirtualSummary> Branches, string? Next);
+internal sealed record SupervisedPageView(bool Queue, IReadOnlyList<VirtualSummary> Branches, string? Next);
 
 /// <summary>Every version of the texts, the newest first, and how many a new one of each concerns.</summary>
-public sealed record TextVersionsView(long Members, long Secretaries, IReadOnlyList<SignedText> Versions);
+internal sealed record TextVersionsView(long Members, long Secretaries, IReadOnlyList<SignedText> Versions);
 
 /// <summary>The caller's own. <paramref name="Most"/>: of each kind that a member may be in.</summary>
-public sealed record OwnVirtualsView(int Most, IReadOnlyList<OwnVirtual> Branches);
+internal sealed record OwnVirtualsView(int Most, IReadOnlyList<OwnVirtual> Branches);
 
 /// <summary>How the caller stands to it.</summary>
 /// <param name="InCharge">An officer of its county, or of the root while it is in the central queue.</param>
 /// <param name="MustSign">A text in force is not signed.</param>
-public sealed record VirtualMineView(
+internal sealed record VirtualMineView(
     bool Member,
     bool Requested,
     bool Leads,
@@ -484,7 +484,7 @@ public sealed record VirtualMineView(
 );
 
 /// <summary>A running election as its members see it.</summary>
-public sealed record ElectionView(
+internal sealed record ElectionView(
     string Cause,
     long OpenedAt,
     long ClosesAt,
@@ -494,10 +494,10 @@ public sealed record ElectionView(
     CandidateView[] Candidates
 );
 
-public sealed record CandidateView(string Member, string Name);
+internal sealed record CandidateView(string Member, string Name);
 
 /// <summary>A virtual branch or life group. What members alone may know is left out for others.</summary>
-public sealed record VirtualView(
+internal sealed record VirtualView(
     string Id,
     NodeKind Kind,
     string Name,
@@ -519,11 +519,11 @@ public sealed record VirtualView(
     ElectionView? Election
 );
 
-public sealed record JoinRequestsView(IReadOnlyList<JoinRequest> Requests, string? Next);
+internal sealed record JoinRequestsView(IReadOnlyList<JoinRequest> Requests, string? Next);
 
-public sealed record VirtualMembersView(VirtualMember[] Members, string? Next);
+internal sealed record VirtualMembersView(VirtualMember[] Members, string? Next);
 
-public sealed record CountiesView(County? Suggested, IReadOnlyList<County> Counties);
+internal sealed record CountiesView(County? Suggested, IReadOnlyList<County> Counties);
 
 /// <summary>What a command answers.</summary>
-public sealed record VirtualDoneView(string Result);
+internal sealed record VirtualDoneView(string Result);

@@ -11,17 +11,17 @@ namespace Modules.Meetings;
 public sealed record SoundView(long Last, Microphone[] Open, string Packets);
 
 /// <param name="ClientId">Names the tap that opened it.</param>
-public sealed record GuestMicrophone(string? ClientId, bool Resume = false);
+internal sealed record GuestMicrophone(string? ClientId, bool Resume = false);
 
-public sealed record GuestMicrophoneView(int Number);
+internal sealed record GuestMicrophoneView(int Number);
 
 /// <param name="Packets">Base64.</param>
-public sealed record GuestSound(string? Packets);
+internal sealed record GuestSound(string? Packets);
 
 /// <summary>Sound for pages without a live connection: the hall's screen and guests ask several times a second.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class PolledSoundRoutes : IRoutes
+internal sealed class PolledSoundRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -99,7 +99,7 @@ public sealed class PolledSoundRoutes : IRoutes
         );
 }
 
-public sealed class PolledSound(ILiveRooms rooms, Throttle throttle) : IWebFeature
+internal sealed class PolledSound(ILiveRooms rooms, Throttle throttle) : IWebFeature
 {
     /// <summary>Counted by listener and apart from their other requests, because a whole hall may share one address.</summary>
     /// <param name="gathering">Null if the caller has none to hear.</param>

@@ -5,12 +5,12 @@ using Platform.Http;
 
 namespace Modules.Meetings;
 
-public sealed record VoiceRequest(VoiceMode? Mode);
+internal sealed record VoiceRequest(VoiceMode? Mode);
 
 /// <summary>The chair settles who can be heard.</summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
-public sealed class VoiceRoutes : IRoutes
+internal sealed class VoiceRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -7,18 +7,18 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Voids a meeting that is over. Everybody on its roster can read the reason.</summary>
-public sealed record VoidMeeting(string? RequestId, [Text(200)] string? Reason);
+internal sealed record VoidMeeting(string? RequestId, [Text(200)] string? Reason);
 
 /// <summary>Takes a voiding back.</summary>
-public sealed record RestoreMeeting(string? RequestId);
+internal sealed record RestoreMeeting(string? RequestId);
 
 /// <summary>Who voided a meeting, when and why.</summary>
-public sealed record VoidNote(string By, DateTimeOffset At, string Reason);
+internal sealed record VoidNote(string By, DateTimeOffset At, string Reason);
 
 /// <summary>Whether a meeting is void, and what the reader can do about that.</summary>
 /// <param name="HasResult">A vote was counted in it. Voiding leaves the result, and what followed from it, on record.</param>
 /// <param name="Refusal">Why the reader can't void it, or can't restore it if it is void.</param>
-public sealed record VoidStanding(VoidNote? Note, bool HasResult, Refusal? Refusal);
+internal sealed record VoidStanding(VoidNote? Note, bool HasResult, Refusal? Refusal);
 
 [method: ExplicitConstructor]
 internal sealed record VoidRow(
@@ -34,7 +34,7 @@ internal sealed record VoidRow(
 /// 作废. Figures count a meeting by its state and its opening time, so voiding puts those two aside and deletes nothing.
 /// It is committed outside the room, so that an appeal can undo it; the new fence stops a room that has not heard of it.
 /// </summary>
-public sealed class MeetingVoids(
+internal sealed class MeetingVoids(
     CommandRunner commands,
     HubDatabase database,
     GatheringQueries gatherings,
@@ -239,7 +239,7 @@ public sealed class MeetingVoids(
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>
-public static class VoidActions
+internal static class VoidActions
 {
     public const string Restore = "room.unvoid";
     public const string Void = "room.void";

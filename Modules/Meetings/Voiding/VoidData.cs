@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public sealed class VoidData : IFeature, IPersonalData
+internal sealed class VoidData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts =>
         [

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Tells the people of a meeting that it was voided, or that it counts again.</summary>
-public sealed class VoidNoticeSource(HubDatabase database) : IFeature, INoticeSource
+internal sealed class VoidNoticeSource(HubDatabase database) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) => Sql.AnyRow(Changed(request));
 

@@ -8,7 +8,7 @@ namespace Modules.Meetings;
 /// The consent to leave a member out of the base can be appealed against. Undone, no meeting can use it. Where one has, nothing
 /// changes: the consent is spent, and votes are never recounted.
 /// </summary>
-public sealed class ConsentedExclusions(HubDatabase database) : IFeature, IAppealable
+internal sealed class ConsentedExclusions(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Exclusion;
 

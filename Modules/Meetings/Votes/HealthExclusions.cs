@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Exclusions from a vote's base for reasons of health.</summary>
-public sealed class HealthExclusions : IFeature, ISensitiveData
+internal sealed class HealthExclusions : IFeature, ISensitiveData
 {
     public Sensitive Field => Sensitive.Health;
 

@@ -3,7 +3,7 @@ using Grains.Gatherings;
 namespace Modules.Meetings;
 
 /// <summary>Motions in the chair's own words. Their result goes into the minutes and changes nothing else.</summary>
-public sealed class Motions : IVoteTopic, IFeature
+internal sealed class Motions : IVoteTopic, IFeature
 {
     public const string Resolution = "resolution";
     public const string Personnel = "personnel";

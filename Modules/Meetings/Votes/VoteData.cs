@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-public sealed class VoteData : IFeature, IPersonalData
+internal sealed class VoteData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Exclusions];
 

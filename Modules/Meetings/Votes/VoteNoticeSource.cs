@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Paper counts to confirm, and meetings that were entered late.</summary>
-public sealed class VoteNoticeSource(VoteQueries votes, LateEntries lateEntries) : IFeature, INoticeSource
+internal sealed class VoteNoticeSource(VoteQueries votes, LateEntries lateEntries) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow(

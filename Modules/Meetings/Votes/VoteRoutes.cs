@@ -13,7 +13,7 @@ namespace Modules.Meetings;
 /// </summary>
 [Tags("Votes")]
 [OpenToUnconfirmed]
-public sealed class VoteRoutes : IRoutes
+internal sealed class VoteRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -110,7 +110,7 @@ public sealed class VoteRoutes : IRoutes
 /// The meeting that a route names. Its grain decides who may know of it, which spares the database when a whole hall
 /// asks at once.
 /// </summary>
-public sealed class VotingRoom(IGatheringGrain? grain)
+internal sealed class VotingRoom(IGatheringGrain? grain)
 {
     public static ValueTask<VotingRoom> BindAsync(HttpContext context) =>
         new(
@@ -134,11 +134,11 @@ public sealed class VotingRoom(IGatheringGrain? grain)
 }
 
 /// <summary>Numbers as typed. They are read as fractions, so that the refusal of one can name its field.</summary>
-public sealed record TypedMarks(double? Ayes, double? Noes, double? Abstentions);
+internal sealed record TypedMarks(double? Ayes, double? Noes, double? Abstentions);
 
-public sealed record TypedWriteIn(string? Person, double? Ayes);
+internal sealed record TypedWriteIn(string? Person, double? Ayes);
 
-public sealed record PaperCountRequest(
+internal sealed record PaperCountRequest(
     double? Issued,
     double? Returned,
     double? Valid,
@@ -147,10 +147,10 @@ public sealed record PaperCountRequest(
     TypedWriteIn[]? WriteIns = null
 );
 
-public sealed record CloseVoteRequest(TypedMarks? Hands = null);
+internal sealed record CloseVoteRequest(TypedMarks? Hands = null);
 
-public sealed record VoidVoteRequest([Text(RoomLimits.ReasonCodePoints)] string? Reason);
+internal sealed record VoidVoteRequest([Text(RoomLimits.ReasonCodePoints)] string? Reason);
 
-public sealed record ConfirmCountRequest(long Version);
+internal sealed record ConfirmCountRequest(long Version);
 
-public sealed record OpinionRequest(string Subject, [property: JsonRequired] Choice Choice);
+internal sealed record OpinionRequest(string Subject, [property: JsonRequired] Choice Choice);

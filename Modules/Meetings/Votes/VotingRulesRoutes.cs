@@ -9,7 +9,7 @@ namespace Modules.Meetings;
 /// <summary>What is settled before a meeting: the policy, permission to vote on phones, and exclusions.</summary>
 [Tags("Votes")]
 [OpenToUnconfirmed]
-public sealed class VotingRulesRoutes : IRoutes
+internal sealed class VotingRulesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -95,7 +95,7 @@ public sealed class VotingRulesRoutes : IRoutes
 }
 
 /// <summary>The policy that applies today, and all its versions.</summary>
-public sealed record MeetingPolicyView(
+internal sealed record MeetingPolicyView(
     DateOnly Today,
     MeetingPolicy Policy,
     MeetingPolicyVersion[] Versions,
@@ -106,7 +106,7 @@ public sealed record MeetingPolicyView(
 /// <summary>What the level above has allowed an organisation.</summary>
 /// <param name="Above">The reader speaks for the level above.</param>
 /// <param name="Nodes">This organisation and those directly below it, so that a 党委 can reach the branches of a 总支.</param>
-public sealed record NodeVotingView(
+internal sealed record NodeVotingView(
     DateOnly Today,
     string Name,
     bool Above,

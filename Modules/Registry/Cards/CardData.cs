@@ -2,7 +2,7 @@ using Platform.Organisation;
 
 namespace Modules.Registry;
 
-public sealed class CardData : IFeature, IPersonalData
+internal sealed class CardData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Cards, CardDues];
 

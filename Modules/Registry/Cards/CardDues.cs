@@ -6,14 +6,14 @@ namespace Modules.Registry;
 
 /// <summary>The host notes on the card what the guest has paid for a month.</summary>
 /// <param name="Month">yyyy-MM.</param>
-public sealed record EnterCardDues(string? RequestId, string? Month, long? Fen);
+internal sealed record EnterCardDues(string? RequestId, string? Month, long? Fen);
 
 /// <summary>The host takes a wrong note off the card. The right one can then be entered.</summary>
 /// <param name="Month">yyyy-MM.</param>
-public sealed record RemoveCardDues(string? RequestId, string? Month, [Text(200)] string? Reason);
+internal sealed record RemoveCardDues(string? RequestId, string? Month, [Text(200)] string? Reason);
 
 /// <summary>Dues that are noted on a card by hand. A note gives no receipt and reaches no books.</summary>
-public sealed class CardDues(CommandRunner commands, HubDatabase database, CardService cards, HubCalendar calendar)
+internal sealed class CardDues(CommandRunner commands, HubDatabase database, CardService cards, HubCalendar calendar)
     : IFeature
 {
     private const long MaxFen = 10_000_000;

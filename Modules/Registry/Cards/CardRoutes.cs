@@ -7,7 +7,7 @@ namespace Modules.Registry;
 /// <summary>Activity cards: the member asks, the home branch gives, the host's records endorse.</summary>
 [Tags("Cards")]
 [OpenToUnconfirmed]
-public sealed class CardRoutes : IRoutes
+internal sealed class CardRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -95,6 +95,6 @@ public sealed class CardRoutes : IRoutes
             : CommonRefusals.NotFound;
 }
 
-public sealed record CardsView(IReadOnlyList<Card> Cards);
+internal sealed record CardsView(IReadOnlyList<Card> Cards);
 
-public sealed record CardPageView(Card Card, IReadOnlyList<CardMonth> Months);
+internal sealed record CardPageView(Card Card, IReadOnlyList<CardMonth> Months);

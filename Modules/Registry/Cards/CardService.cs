@@ -89,7 +89,7 @@ public sealed record EndCard(string? RequestId, [Optional, Text(200)] string? Wh
 /// <summary>
 /// The member's relation moves to <paramref name="Node"/>: cards there end, the others have a new home.
 /// </summary>
-public sealed record CardsFollow(string Member, string Node, DateTimeOffset At) : RelationWrite
+internal sealed record CardsFollow(string Member, string Node, DateTimeOffset At) : RelationWrite
 {
     private Sql Branch => BranchOfGroup.IdOf($"{Node}");
 
@@ -472,7 +472,7 @@ public sealed class CardService(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class CardActions
+internal static class CardActions
 {
     public const string AskCard = "card.AskCard";
     public const string EndCard = "card.EndCard";

@@ -6,7 +6,7 @@ namespace Modules.Registry;
 /// The refusal of an activity card can be appealed against. Undone, the request waits at the home branch again, if its
 /// time is not over.
 /// </summary>
-public sealed class RefusedCards(HubDatabase database, CardService cards) : IFeature, IAppealable
+internal sealed class RefusedCards(HubDatabase database, CardService cards) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Card;
 

@@ -1,6 +1,6 @@
 namespace Modules.Registry;
 
-public sealed class CensusData : IFeature, IPersonalData
+internal sealed class CensusData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Censuses];
 

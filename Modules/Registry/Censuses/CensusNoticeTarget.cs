@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>A census that waits for the member's answer.</summary>
-public sealed class CensusNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
+internal sealed class CensusNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
 {
     public string Prefix => "c-";
 

@@ -1,6 +1,6 @@
 namespace Modules.Registry;
 
-public static class CensusRefusals
+internal static class CensusRefusals
 {
     public static readonly Refusal Title = new("census.title", "请填写摸排的名称。", "Please enter a title.", 400);
 

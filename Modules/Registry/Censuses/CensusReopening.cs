@@ -5,10 +5,10 @@ namespace Modules.Registry;
 
 /// <summary>A closed census takes answers again, with those that it has.</summary>
 /// <param name="ClosesAt">Unix milliseconds, within the same limits as at its opening.</param>
-public sealed record ReopenCensus(string? RequestId, long ClosesAt);
+internal sealed record ReopenCensus(string? RequestId, long ClosesAt);
 
 /// <summary>A census that was closed too early is opened again, as long as the register has not been changed by it.</summary>
-public sealed class CensusReopening(CommandRunner commands, HubDatabase database, CensusService censuses) : IFeature
+internal sealed class CensusReopening(CommandRunner commands, HubDatabase database, CensusService censuses) : IFeature
 {
     public Task<Refusal?> Reopen(Actor actor, string id, ReopenCensus request) =>
         commands.Run(actor.Member, request.RequestId, $"reopen {id}", async now =>

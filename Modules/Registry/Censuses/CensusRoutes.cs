@@ -10,7 +10,7 @@ namespace Modules.Registry;
 /// <summary>Censuses: opened, filled in and decided on by officers, answered by each member for themselves.</summary>
 [Tags("Censuses")]
 [OpenToUnconfirmed]
-public sealed class CensusRoutes : IRoutes
+internal sealed class CensusRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -192,7 +192,7 @@ public sealed class CensusRoutes : IRoutes
 /// How far a census is in one subtree: headcount = answered + unanswered, and each is the sum of its cells.
 /// <c>conflicts</c>: answers that differ from the register.
 /// </summary>
-public sealed record CensusView(
+internal sealed record CensusView(
     Census Census,
     string Node,
     string NodeName,
@@ -206,7 +206,7 @@ public sealed record CensusView(
     CensusPart[] Parts
 );
 
-public sealed record CensusLinesView(CensusLine[] Lines, string? Next);
+internal sealed record CensusLinesView(CensusLine[] Lines, string? Next);
 
 /// <summary>What was applied, and how many of those chosen had nothing to apply or have left.</summary>
-public sealed record CensusAppliedView(int Applied, int Skipped);
+internal sealed record CensusAppliedView(int Applied, int Skipped);

@@ -650,7 +650,7 @@ public sealed class CensusService(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class CensusActions
+internal static class CensusActions
 {
     public const string Applied = "census.applied";
     public const string Closed = "census.closed";

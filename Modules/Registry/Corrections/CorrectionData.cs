@@ -1,6 +1,6 @@
 namespace Modules.Registry;
 
-public sealed class CorrectionData : IFeature, IPersonalData
+internal sealed class CorrectionData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Corrections, StruckAttendance];
 

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>Answers to the member's disputes and requests for correction.</summary>
-public sealed class CorrectionNoticeSource(CorrectionService corrections) : IFeature, INoticeSource
+internal sealed class CorrectionNoticeSource(CorrectionService corrections) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow($"correction where member = {request.Member} and decided_at > {request.Since}");

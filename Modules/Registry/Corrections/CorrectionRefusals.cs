@@ -1,6 +1,6 @@
 namespace Modules.Registry;
 
-public static class CorrectionRefusals
+internal static class CorrectionRefusals
 {
     public static readonly Refusal Figure = new(
         "correction.figure",

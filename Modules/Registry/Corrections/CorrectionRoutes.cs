@@ -8,7 +8,7 @@ namespace Modules.Registry;
 /// <summary>Members ask for their data to be put right; the desk that decides.</summary>
 [Tags("Corrections")]
 [OpenToUnconfirmed]
-public sealed class CorrectionRoutes : IRoutes
+internal sealed class CorrectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -82,6 +82,6 @@ public sealed class CorrectionRoutes : IRoutes
         outcome.Refusal is { } refusal ? refusal : new CorrectionDoneView(outcome.Result);
 }
 
-public sealed record CorrectionDoneView(string Id);
+internal sealed record CorrectionDoneView(string Id);
 
-public sealed record CorrectionsView(IReadOnlyList<Correction> Corrections);
+internal sealed record CorrectionsView(IReadOnlyList<Correction> Corrections);

@@ -625,7 +625,7 @@ public sealed class CorrectionService(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class CorrectionActions
+internal static class CorrectionActions
 {
     public const string Decide = "correction.decide";
     public const string File = "correction.file";

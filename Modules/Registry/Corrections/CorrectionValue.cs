@@ -4,7 +4,7 @@ using Platform.Organisation;
 namespace Modules.Registry;
 
 /// <summary>What may stand in a field: the same forms as in a roster.</summary>
-public static class CorrectionValue
+internal static class CorrectionValue
 {
     private const int MaxName = 50;
 

@@ -9,7 +9,7 @@ namespace Modules.Registry;
 /// <summary>A member's own attendance at a meeting, with any dispute about it.</summary>
 [Tags("Minutes")]
 [OpenToUnconfirmed]
-public sealed class OwnMarkRoutes : IRoutes
+internal sealed class OwnMarkRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapLazyGet("/gatherings/{id}/mark", Mark).Shows(Shown.Request);
 
@@ -46,7 +46,7 @@ public sealed class OwnMarkRoutes : IRoutes
 /// <summary>The caller's mark at a meeting, and what they can do about it.</summary>
 /// <param name="Choices">The marks that 有误 can ask for.</param>
 /// <param name="Notes">The caller's own 补学; for the node's officers, everybody's.</param>
-public sealed record OwnMarkView(
+internal sealed record OwnMarkView(
     MeetingMark? Mark,
     MeetingMark[] Choices,
     Correction? Dispute,

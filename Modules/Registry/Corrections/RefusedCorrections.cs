@@ -6,7 +6,7 @@ namespace Modules.Registry;
 /// A refusal to correct a member's data can be appealed against. Undone, the request is open again, for somebody else than who refused
 /// it. A disputed figure has its own way up.
 /// </summary>
-public sealed class RefusedCorrections(HubDatabase database) : IFeature, IAppealable
+internal sealed class RefusedCorrections(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Correction;
 

@@ -12,7 +12,7 @@ namespace Modules.Registry;
 /// <c>my-data.xlsx</c>, a sheet a part, to read; the empty ones are hidden.
 /// Written row by row into a spool, so that it costs no memory.
 /// </summary>
-public sealed class MyDataFile(
+internal sealed class MyDataFile(
     MyDataQueries data,
     UnconfirmedAccounts accounts,
     IEnumerable<IComputedData> computed,

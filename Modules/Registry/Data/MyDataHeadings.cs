@@ -1,7 +1,7 @@
 namespace Modules.Registry;
 
 /// <summary>The columns of a member's own data in plain words, by their names in the JSON file.</summary>
-public static class MyDataHeadings
+internal static class MyDataHeadings
 {
     private static readonly Dictionary<string, string> Words = new(StringComparer.Ordinal)
     {

@@ -9,7 +9,7 @@ namespace Modules.Registry;
 /// <summary>What the hub holds about the member, as a file.</summary>
 [Tags("Data")]
 [OpenToUnconfirmed]
-public sealed class MyDataRoutes : IRoutes
+internal sealed class MyDataRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -3,7 +3,7 @@ using Platform.Organisation;
 namespace Modules.Registry;
 
 /// <summary>The stored states and kinds in a member's own data, in plain words.</summary>
-public static class MyDataWords
+internal static class MyDataWords
 {
     private static readonly Dictionary<string, string> Words = new(StringComparer.Ordinal)
     {

@@ -1,6 +1,6 @@
 namespace Modules.Registry;
 
-public sealed class DeclarationData : IFeature, IPersonalData
+internal sealed class DeclarationData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Declarations];
 

@@ -1,6 +1,6 @@
 namespace Modules.Registry;
 
-public static class DeclarationRefusals
+internal static class DeclarationRefusals
 {
     public static readonly Refusal Name = new("declare.name", "请填写真实姓名。", "Please give your real name.", 400);
 

@@ -12,7 +12,7 @@ namespace Modules.Registry;
 /// </summary>
 [Tags("Declarations")]
 [OpenToUnconfirmed]
-public sealed class DeclarationRoutes : IRoutes
+internal sealed class DeclarationRoutes : IRoutes
 {
     private const int MaxCounties = 500;
 
@@ -114,14 +114,14 @@ public sealed class DeclarationRoutes : IRoutes
 }
 
 /// <summary>Body of a question after a declaration.</summary>
-public sealed record DeclarationStatusRequest(string? Receipt)
+internal sealed record DeclarationStatusRequest(string? Receipt)
 {
     /// <summary>Never printed: it opens an account.</summary>
     public override string ToString() => nameof(DeclarationStatusRequest);
 }
 
 /// <summary>The member's own last declaration; absent where there is none.</summary>
-public sealed record OwnDeclarationView(DeclarationStatus? Declaration);
+internal sealed record OwnDeclarationView(DeclarationStatus? Declaration);
 
 /// <summary>Declarations that wait at the caller's desks, the longest waiting first.</summary>
-public sealed record DeclarationListView(DeclarationLine[] Lines);
+internal sealed record DeclarationListView(DeclarationLine[] Lines);

@@ -4,7 +4,7 @@ using Platform.Organisation;
 namespace Modules.Registry;
 
 /// <summary>What a declaration must say, and what an officer may make of it: pure.</summary>
-public static class DeclarationRules
+internal static class DeclarationRules
 {
     internal const int NameCodePoints = 40;
     private const int MaxPhone = 20;

@@ -8,7 +8,7 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>Where a declaration stands. The names are stored; never rename one.</summary>
-public enum DeclarationState
+internal enum DeclarationState
 {
     Waiting,
     Accepted,
@@ -20,7 +20,7 @@ public enum DeclarationState
 /// <param name="Joined"><c>yyyy-MM</c>; absent for who has not joined.</param>
 /// <param name="Region">Six digits of the county where the person lives; absent: not known.</param>
 /// <param name="Grid">The grid whose card opened the form. The declaration waits there, and counts as found by it.</param>
-public sealed record Declare(
+internal sealed record Declare(
     [Optional] string? Receipt,
     [Optional] string? RequestId,
     [Text(DeclarationRules.NameCodePoints)] string? Name,
@@ -39,7 +39,7 @@ public sealed record Declare(
 }
 
 /// <summary>Takes a person into a branch.</summary>
-public sealed record AcceptDeclaration(
+internal sealed record AcceptDeclaration(
     string? RequestId,
     string? Branch,
     [property: JsonRequired] Category Category,
@@ -47,13 +47,13 @@ public sealed record AcceptDeclaration(
 );
 
 /// <summary>Answers without taking in.</summary>
-public sealed record AnswerDeclaration(string? RequestId, [Text(500, Lines = true)] string? Text);
+internal sealed record AnswerDeclaration(string? RequestId, [Text(500, Lines = true)] string? Text);
 
 /// <summary>A declaration as it stands. Nothing that it says is believed until an officer has seen it.</summary>
 /// <param name="Member">Who declared, where they have a session; null for a new person.</param>
 /// <param name="Node">The organisation at which it waits; <paramref name="NodePath"/>: null once that is gone.</param>
 [method: ExplicitConstructor]
-public sealed record Declaration(
+internal sealed record Declaration(
     string Id,
     string? Member,
     string Name,
@@ -75,7 +75,7 @@ public sealed record Declaration(
 
 /// <summary>A declaration that waits, as the person told it. <paramref name="Member"/>: a member declared, not a new person.</summary>
 [method: ExplicitConstructor]
-public sealed record DeclarationLine(
+internal sealed record DeclarationLine(
     string Id,
     bool Member,
     string Name,
@@ -95,7 +95,7 @@ public sealed record DeclarationLine(
 
 /// <summary>What became of a declaration. <paramref name="Number"/>: the new person's own, until the account is first opened.</summary>
 [method: ExplicitConstructor]
-public sealed record DeclarationStatus(
+internal sealed record DeclarationStatus(
     DeclarationState State,
     long At,
     string Desk,
@@ -108,7 +108,7 @@ public sealed record DeclarationStatus(
 /// People who say that they have no organisation, and the officers who take them in. A number is issued before the change
 /// that uses it: where that fails there is a gap among the numbers, never a second holder.
 /// </summary>
-public sealed class DeclarationService(
+internal sealed class DeclarationService(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,
@@ -441,7 +441,7 @@ public sealed class DeclarationService(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class DeclarationActions
+internal static class DeclarationActions
 {
     public const string Accept = "declaration.accept";
     public const string Answer = "declaration.answer";

@@ -7,7 +7,7 @@ namespace Modules.Registry;
 /// A member can appeal a refused declaration until they make a new one. If the refusal is annulled, the declaration
 /// returns to its desk.
 /// </summary>
-public sealed class RefusedDeclarations(HubDatabase database) : IFeature, IAppealable
+internal sealed class RefusedDeclarations(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Declaration;
 

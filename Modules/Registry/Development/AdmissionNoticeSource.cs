@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>The committee's decisions about the member's admission.</summary>
-public sealed class AdmissionNoticeSource(Admissions admissions) : IFeature, INoticeSource
+internal sealed class AdmissionNoticeSource(Admissions admissions) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow($"admission where member = {request.Member} and decided_at > {request.Since}");

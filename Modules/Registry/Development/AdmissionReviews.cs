@@ -8,18 +8,18 @@ namespace Modules.Registry;
 
 /// <summary>What an admission needs beforehand: two introducers and the 预审.</summary>
 /// <param name="Introducers">Those named who are still full members.</param>
-public sealed record AdmissionReview(Candidate[] Introducers, DateOnly? ReviewedOn, string Evidence)
+internal sealed record AdmissionReview(Candidate[] Introducers, DateOnly? ReviewedOn, string Evidence)
 {
     public bool Complete => Introducers.Length == 2 && ReviewedOn is not null;
 }
 
-public sealed record NameIntroducers(string? RequestId, string[]? Introducers);
+internal sealed record NameIntroducers(string? RequestId, string[]? Introducers);
 
 /// <summary>Records that the 预审 is complete.</summary>
-public sealed record RecordReview(string? RequestId, DateOnly Day, [Text(200)] string? Evidence);
+internal sealed record RecordReview(string? RequestId, DateOnly Day, [Text(200)] string? Evidence);
 
 /// <summary>The branch names a candidate's introducers, and the level above records the 预审.</summary>
-public sealed class AdmissionReviews(
+internal sealed class AdmissionReviews(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

@@ -7,7 +7,7 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum AdmissionState
+internal enum AdmissionState
 {
     Waiting,
     Approved,
@@ -20,7 +20,7 @@ public enum AdmissionState
 /// <param name="Day">Of the branch's meeting.</param>
 /// <param name="Due">The last day on which the committee may approve it without giving a reason for the delay.</param>
 [method: ExplicitConstructor]
-public sealed record Admission(
+internal sealed record Admission(
     string Id,
     string Member,
     string Name,
@@ -48,10 +48,10 @@ public sealed record Admission(
 /// <summary>The 党委 that approves a branch's resolutions.</summary>
 /// <param name="IsSure">Its officers have said that it has this authority.</param>
 [method: ExplicitConstructor]
-public sealed record ApprovingCommittee(string Id, string Name, bool IsSure);
+internal sealed record ApprovingCommittee(string Id, string Name, bool IsSure);
 
 /// <summary>Keeps the branches' resolutions on people, and knows which committee approves them.</summary>
-public sealed class Admissions(
+internal sealed class Admissions(
     HubDatabase database,
     MeetingPolicies policies,
     OfficeService offices,

@@ -4,7 +4,7 @@ using Platform.Organisation;
 namespace Modules.Registry;
 
 /// <summary>The approving committee's vote on a branch's 决议. The result and the new standing are one commit.</summary>
-public sealed class ApprovalVotes(
+internal sealed class ApprovalVotes(
     IOrganisationStore organisation,
     DevelopmentService development,
     Admissions admissions

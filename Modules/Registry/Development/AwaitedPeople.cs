@@ -4,7 +4,7 @@ namespace Modules.Registry;
 
 /// <summary>Somebody whose 预审 or approval waits for the reader.</summary>
 /// <param name="ApproveBy">Set where the branch has voted.</param>
-public sealed record AwaitedPerson(
+internal sealed record AwaitedPerson(
     string Member,
     string Name,
     Category Stage,
@@ -13,13 +13,13 @@ public sealed record AwaitedPerson(
     DateOnly? ApproveBy
 );
 
-public sealed record AwaitedView(AwaitedPerson[] People);
+internal sealed record AwaitedView(AwaitedPerson[] People);
 
 /// <summary>
 /// Whoever reviews or approves an admission needs the person's name and file, also where she hides them from that level. They
 /// see both only while the matter waits for them.
 /// </summary>
-public sealed class AwaitedPeople(
+internal sealed class AwaitedPeople(
     IOrganisationStore organisation,
     DevelopmentService development,
     Admissions admissions,

@@ -8,7 +8,7 @@ namespace Modules.Registry;
 /// A branch's secret votes on one person. One that passes writes a 决议; the standing changes only with
 /// <see cref="ApprovalVotes"/>.
 /// </summary>
-public sealed class BranchVotes(
+internal sealed class BranchVotes(
     HubDatabase database,
     IOrganisationStore organisation,
     DevelopmentService development,

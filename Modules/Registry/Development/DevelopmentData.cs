@@ -1,6 +1,6 @@
 namespace Modules.Registry;
 
-public sealed class DevelopmentData : IFeature, IPersonalData
+internal sealed class DevelopmentData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Development, Admissions, AdmissionReview];
 

@@ -1,6 +1,6 @@
 namespace Modules.Registry;
 
-public static class DevelopmentRefusals
+internal static class DevelopmentRefusals
 {
     public static readonly Refusal AdmissionReview = new(
         "admission.review",

@@ -8,7 +8,7 @@ namespace Modules.Registry;
 /// <summary>The development of members: a board for who keeps the files, one's own way for the member.</summary>
 [Tags("Development")]
 [OpenToUnconfirmed]
-public sealed class DevelopmentRoutes : IRoutes
+internal sealed class DevelopmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -109,7 +109,7 @@ public sealed class DevelopmentRoutes : IRoutes
 }
 
 /// <summary>Puts a person's file together for one reader.</summary>
-public sealed class DevelopmentFiles(
+internal sealed class DevelopmentFiles(
     DevelopmentService development,
     Admissions admissions,
     AdmissionReviews reviews,
@@ -150,12 +150,12 @@ public sealed class DevelopmentFiles(
 
 /// <summary>People in development in a subtree, without id and name where these are withheld from the reader.</summary>
 /// <param name="More">There are more than are shown.</param>
-public sealed record DevelopmentBoardView(DateOnly Today, string Name, DevelopmentLine[] Lines, bool More);
+internal sealed record DevelopmentBoardView(DateOnly Today, string Name, DevelopmentLine[] Lines, bool More);
 
 /// <summary>The way of one person.</summary>
 /// <param name="Above">The reader is above the branch, and records the 预审.</param>
 /// <param name="Approver">The reader belongs to the approving committee, and may enter history from paper.</param>
-public sealed record DevelopmentFileView(
+internal sealed record DevelopmentFileView(
     string Member,
     string Name,
     string Branch,

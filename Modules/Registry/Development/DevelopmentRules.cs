@@ -3,7 +3,7 @@ using Grains.Gatherings;
 namespace Modules.Registry;
 
 /// <summary>What a step asks and where it leads (rules §9): pure.</summary>
-public static class DevelopmentRules
+internal static class DevelopmentRules
 {
     public const int MinExtensionMonths = 6;
 

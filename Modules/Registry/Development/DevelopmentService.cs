@@ -41,7 +41,7 @@ public enum DevelopmentStep
 /// <summary>Takes a step for a member. Admission and the steps after it are voted on, and can only be entered here as history from paper.</summary>
 /// <param name="Evidence">A gathering's id, or the name of a paper.</param>
 /// <param name="Months">Of an extension.</param>
-public sealed record TakeStep(
+internal sealed record TakeStep(
     string? RequestId,
     [property: JsonRequired] DevelopmentStep Step,
     [property: JsonRequired] DateOnly Day,
@@ -56,10 +56,10 @@ public sealed record TakeStep(
 }
 
 /// <summary>The two votes behind a step that was decided on paper, outside the hub.</summary>
-public sealed record PaperHistory(PastVote Branch, PastVote Committee, DateOnly ApprovedOn);
+internal sealed record PaperHistory(PastVote Branch, PastVote Committee, DateOnly ApprovedOn);
 
 /// <summary>应到, 实到 and 赞成 of a vote on paper.</summary>
-public sealed record PastVote(int Base, int Present, int Ayes);
+internal sealed record PastVote(int Base, int Present, int Ayes);
 
 /// <summary>Where a person stands. Days are of the hub's calendar.</summary>
 /// <param name="Version">Grows with each step; 0: nothing is on record yet.</param>
@@ -67,7 +67,7 @@ public sealed record PastVote(int Base, int Present, int Ayes);
 /// <param name="Due">The first day on which the next step may be taken; null where no time has to pass.</param>
 /// <param name="FullSince">The day from which membership age (党龄) counts.</param>
 [method: ExplicitConstructor]
-public sealed record DevelopmentFile(
+internal sealed record DevelopmentFile(
     string Member,
     long Version,
     Category Stage,
@@ -79,7 +79,7 @@ public sealed record DevelopmentFile(
 
 /// <summary>One step as it stands on record.</summary>
 [method: ExplicitConstructor]
-public sealed record DevelopmentEntry(
+internal sealed record DevelopmentEntry(
     DevelopmentStep Step,
     DateOnly Day,
     string Evidence,
@@ -90,7 +90,7 @@ public sealed record DevelopmentEntry(
 
 /// <summary>A person on the way to membership; days are absent where nothing is on record.</summary>
 [method: ExplicitConstructor]
-public sealed record DevelopmentLine(
+internal sealed record DevelopmentLine(
     string Member,
     [property: NameOf("Member", At = "Path")] string Name,
     Category Stage,
@@ -107,7 +107,7 @@ public sealed record DevelopmentLine(
 }
 
 /// <summary>A step and the file it leads to. Written only if nobody took another step since.</summary>
-public sealed record DevelopmentTaken(DevelopmentFile File, TakeStep Step, string By, DateTimeOffset At) : RelationWrite
+internal sealed record DevelopmentTaken(DevelopmentFile File, TakeStep Step, string By, DateTimeOffset At) : RelationWrite
 {
     public override IEnumerable<RowWrite> Rows() =>
         new Changes()
@@ -164,7 +164,7 @@ public sealed record DevelopmentTaken(DevelopmentFile File, TakeStep Step, strin
 /// The way of people to membership. A step that changes the category changes the standing with it, so rights and file
 /// never differ.
 /// </summary>
-public sealed class DevelopmentService(
+internal sealed class DevelopmentService(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,
@@ -494,7 +494,7 @@ public sealed class DevelopmentService(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class DevelopmentActions
+internal static class DevelopmentActions
 {
     public const string Approval = "development.approval";
     public const string Authority = "development.authority";

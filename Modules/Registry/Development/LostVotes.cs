@@ -7,7 +7,7 @@ namespace Modules.Registry;
 /// A branch's vote against an admission or a conversion can be appealed against. Undone, no extension follows from it,
 /// and the branch votes anew.
 /// </summary>
-public sealed class LostVotes(HubDatabase database) : IFeature, IAppealable
+internal sealed class LostVotes(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Vote;
 

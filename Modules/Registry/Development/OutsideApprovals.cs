@@ -6,7 +6,7 @@ namespace Modules.Registry;
 /// <summary>What a 党委 outside Hub has decided about a branch's resolution.</summary>
 /// <param name="Reference">Of its letter (批复).</param>
 /// <param name="Reason">Why it came more than three months after the branch's meeting.</param>
-public sealed record RecordApproval(
+internal sealed record RecordApproval(
     string? RequestId,
     bool? Approved,
     DateOnly? Day,
@@ -14,16 +14,16 @@ public sealed record RecordApproval(
     [Optional, Text(200)] string? Reason
 );
 
-public sealed record StateAuthority(string? RequestId, bool? Approves);
+internal sealed record StateAuthority(string? RequestId, bool? Approves);
 
 /// <param name="Approves">Null until the committee's officers have said.</param>
-public sealed record AuthorityView(bool? Approves);
+internal sealed record AuthorityView(bool? Approves);
 
 /// <summary>
 /// Not every 党委 may approve admissions. Each says whether it may, and where none in Hub does, the root's officers record the
 /// decision of the one that does.
 /// </summary>
-public sealed class OutsideApprovals(
+internal sealed class OutsideApprovals(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

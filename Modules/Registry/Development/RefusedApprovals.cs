@@ -6,7 +6,7 @@ namespace Modules.Registry;
 /// A committee's refusal to approve an admission or a conversion can be appealed against. Undone, the resolution waits
 /// for approval again.
 /// </summary>
-public sealed class RefusedApprovals(HubDatabase database, Admissions admissions, HubCalendar calendar)
+internal sealed class RefusedApprovals(HubDatabase database, Admissions admissions, HubCalendar calendar)
     : IFeature,
         IAppealable
 {

@@ -8,7 +8,7 @@ namespace Modules.Registry;
 /// A step back, an extended probation and the end of somebody's way can be appealed against, until another step follows. Undone, a new
 /// step records that the person stands where they stood, and since when.
 /// </summary>
-public sealed class Setbacks(
+internal sealed class Setbacks(
     HubDatabase database,
     IOrganisationStore organisation,
     DevelopmentService development,

@@ -8,7 +8,7 @@ namespace Modules.Registry;
 /// The last step on somebody's way to membership can be withdrawn by whoever could have entered it, and then the one before.
 /// A wrong date is put right by entering the step again. What was voted on here stays.
 /// </summary>
-public sealed class StepWithdrawals(
+internal sealed class StepWithdrawals(
     HubDatabase database,
     IOrganisationStore organisation,
     DevelopmentService development,

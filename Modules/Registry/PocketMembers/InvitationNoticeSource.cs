@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>An unanswered invitation to transfer in.</summary>
-public sealed class InvitationNoticeSource(Invitations invitations) : IFeature, INoticeSource
+internal sealed class InvitationNoticeSource(Invitations invitations) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow($"outreach where member = {request.Member} and at > {request.Since}");

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>An invitation to transfer in.</summary>
-public sealed class InvitationNoticeTarget : IFeature, INoticeTarget
+internal sealed class InvitationNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "invitation";
 

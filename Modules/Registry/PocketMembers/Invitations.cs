@@ -153,7 +153,7 @@ public sealed class Invitations(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class PocketActions
+internal static class PocketActions
 {
     public const string Answer = "pocket.answer";
     public const string Invite = "pocket.invite";

@@ -6,12 +6,12 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>An officer has made sure that the member and those with the same name and phone are different people.</summary>
-public sealed record TellApart(string? RequestId);
+internal sealed record TellApart(string? RequestId);
 
 /// <summary>A member who is perhaps one person with somebody else. Id and name are absent where the reader may not know who it is.</summary>
 /// <param name="OtherNodeName">Absent where the reader may not see the other one.</param>
 [method: ExplicitConstructor]
-public sealed record Namesake(
+internal sealed record Namesake(
     string? Member,
     [property: NameOf("Member", At = "Path", Also = ["OtherNodeName"])] string? Name,
     Relation Relation,
@@ -23,7 +23,7 @@ public sealed record Namesake(
 );
 
 /// <summary>Members on two rosters with the same name and phone. The hub says so and never merges them.</summary>
-public sealed class Namesakes(
+internal sealed class Namesakes(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

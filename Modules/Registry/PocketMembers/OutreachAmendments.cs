@@ -5,14 +5,14 @@ namespace Modules.Registry;
 
 /// <summary>Takes back a recorded visit or call, or an invitation to transfer in.</summary>
 /// <param name="At">When it was recorded, in Unix milliseconds, as the list shows it.</param>
-public sealed record WithdrawOutreach(
+internal sealed record WithdrawOutreach(
     string? RequestId,
     long At,
     [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
 );
 
 /// <summary>It no longer counts, and the member can be sought again at once.</summary>
-public sealed class OutreachAmendments(
+internal sealed class OutreachAmendments(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

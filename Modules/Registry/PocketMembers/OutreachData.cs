@@ -1,6 +1,6 @@
 namespace Modules.Registry;
 
-public sealed class OutreachData : IFeature, IPersonalData
+internal sealed class OutreachData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Outreach, Namesakes];
 

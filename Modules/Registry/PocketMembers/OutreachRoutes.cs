@@ -10,7 +10,7 @@ namespace Modules.Registry;
 /// </summary>
 [Tags("Pockets")]
 [OpenToUnconfirmed]
-public sealed class OutreachRoutes : IRoutes
+internal sealed class OutreachRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -117,8 +117,8 @@ public sealed class OutreachRoutes : IRoutes
         );
 }
 
-public sealed record SoughtMembersView(SoughtMember[] Items, string? Next);
+internal sealed record SoughtMembersView(SoughtMember[] Items, string? Next);
 
-public sealed record GridCardsView(IReadOnlyList<GridCard> Items, string? Next);
+internal sealed record GridCardsView(IReadOnlyList<GridCard> Items, string? Next);
 
-public sealed record NamesakesView(Namesake[] Items, string? Next);
+internal sealed record NamesakesView(Namesake[] Items, string? Next);

@@ -5,13 +5,13 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>Takes back the acceptance of a transfer.</summary>
-public sealed record UndoAcceptance(string? RequestId, [Text(200)] string? Reason);
+internal sealed record UndoAcceptance(string? RequestId, [Text(200)] string? Reason);
 
 /// <summary>
 /// The side that accepted a transfer by mistake puts its people back where they were, with the posts that the move ended.
 /// Later, the way back is a transfer.
 /// </summary>
-public sealed class AcceptanceUndo(
+internal sealed class AcceptanceUndo(
     CommandRunner commands,
     HubDatabase database,
     TransferQueries queries,

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>An officer who drafted or sent off a transfer for a member can withdraw it, until a letter has gone out.</summary>
-public sealed class DraftWithdrawals(HubDatabase database, TransferQueries queries, TransferService transfers)
+internal sealed class DraftWithdrawals(HubDatabase database, TransferQueries queries, TransferService transfers)
     : IFeature,
         IWithdrawable
 {

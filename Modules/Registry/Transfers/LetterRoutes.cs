@@ -7,7 +7,7 @@ namespace Modules.Registry;
 /// <summary>Letters and receipts between installations, and whose signatures count.</summary>
 [Tags("Transfers")]
 [OpenToUnconfirmed]
-public sealed class LetterRoutes : IRoutes
+internal sealed class LetterRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -59,4 +59,4 @@ public sealed class LetterRoutes : IRoutes
 }
 
 /// <summary>The case that the letter has opened, or the receipt has ended.</summary>
-public sealed record LetterTaken(string Transfer);
+internal sealed record LetterTaken(string Transfer);

@@ -42,16 +42,16 @@ public sealed record LetterMessage(
 /// <summary>What a case has to hand to another installation.</summary>
 /// <param name="Link">The letter or the receipt, for a QR code; absent while there is none.</param>
 /// <param name="Partners">Where the reader may address the letter now.</param>
-public sealed record CaseLetter(string? Partner, string? Link, IReadOnlyList<Partner> Partners);
+internal sealed record CaseLetter(string? Partner, string? Link, IReadOnlyList<Partner> Partners);
 
-public sealed record AddressLetter(string? RequestId, string? Partner);
+internal sealed record AddressLetter(string? RequestId, string? Partner);
 
-public sealed record ShowLetter(string? Text);
+internal sealed record ShowLetter(string? Text);
 
 /// <summary>A letter or receipt whose signature holds.</summary>
 /// <param name="Transfer">The case that it belongs to, if there is one here already.</param>
 /// <param name="Name">Whom that case is about, for a receipt.</param>
-public sealed record LetterRead(
+internal sealed record LetterRead(
     string Partner,
     TransferLetter? Letter,
     TransferReceipt? Receipt,
@@ -60,12 +60,12 @@ public sealed record LetterRead(
 );
 
 /// <param name="Target">For a letter: the branch that is to take the member in.</param>
-public sealed record TakeLetter(string? RequestId, string? Text, [Optional] string? Target);
+internal sealed record TakeLetter(string? RequestId, string? Text, [Optional] string? Target);
 
 /// <summary>
 /// A transfer between two installations: the source signs a letter, the target makes a case of it and signs a receipt.
 /// </summary>
-public sealed class Letters(
+internal sealed class Letters(
     HubDatabase database,
     CommandRunner commands,
     Partners partners,

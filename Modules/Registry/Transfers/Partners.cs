@@ -211,7 +211,7 @@ public sealed class Partners(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class PartnerActions
+internal static class PartnerActions
 {
     public const string Add = "partner.add";
     public const string Remove = "partner.remove";

@@ -11,7 +11,7 @@ namespace Modules.Registry;
 /// </summary>
 [Tags("Transfers")]
 [OpenToUnconfirmed]
-public sealed class PocketRoutes : IRoutes
+internal sealed class PocketRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -96,7 +96,7 @@ public sealed class PocketRoutes : IRoutes
 }
 
 /// <summary>Opens the lists of one's own nodes and those below, and puts each look on record.</summary>
-public sealed class PocketAccess(IOrganisationStore organisation, Showing showing) : IWebFeature
+internal sealed class PocketAccess(IOrganisationStore organisation, Showing showing) : IWebFeature
 {
     /// <param name="node">Null: the highest on which the officer may act.</param>
     public async Task<(NodeRow? Top, Refusal? Refusal)> Open(
@@ -119,10 +119,10 @@ public sealed class PocketAccess(IOrganisationStore organisation, Showing showin
     }
 }
 
-public sealed record PocketRelationView(Relation Relation, long People);
+internal sealed record PocketRelationView(Relation Relation, long People);
 
 /// <summary>A subtree's members whose relation is not registered: its figures, the letters that the hub issued, and the first page of them.</summary>
-public sealed record PocketView(
+internal sealed record PocketView(
     string Node,
     string NodeName,
     DateTimeOffset At,

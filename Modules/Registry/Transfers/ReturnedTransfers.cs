@@ -5,7 +5,7 @@ namespace Modules.Registry;
 /// <summary>
 /// The return of a member's transfer can be appealed against. Undone, the transfer waits where it was returned.
 /// </summary>
-public sealed class ReturnedTransfers(HubDatabase database, TransferQueries queries, TransferService transfers)
+internal sealed class ReturnedTransfers(HubDatabase database, TransferQueries queries, TransferService transfers)
     : IFeature,
         IAppealable
 {

@@ -7,7 +7,7 @@ namespace Modules.Registry;
 /// Ends the running transfer and activity cards of somebody who leaves the roster. Refuses to admit by an edit
 /// somebody whose development is recorded in the hub.
 /// </summary>
-public sealed class RosterCases(HubDatabase database, TransferQueries queries, TransferService transfers)
+internal sealed class RosterCases(HubDatabase database, TransferQueries queries, TransferService transfers)
     : IFeature,
         IRosterFollower
 {

@@ -315,13 +315,13 @@ public sealed record BeginUnit(
 public abstract record TransferCommand(string? RequestId);
 
 /// <summary>Sends a draft off.</summary>
-public sealed record SendTransfer(string? RequestId) : TransferCommand(RequestId);
+internal sealed record SendTransfer(string? RequestId) : TransferCommand(RequestId);
 
 /// <summary>Says yes to the step in hand. One that the case has left behind has been done: a second click changes nothing.</summary>
 /// <param name="From">The state that the sender saw.</param>
 /// <param name="Letter">Number of a letter on paper; null for none.</param>
 /// <param name="Days">Its validity in days.</param>
-public sealed record AdvanceTransfer(
+internal sealed record AdvanceTransfer(
     string? RequestId,
     TransferState? From,
     [Optional] string? Letter,
@@ -329,13 +329,13 @@ public sealed record AdvanceTransfer(
 ) : TransferCommand(RequestId);
 
 /// <summary>Gives it back to the source, with the reason that nobody may leave out.</summary>
-public sealed record ReturnTransfer(string? RequestId, [Text(200)] string? Why) : TransferCommand(RequestId);
+internal sealed record ReturnTransfer(string? RequestId, [Text(200)] string? Why) : TransferCommand(RequestId);
 
 /// <summary>The member does not want it any more.</summary>
-public sealed record WithdrawTransfer(string? RequestId) : TransferCommand(RequestId);
+internal sealed record WithdrawTransfer(string? RequestId) : TransferCommand(RequestId);
 
 /// <summary>Puts a picture into a slot of the dossier; another one replaces it until it was accepted.</summary>
-public sealed record PutPaper(string? RequestId, PaperSlot? Slot, string? Media) : TransferCommand(RequestId)
+internal sealed record PutPaper(string? RequestId, PaperSlot? Slot, string? Media) : TransferCommand(RequestId)
 {
     /// <summary>Of the picture as it is stored; never the sender's word.</summary>
     [JsonIgnore]
@@ -343,7 +343,7 @@ public sealed record PutPaper(string? RequestId, PaperSlot? Slot, string? Media)
 }
 
 /// <summary>An officer of either side has looked at a paper.</summary>
-public sealed record CheckPaper(
+internal sealed record CheckPaper(
     string? RequestId,
     PaperSlot? Slot,
     bool? Accepted,
@@ -355,7 +355,7 @@ public sealed record ReachOut(string? RequestId, OutreachMethod? Way, [Optional,
     : TransferCommand(RequestId);
 
 /// <summary>Limits of transfers that the rules set (rules §7).</summary>
-public static class TransferLimits
+internal static class TransferLimits
 {
     public const int NoteCodePoints = 200;
     public const int PlaceCodePoints = 100;
@@ -401,7 +401,7 @@ public sealed class TransferOptions
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class TransferActions
+internal static class TransferActions
 {
     public const string Addressed = "transfer.addressed";
     public const string Escalated = "transfer.escalated";

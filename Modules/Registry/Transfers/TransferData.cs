@@ -1,6 +1,6 @@
 namespace Modules.Registry;
 
-public sealed class TransferData : IFeature, IPersonalData
+internal sealed class TransferData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Transfers, TransferContact, TransferSteps];
 

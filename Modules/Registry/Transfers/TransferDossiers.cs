@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>The papers of a member's transfers.</summary>
-public sealed class TransferDossiers : IFeature, ISensitiveData
+internal sealed class TransferDossiers : IFeature, ISensitiveData
 {
     public Sensitive Field => Sensitive.Documents;
 

@@ -3,7 +3,7 @@ using Platform.Organisation;
 namespace Modules.Registry;
 
 /// <summary>Who acts on transfers: the secretary, a deputy, or who keeps the rosters.</summary>
-public static class TransferRights
+internal static class TransferRights
 {
     /// <summary>Whether the office is such a one; what members found themselves has no rosters of the tree.</summary>
     public static bool Holds(Office office) =>

@@ -4,7 +4,7 @@ using Platform.Organisation;
 namespace Modules.Registry;
 
 /// <summary>The pictures of a transfer's dossier, for its parties.</summary>
-public sealed class TransferMedia(TransferQueries transfers, IOrganisationStore organisation, MediaStore media)
+internal sealed class TransferMedia(TransferQueries transfers, IOrganisationStore organisation, MediaStore media)
     : IWebFeature,
         IMediaOwner
 {

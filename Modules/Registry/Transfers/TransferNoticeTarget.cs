@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>News of a transfer.</summary>
-public sealed class TransferNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
+internal sealed class TransferNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
 {
     public string Prefix => "t-";
 

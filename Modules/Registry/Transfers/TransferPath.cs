@@ -3,7 +3,7 @@ namespace Modules.Registry;
 /// <summary>
 /// The state machine of rules §7 as one table: whose turn a state is, and where it goes when that one says yes.
 /// </summary>
-public static class TransferPath
+internal static class TransferPath
 {
     /// <summary>
     /// States before the acceptance: the source is responsible, and the case may still be left by a side exit.

@@ -1,6 +1,6 @@
 namespace Modules.Registry;
 
-public static class TransferRefusals
+internal static class TransferRefusals
 {
     public static readonly Refusal Running = new(
         "transfer.running",

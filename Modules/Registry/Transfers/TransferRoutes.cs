@@ -8,7 +8,7 @@ namespace Modules.Registry;
 /// <summary>Transfers of relations, of one member or of a whole unit.</summary>
 [Tags("Transfers")]
 [OpenToUnconfirmed]
-public sealed class TransferRoutes : IRoutes
+internal sealed class TransferRoutes : IRoutes
 {
     private const int MaxTargets = 20;
     private const int MaxSearch = 40;
@@ -235,7 +235,7 @@ public sealed class OwnTransfers(
 }
 
 /// <summary>What every command on a case comes with.</summary>
-public sealed record CaseCall(
+internal sealed record CaseCall(
     string Id,
     Acting By,
     TransferService Service,
@@ -261,7 +261,7 @@ public sealed record CaseCall(
 }
 
 /// <summary>One transfer. Only its two sides see papers and contact details; offices above them do not.</summary>
-public sealed record TransferPageView(
+internal sealed record TransferPageView(
     Transfer Transfer,
     TransferStep[] Steps,
     IReadOnlyList<TransferPaper> Papers,
@@ -299,10 +299,10 @@ public sealed record OwnTransfersView(
     Invitation? Invitation
 );
 
-public sealed record DeskTransfersView(Transfer[] Transfers);
+internal sealed record DeskTransfersView(Transfer[] Transfers);
 
 /// <summary>What a whole unit's transfer would do. <paramref name="Held"/>: members whom a case of their own holds, which stops it.</summary>
-public sealed record UnitPreviewView(
+internal sealed record UnitPreviewView(
     string Source,
     string SourceName,
     string Target,
@@ -313,4 +313,4 @@ public sealed record UnitPreviewView(
     bool Possible
 );
 
-public sealed record MovedView(IReadOnlyList<string> Names);
+internal sealed record MovedView(IReadOnlyList<string> Names);

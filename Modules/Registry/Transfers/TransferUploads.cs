@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Registry;
 
 /// <summary>The papers in a transfer's dossier.</summary>
-public sealed class TransferUploads : IFeature, IUploadUse
+internal sealed class TransferUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.Original];
 

@@ -4,7 +4,7 @@ using Dapper;
 namespace Modules.Services;
 
 /// <summary>路演, 对接会, 分享会, 参访, 救助, 演出 and others. The names are stored; never rename one.</summary>
-public enum ActivityKind
+internal enum ActivityKind
 {
     Roadshow,
     Matching,
@@ -16,7 +16,7 @@ public enum ActivityKind
 }
 
 /// <summary>自办, 轮值, 领办, 合办 and 竞办. The names are stored; never rename one.</summary>
-public enum HostingMode
+internal enum HostingMode
 {
     Own,
     Rota,
@@ -26,7 +26,7 @@ public enum HostingMode
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ActivityState
+internal enum ActivityState
 {
     /// <summary>Its organisers have yet to say how a host is found.</summary>
     Proposed,
@@ -43,7 +43,7 @@ public enum ActivityState
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum HostState
+internal enum HostState
 {
     Asked,
     Agreed,
@@ -51,10 +51,10 @@ public enum HostState
 }
 
 /// <summary>A task or a time, with places of its own. Times are Unix milliseconds.</summary>
-public sealed record ActivityOption([Text(60)] string Title, long StartsAt, long EndsAt, int Places);
+internal sealed record ActivityOption([Text(60)] string Title, long StartsAt, long EndsAt, int Places);
 
 /// <summary>It has no field for the households that are helped: they are never named.</summary>
-public sealed record ActivityPlan(
+internal sealed record ActivityPlan(
     [property: JsonRequired] ActivityKind Kind,
     [Text(60)] string Title,
     [Text(4_000, Lines = true)] string About,
@@ -64,19 +64,19 @@ public sealed record ActivityPlan(
 );
 
 /// <summary>A step that needs nothing but its id.</summary>
-public sealed record ActivityRequest(string? RequestId);
+internal sealed record ActivityRequest(string? RequestId);
 
 /// <summary>A step that has to be explained.</summary>
-public sealed record ReasonedRequest(string? RequestId, [Text(4_000, Lines = true)] string? Reason);
+internal sealed record ReasonedRequest(string? RequestId, [Text(4_000, Lines = true)] string? Reason);
 
 /// <summary>A step in the name of one of the caller's units.</summary>
-public sealed record UnitRequest(string? RequestId, string? Unit);
+internal sealed record UnitRequest(string? RequestId, string? Unit);
 
 [method: ExplicitConstructor]
-public sealed record HostUnit(string Id, string Name);
+internal sealed record HostUnit(string Id, string Name);
 
 [method: ExplicitConstructor]
-public sealed record ActivityHost(string Node, string Name, HostState State, string Reason, string? EnteredBy);
+internal sealed record ActivityHost(string Node, string Name, HostState State, string Reason, string? EnteredBy);
 
 [method: ExplicitConstructor]
 internal sealed record ActivityRow(
@@ -128,7 +128,7 @@ internal sealed record ActivityRow(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class ActivityActions
+internal static class ActivityActions
 {
     public const string Award = "activity.award";
     public const string Cancel = "activity.cancel";

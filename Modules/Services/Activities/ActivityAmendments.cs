@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <summary>Takes back the cancelling of an activity, or its award. People who have signed up keep their places.</summary>
-public sealed class ActivityAmendments(CommandRunner commands, HubDatabase database, ActivityStore store, Hosts hosts)
+internal sealed class ActivityAmendments(CommandRunner commands, HubDatabase database, ActivityStore store, Hosts hosts)
     : IFeature
 {
     public Task<Refusal?> Restore(Actor actor, string id, TakeStepBack request) =>

@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Modules.Services;
 
-public sealed class ActivityAuditSource : IFeature, IAuditSource
+internal sealed class ActivityAuditSource : IFeature, IAuditSource
 {
     public Sql Listed(string member) =>
         $"""

@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public sealed class ActivityData : IFeature, IPersonalData
+internal sealed class ActivityData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Activities, ProposedActivities, Juries, ActivityNotices];
 

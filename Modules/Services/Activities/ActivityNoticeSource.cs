@@ -4,7 +4,7 @@ namespace Modules.Services;
 
 /// <summary>News of activities, projects and stints.</summary>
 [PartOf(OptionalPart.Activities, OptionalPart.Services)]
-public sealed class ActivityNoticeSource(ActivityNotices activityNotices, ActivityQueries activities)
+internal sealed class ActivityNoticeSource(ActivityNotices activityNotices, ActivityQueries activities)
     : IFeature,
         INoticeSource
 {

@@ -4,7 +4,7 @@ namespace Modules.Services;
 
 /// <summary>What an activity, a project or a free slot asks of the member.</summary>
 [PartOf(OptionalPart.Activities, OptionalPart.Services)]
-public sealed class ActivityNoticeTarget : IFeature, INoticeTarget
+internal sealed class ActivityNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "activity";
 

@@ -6,13 +6,13 @@ namespace Modules.Services;
 
 /// <summary>A notice about the activity, project, stint or booking <paramref name="Subject"/>.</summary>
 [method: ExplicitConstructor]
-public sealed record ActivityNotice(ActivityNews News, string Subject, string Title, string Why, DateTimeOffset At);
+internal sealed record ActivityNotice(ActivityNews News, string Subject, string Title, string Why, DateTimeOffset At);
 
 /// <summary>
 /// Notices about activities, projects, stints and bookings. Each is committed with its cause, together with the inbox
 /// line that makes the phone ring.
 /// </summary>
-public sealed class ActivityNotices(HubDatabase database) : IFeature, IExpiring
+internal sealed class ActivityNotices(HubDatabase database) : IFeature, IExpiring
 {
     /// <summary>Live events that make open pages reload. The first also stands for a new notice.</summary>
     internal const string Activity = "activity",

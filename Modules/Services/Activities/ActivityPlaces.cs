@@ -6,10 +6,10 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <param name="Option">Which task or time, from 0. Who has another one gives that up.</param>
-public sealed record JoinActivity(string? RequestId, int Option);
+internal sealed record JoinActivity(string? RequestId, int Option);
 
 [method: ExplicitConstructor]
-public sealed record OptionView(
+internal sealed record OptionView(
     int Nth,
     string Title,
     DateTimeOffset StartsAt,
@@ -21,18 +21,18 @@ public sealed record OptionView(
 
 /// <param name="Position">On the waiting list, from 1; 0 with a place.</param>
 [method: ExplicitConstructor]
-public sealed record OwnSignUp(int Option, int Position);
+internal sealed record OwnSignUp(int Option, int Position);
 
 [method: ExplicitConstructor]
-public sealed record SignedUpPerson(string Member, string Name, string Unit, int Option, bool Placed);
+internal sealed record SignedUpPerson(string Member, string Name, string Unit, int Option, bool Placed);
 
 /// <param name="Node">Where the look is put on record.</param>
-public sealed record SignUpList([property: JsonIgnore] string Node, IReadOnlyList<SignedUpPerson> People);
+internal sealed record SignUpList([property: JsonIgnore] string Node, IReadOnlyList<SignedUpPerson> People);
 
 /// <summary>
 /// Places and the waiting list. Who gets a place is decided in SQL, inside the transaction, so nothing is overbooked.
 /// </summary>
-public sealed class ActivityPlaces(
+internal sealed class ActivityPlaces(
     CommandRunner commands,
     HubDatabase database,
     ActivityStore store,

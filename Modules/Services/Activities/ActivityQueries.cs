@@ -6,7 +6,7 @@ using Platform.Storage.Queries;
 namespace Modules.Services;
 
 /// <param name="Placed">Whether the reader has a place or waits; absent for who has not signed up.</param>
-public sealed record ActivityBrief(
+internal sealed record ActivityBrief(
     string Id,
     ActivityKind Kind,
     string Title,
@@ -23,7 +23,7 @@ public sealed record ActivityBrief(
 );
 
 /// <summary>The next 分享会 or 参访 for a new enterprise that the reader is of, or covers.</summary>
-public sealed record ActivityOffer(
+internal sealed record ActivityOffer(
     string Enterprise,
     string Activity,
     ActivityKind Kind,
@@ -33,7 +33,7 @@ public sealed record ActivityOffer(
 );
 
 /// <param name="Units">To whom the reader may propose one.</param>
-public sealed record ActivitiesView(
+internal sealed record ActivitiesView(
     ActivityBrief[] Coming,
     ActivityBrief[] Past,
     ActivityOffer[] Offers,
@@ -44,7 +44,7 @@ public sealed record ActivitiesView(
 /// <param name="Host">The unit in whose name they host it.</param>
 /// <param name="Units">The units for which they may claim it or bid.</param>
 /// <param name="Answers">The hosts for which they may agree or decline.</param>
-public sealed record ActivityRights(
+internal sealed record ActivityRights(
     bool Organises,
     bool Manages,
     bool Joins,
@@ -56,7 +56,7 @@ public sealed record ActivityRights(
 /// <param name="Hosts">Who was asked or has declined is shown to the organisers and to those who were asked.</param>
 /// <param name="Line">For the organisers: the first on the rota.</param>
 /// <param name="Room">The live part while it is open, for those who come in.</param>
-public sealed record ActivityPage(
+internal sealed record ActivityPage(
     ActivityBrief Brief,
     string About,
     string Place,
@@ -81,7 +81,7 @@ public sealed record ActivityPage(
 
 /// <summary>Lists and pages of activities, and what of them waits for officers.</summary>
 [PartOf(OptionalPart.Activities)]
-public sealed class ActivityQueries(
+internal sealed class ActivityQueries(
     HubDatabase database,
     ActivityStore store,
     ActivityService activities,

@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public static class ActivityRefusals
+internal static class ActivityRefusals
 {
     public static readonly Refusal Text = new(
         "activity.text",

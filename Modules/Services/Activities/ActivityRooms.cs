@@ -8,7 +8,7 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <summary>The live part of an activity: a 闪聚 of a host, whose roster is the activity's.</summary>
-public sealed class ActivityRooms(
+internal sealed class ActivityRooms(
     HubDatabase database,
     ActivityStore store,
     ActivityPlaces places,

@@ -10,7 +10,7 @@ namespace Modules.Services;
 [Tags("Activities")]
 [PartOf(OptionalPart.Activities)]
 [OpenToUnconfirmed]
-public sealed class ActivityRoutes : IRoutes
+internal sealed class ActivityRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -107,8 +107,8 @@ public sealed class ActivityRoutes : IRoutes
 }
 
 /// <summary>Of the activity, project, gathering or picture that was made.</summary>
-public sealed record ActivityIdView(string Id);
+internal sealed record ActivityIdView(string Id);
 
-public sealed record HostUnitsView(IReadOnlyList<HostUnit> Units);
+internal sealed record HostUnitsView(IReadOnlyList<HostUnit> Units);
 
-public sealed record JurorChoicesView(IReadOnlyList<JurorChoice> People);
+internal sealed record JurorChoicesView(IReadOnlyList<JurorChoice> People);

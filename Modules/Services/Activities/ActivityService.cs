@@ -4,13 +4,13 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <param name="Node">The proposer's own unit or one above it; for officers also one below.</param>
-public sealed record ProposeActivity(string? RequestId, string? Node, ActivityPlan? Plan);
+internal sealed record ProposeActivity(string? RequestId, string? Node, ActivityPlan? Plan);
 
 /// <param name="Revision">Of the plan that the caller has seen.</param>
-public sealed record ChangeActivity(string? RequestId, long Revision, ActivityPlan? Plan);
+internal sealed record ChangeActivity(string? RequestId, long Revision, ActivityPlan? Plan);
 
 /// <summary>An activity is proposed, changed and cancelled.</summary>
-public sealed class ActivityService(
+internal sealed class ActivityService(
     CommandRunner commands,
     HubDatabase database,
     ActivityStore store,

@@ -4,7 +4,7 @@ using Platform.Storage.Queries;
 namespace Modules.Services;
 
 /// <summary>Reads activities, and decides for whom they exist.</summary>
-public sealed class ActivityStore(HubDatabase database) : IFeature
+internal sealed class ActivityStore(HubDatabase database) : IFeature
 {
     /// <summary>Null where it is not there or not for this person.</summary>
     internal async Task<ActivityRow?> Visible(Actor actor, string id) =>

@@ -3,20 +3,20 @@ using Dapper;
 namespace Modules.Services;
 
 [method: ExplicitConstructor]
-public sealed record BidCriterion([Text(60)] string Name, int Weight);
+internal sealed record BidCriterion([Text(60)] string Name, int Weight);
 
 /// <summary>One juror's marks for one bid, one for each criterion.</summary>
-public sealed record BidMarks(string Unit, string Juror, int[] Marks);
+internal sealed record BidMarks(string Unit, string Juror, int[] Marks);
 
 /// <summary>A bid's standing after the count, from 1.</summary>
 /// <param name="Lot">What it drew, where a draw decided: the lowest wins.</param>
-public sealed record BidStanding(string Unit, int Standing, int? Lot);
+internal sealed record BidStanding(string Unit, int Standing, int? Lot);
 
 /// <summary>
 /// The arithmetic of 竞办. All bids are marked by the same jurors, so whole sums are compared and nothing is decided by
 /// rounding.
 /// </summary>
-public static class BidRules
+internal static class BidRules
 {
     public const int MinJurors = 3;
     public const int MaxJurors = 15;

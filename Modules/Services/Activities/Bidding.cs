@@ -4,16 +4,16 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <param name="Text">Absent to withdraw the bid.</param>
-public sealed record PlaceBid(string? RequestId, string? Unit, [Optional, Text(4_000, Lines = true)] string? Text);
+internal sealed record PlaceBid(string? RequestId, string? Unit, [Optional, Text(4_000, Lines = true)] string? Text);
 
 /// <param name="Reason">Needed for any bid but the first, and sent to all bidders.</param>
-public sealed record AwardBid(string? RequestId, string? Unit, [Optional, Text(4_000, Lines = true)] string? Reason);
+internal sealed record AwardBid(string? RequestId, string? Unit, [Optional, Text(4_000, Lines = true)] string? Reason);
 
 /// <summary>
 /// 竞办: sealed bids, their opening at the deadline, and the award. The marks in between are the <see cref="Jury"/>'s.
 /// </summary>
 [PartOf(OptionalPart.Activities)]
-public sealed class Bidding(
+internal sealed class Bidding(
     CommandRunner commands,
     HubDatabase database,
     ActivityStore store,

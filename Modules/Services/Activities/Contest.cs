@@ -7,7 +7,7 @@ namespace Modules.Services;
 /// <param name="Marks">For each criterion, the highest first, so that nobody can tell whose they are. Absent until the last juror has marked the bid.</param>
 /// <param name="Own">What the reader has given it as a juror.</param>
 /// <param name="Lot">What it drew, where a draw decided: the lowest wins.</param>
-public sealed record BidView(
+internal sealed record BidView(
     string Unit,
     string Name,
     string Text,
@@ -19,10 +19,10 @@ public sealed record BidView(
 );
 
 /// <param name="Marked">How many bids.</param>
-public sealed record JurorView(string Member, string Name, int Marked, bool LeftOut);
+internal sealed record JurorView(string Member, string Name, int Marked, bool LeftOut);
 
 /// <param name="Bids">Until the deadline, those of the reader's own units alone.</param>
-public sealed record ContestView(
+internal sealed record ContestView(
     IReadOnlyList<BidCriterion> Criteria,
     BidView[] Bids,
     JurorView[] Jurors,

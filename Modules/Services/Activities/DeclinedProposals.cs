@@ -5,7 +5,7 @@ namespace Modules.Services;
 /// <summary>
 /// A member's proposal that was declined can be appealed for. Undone, it waits for its organisers again.
 /// </summary>
-public sealed class DeclinedProposals(HubDatabase database) : IFeature, IAppealable
+internal sealed class DeclinedProposals(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Proposal;
 

@@ -5,7 +5,7 @@ namespace Modules.Services;
 
 /// <param name="Hosts">Of <see cref="HostingMode.Joint"/>.</param>
 /// <param name="Criteria">Of <see cref="HostingMode.Bid"/>, like <paramref name="Deadline"/>, which is in Unix milliseconds.</param>
-public sealed record SeekHost(
+internal sealed record SeekHost(
     string? RequestId,
     [property: JsonRequired] HostingMode Way,
     [Optional] string[]? Hosts,
@@ -13,10 +13,10 @@ public sealed record SeekHost(
     [Optional] long? Deadline
 );
 
-public sealed record DeclineHosting(string? RequestId, string? Unit, [Text(4_000, Lines = true)] string? Reason);
+internal sealed record DeclineHosting(string? RequestId, string? Unit, [Text(4_000, Lines = true)] string? Reason);
 
 /// <summary>The ways to find a host. Bids have a service of their own.</summary>
-public sealed class HostSearch(
+internal sealed class HostSearch(
     CommandRunner commands,
     HubDatabase database,
     ActivityStore store,

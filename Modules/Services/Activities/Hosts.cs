@@ -6,7 +6,7 @@ using Platform.Storage.Queries;
 namespace Modules.Services;
 
 /// <summary>Units that host activities, projects and stints, and who acts for them.</summary>
-public sealed class Hosts(HubDatabase database) : IFeature
+internal sealed class Hosts(HubDatabase database) : IFeature
 {
     internal const int Found = 20;
     private static readonly Role[] Roles =

@@ -7,18 +7,18 @@ namespace Modules.Services;
 
 /// <param name="Jurors">They join those who were named before: nobody is taken off a jury.</param>
 /// <param name="Until">Until when they mark, in Unix milliseconds. It can only be put off.</param>
-public sealed record NameJury(string? RequestId, string[]? Jurors, long Until);
+internal sealed record NameJury(string? RequestId, string[]? Jurors, long Until);
 
 /// <param name="Marks">One for each criterion. They are final.</param>
-public sealed record MarkBid(string? RequestId, string? Unit, int[]? Marks);
+internal sealed record MarkBid(string? RequestId, string? Unit, int[]? Marks);
 
 [method: ExplicitConstructor]
-public sealed record JurorChoice(string Id, string Name, string Unit);
+internal sealed record JurorChoice(string Id, string Name, string Unit);
 
 /// <summary>
 /// Jurors are named once the bids are open, because only then is it known who is from a bidding unit.
 /// </summary>
-public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityStore store, ActivityNotices notices)
+internal sealed class Jury(CommandRunner commands, HubDatabase database, ActivityStore store, ActivityNotices notices)
     : IFeature
 {
     /// <summary>People who hold a post: posts are public, so the search gives away nobody's membership.</summary>

@@ -3,7 +3,7 @@ using Dapper;
 namespace Modules.Services;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum AgencyKind
+internal enum AgencyKind
 {
     /// <summary>A body outside the organisation, such as 公安 or 物业.</summary>
     Agency,
@@ -18,7 +18,7 @@ public enum AgencyKind
 /// <summary>An entry of the directory.</summary>
 /// <param name="MayKeep">The reader can change it.</param>
 /// <param name="Units">Of an organisation's offers: the attached units for which the reader can order them.</param>
-public sealed record AgencyView(
+internal sealed record AgencyView(
     string Id,
     string Node,
     string NodeName,
@@ -33,7 +33,7 @@ public sealed record AgencyView(
 /// <param name="UsualDays">Working days.</param>
 /// <param name="Partners">Further agencies that have to agree.</param>
 /// <param name="AskedBy">How many people have asked for it lately, where they are enough to be pooled.</param>
-public sealed record OfferedService(
+internal sealed record OfferedService(
     string Id,
     string Name,
     string[] Papers,
@@ -43,21 +43,21 @@ public sealed record OfferedService(
 );
 
 /// <param name="LinkedAt">Since when their personal link works. Only for those who keep the directory.</param>
-public sealed record AgencyContact(string Id, string Name, string Phone, DateTimeOffset? LinkedAt)
+internal sealed record AgencyContact(string Id, string Name, string Phone, DateTimeOffset? LinkedAt)
 {
     /// <summary>When that link ends.</summary>
     public DateTimeOffset? LinkUntil { get; init; }
 }
 
 [method: ExplicitConstructor]
-public sealed record AgencyUnit(string Id, string Name);
+internal sealed record AgencyUnit(string Id, string Name);
 
 /// <param name="Agencies">In the directory's order, the nearest committee's first.</param>
 /// <param name="Keeps">The organisations whose directory the reader keeps.</param>
-public sealed record AgenciesView(AgencyView[] Agencies, AgencyUnit[] Keeps);
+internal sealed record AgenciesView(AgencyView[] Agencies, AgencyUnit[] Keeps);
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class AgencyActions
+internal static class AgencyActions
 {
     public const string Change = "agency.change";
     public const string Link = "agency.link";

@@ -8,7 +8,7 @@ namespace Modules.Services;
 /// Lets an agency's contact in by a personal link. Its code travels in the body, and tries count with those of other
 /// codes.
 /// </summary>
-public sealed class AgencyAccess(AgencyLinks links, CodeTries tries) : IWebFeature
+internal sealed class AgencyAccess(AgencyLinks links, CodeTries tries) : IWebFeature
 {
     public async Task<Answer<T>> Read<T>(HttpContext context, string? typed, Func<LinkedContact, Task<T?>> read)
         where T : class =>

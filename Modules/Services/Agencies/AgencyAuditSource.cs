@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Modules.Services;
 
-public sealed class AgencyAuditSource : IFeature, IAuditSource
+internal sealed class AgencyAuditSource : IFeature, IAuditSource
 {
     public Sql ActorName => $"select name from agency_contact where id = a.actor";
 

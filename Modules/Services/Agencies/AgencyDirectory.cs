@@ -7,7 +7,7 @@ namespace Modules.Services;
 /// <summary>
 /// Reads the directory. What a committee lists serves everybody who is attached to it, on either line.
 /// </summary>
-public sealed class AgencyDirectory(HubDatabase database, Pools pools) : IFeature
+internal sealed class AgencyDirectory(HubDatabase database, Pools pools) : IFeature
 {
     /// <summary>The nodes of the tree on whose committee the person sits.</summary>
     public static string[] KeptBy(Actor officer) =>

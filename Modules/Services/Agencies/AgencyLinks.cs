@@ -8,7 +8,7 @@ namespace Modules.Services;
 /// <param name="Node">Keeps the directory that the agency is in.</param>
 /// <param name="LinkedBy">The officer who issued the link, and so has seen its code.</param>
 [method: ExplicitConstructor]
-public sealed record LinkedContact(
+internal sealed record LinkedContact(
     string Id,
     string Name,
     string Agency,
@@ -20,7 +20,7 @@ public sealed record LinkedContact(
 /// <summary>
 /// Says who comes by a personal link. It is asked at every request, so a link that is revoked ends at once.
 /// </summary>
-public sealed class AgencyLinks(CommandRunner commands, HubDatabase database, TimeProvider clock) : IFeature
+internal sealed class AgencyLinks(CommandRunner commands, HubDatabase database, TimeProvider clock) : IFeature
 {
     public static readonly TimeSpan Life = TimeSpan.FromDays(365);
 

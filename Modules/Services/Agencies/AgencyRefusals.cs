@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public static class AgencyRefusals
+internal static class AgencyRefusals
 {
     public static readonly Refusal Keeper = new(
         "agency.keeper",

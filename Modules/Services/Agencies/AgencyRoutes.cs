@@ -10,7 +10,7 @@ namespace Modules.Services;
 [Tags("Agencies")]
 [PartOf(OptionalPart.Services)]
 [OpenToUnconfirmed]
-public sealed class AgencyRoutes : IRoutes
+internal sealed class AgencyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -61,7 +61,7 @@ public sealed class AgencyRoutes : IRoutes
     }
 }
 
-public sealed record AddedAgency(string Id);
+internal sealed record AddedAgency(string Id);
 
 /// <param name="Code">Of the new link, made by the officer's device. Without it the link is revoked.</param>
-public sealed record LinkContact(string? RequestId, string? Contact, [Optional] string? Code);
+internal sealed record LinkContact(string? RequestId, string? Contact, [Optional] string? Code);

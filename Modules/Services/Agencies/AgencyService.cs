@@ -5,10 +5,10 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <summary>A new entry, at the end of the node's directory.</summary>
-public sealed record AddAgency(string? RequestId, string? Node, AgencyKind? Kind, [Text(40)] string? Name);
+internal sealed record AddAgency(string? RequestId, string? Node, AgencyKind? Kind, [Text(40)] string? Name);
 
 /// <param name="MovesUp">It changes places with the one of its kind before it.</param>
-public sealed record ChangeAgency(
+internal sealed record ChangeAgency(
     string? RequestId,
     [Optional, Text(40)] string? Name,
     [Optional] bool MovesUp,
@@ -17,7 +17,7 @@ public sealed record ChangeAgency(
 ) : IEdit;
 
 /// <param name="Id">Absent for a new one.</param>
-public sealed record SetAgencyService(
+internal sealed record SetAgencyService(
     string? RequestId,
     [Optional] string? Id,
     [Text(40)] string? Name,
@@ -29,7 +29,7 @@ public sealed record SetAgencyService(
 ) : IEdit;
 
 /// <param name="Id">Absent for a new one.</param>
-public sealed record SetAgencyContact(
+internal sealed record SetAgencyContact(
     string? RequestId,
     [Optional] string? Id,
     [Text(40)] string? Name,
@@ -39,7 +39,7 @@ public sealed record SetAgencyContact(
 ) : IEdit;
 
 /// <summary>Keeps the directory. That is for the committee of its node.</summary>
-public sealed class AgencyService(CommandRunner commands, HubDatabase database, AgencyDirectory directory)
+internal sealed class AgencyService(CommandRunner commands, HubDatabase database, AgencyDirectory directory)
     : IFeature,
         INodeEnds
 {

@@ -6,7 +6,7 @@ using Dapper;
 namespace Modules.Services;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum AppointmentState
+internal enum AppointmentState
 {
     Booked,
 

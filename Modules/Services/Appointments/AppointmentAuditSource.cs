@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Modules.Services;
 
-public sealed class AppointmentAuditSource : IFeature, IAuditSource
+internal sealed class AppointmentAuditSource : IFeature, IAuditSource
 {
     public Sql Listed(string member) =>
         $"""

@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public sealed class AppointmentData : IFeature, IPersonalData
+internal sealed class AppointmentData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Appointments];
 

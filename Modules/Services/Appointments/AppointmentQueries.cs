@@ -4,7 +4,7 @@ using Platform.Storage.Queries;
 namespace Modules.Services;
 
 /// <param name="Free">Slots that can still be booked.</param>
-public sealed record DutyBrief(
+internal sealed record DutyBrief(
     string Id,
     string AgencyName,
     DateTimeOffset StartsAt,
@@ -15,7 +15,7 @@ public sealed record DutyBrief(
 );
 
 /// <param name="Dispute">The case in which the no-show was disputed. While <paramref name="IsDisputed"/>, it has no answer.</param>
-public sealed record OwnAppointment(
+internal sealed record OwnAppointment(
     string Id,
     string Duty,
     string AgencyName,
@@ -33,22 +33,22 @@ public sealed record OwnAppointment(
 
 /// <param name="Own">Those to come, and no-shows as long as they can count.</param>
 /// <param name="LimitedUntil">Until then the reader can have one open booking, not two.</param>
-public sealed record AppointmentsView(DutyBrief[] Days, OwnAppointment[] Own, DateTimeOffset? LimitedUntil);
+internal sealed record AppointmentsView(DutyBrief[] Days, OwnAppointment[] Own, DateTimeOffset? LimitedUntil);
 
-public sealed record DutyService(string Id, string Name, string[] Papers);
+internal sealed record DutyService(string Id, string Name, string[] Papers);
 
-public enum SlotState
+internal enum SlotState
 {
     Free,
     Taken,
     Own,
 }
 
-public sealed record DutySlot(DateTimeOffset At, SlotState State);
+internal sealed record DutySlot(DateTimeOffset At, SlotState State);
 
 /// <param name="Slots">Those that have not begun.</param>
 /// <param name="Cancelled">Why it was cancelled; null: it was not.</param>
-public sealed record DutyPage(
+internal sealed record DutyPage(
     DutyBrief Day,
     DutyService[] Services,
     DutySlot[] Slots,
@@ -58,7 +58,7 @@ public sealed record DutyPage(
 );
 
 /// <summary>What a person sees of duty: the days of the directories above them, and their own appointments.</summary>
-public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties, WorkingDays days, TimeProvider clock)
+internal sealed class AppointmentQueries(HubDatabase database, RotaQueries duties, WorkingDays days, TimeProvider clock)
     : IFeature
 {
     public async Task<AppointmentsView> List(Actor actor)

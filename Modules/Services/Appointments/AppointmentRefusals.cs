@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public static class AppointmentRefusals
+internal static class AppointmentRefusals
 {
     public static readonly Refusal DutyOver = new(
         "appointment.over",

@@ -8,7 +8,7 @@ namespace Modules.Services;
 [Tags("Appointments")]
 [PartOf(OptionalPart.Services)]
 [OpenToUnconfirmed]
-public sealed class AppointmentRoutes : IRoutes
+internal sealed class AppointmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -5,18 +5,18 @@ namespace Modules.Services;
 
 /// <param name="At">When the slot begins.</param>
 /// <param name="Service">One of the agency's; without it, the person comes with a question.</param>
-public sealed record BookSlot(string? RequestId, [property: JsonRequired] long At, [Optional] string? Service);
+internal sealed record BookSlot(string? RequestId, [property: JsonRequired] long At, [Optional] string? Service);
 
-public sealed record WaitForSlot(string? RequestId, [property: JsonRequired] bool Waits);
+internal sealed record WaitForSlot(string? RequestId, [property: JsonRequired] bool Waits);
 
 /// <param name="Papers">All that the person has ready, as the service names them.</param>
-public sealed record TickPapers(string? RequestId, string[]? Papers);
+internal sealed record TickPapers(string? RequestId, string[]? Papers);
 
 /// <summary>
 /// 预约. A unique index gives each slot to one person, and a person's bookings are counted inside the transaction. None of this is in
 /// the audit, which officers of the person's own branch read.
 /// </summary>
-public sealed class AppointmentService(
+internal sealed class AppointmentService(
     CommandRunner commands,
     HubDatabase database,
     AppointmentQueries appointments,

@@ -6,16 +6,16 @@ using Platform.Http;
 namespace Modules.Services;
 
 /// <param name="Code">Of the contact's personal link.</param>
-public sealed record ReadDuty(string? Code, [Optional] string? Id);
+internal sealed record ReadDuty(string? Code, [Optional] string? Id);
 
 /// <summary>What an officer would send to the route with this id in its path, from a contact.</summary>
-public sealed record ByLink<T>(string? Code, [Optional] string? Id, T? Asked);
+internal sealed record ByLink<T>(string? Code, [Optional] string? Id, T? Asked);
 
 /// <summary>值班: the same steps for officers, and for an agency's contact by a personal link.</summary>
 [Tags("Appointments")]
 [PartOf(OptionalPart.Services)]
 [OpenToUnconfirmed]
-public sealed class DutyDayRoutes : IRoutes
+internal sealed class DutyDayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -7,7 +7,7 @@ namespace Modules.Services;
 /// <param name="Name">Left out if the officer who issued the link may not know who booked. Such a booking is always shown as open.</param>
 /// <param name="Ready">How many of the <paramref name="Papers"/> the person has ticked.</param>
 /// <param name="IsToday">It has begun today, so a no-show can be entered.</param>
-public sealed record Visitor(
+internal sealed record Visitor(
     string Id,
     DateTimeOffset At,
     string Number,
@@ -21,18 +21,18 @@ public sealed record Visitor(
 );
 
 /// <param name="Withheld">Appointments of the reader's own branch and colleagues, which only a link shows.</param>
-public sealed record VisitorList([property: JsonIgnore] string Node, Visitor[] Visitors, int Withheld);
+internal sealed record VisitorList([property: JsonIgnore] string Node, Visitor[] Visitors, int Withheld);
 
 /// <param name="Missed">Else the entry is taken back.</param>
-public sealed record EnterNoShow(string? RequestId, [property: JsonRequired] bool Missed);
+internal sealed record EnterNoShow(string? RequestId, [property: JsonRequired] bool Missed);
 
-public sealed record DisputeNoShow(string? RequestId, [Optional, Text(CaseFile.MaxText, Lines = true)] string? Reason);
+internal sealed record DisputeNoShow(string? RequestId, [Optional, Text(CaseFile.MaxText, Lines = true)] string? Reason);
 
 /// <summary>
 /// The list at the counter, and no-shows. Whoever belongs to the person's branch or employer sees neither, whatever their post,
 /// and no more by a link that they have issued.
 /// </summary>
-public sealed class NoShows(
+internal sealed class NoShows(
     CommandRunner commands,
     HubDatabase database,
     AppointmentQueries appointments,
@@ -221,7 +221,7 @@ public sealed class NoShows(
 /// A disputed no-show as a kind of case. The no-show counts until the answer lifts it, and one that is lifted never
 /// comes back.
 /// </summary>
-public sealed class NoShowKind(HubDatabase database) : IFeature, ICaseKind
+internal sealed class NoShowKind(HubDatabase database) : IFeature, ICaseKind
 {
     public const string Lifted = "lifted";
 

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ProjectState
+internal enum ProjectState
 {
     Free,
     Running,
@@ -19,7 +19,7 @@ public enum ProjectState
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ProjectEntryKind
+internal enum ProjectEntryKind
 {
     Claimed,
     Progress,
@@ -32,12 +32,12 @@ public enum ProjectEntryKind
     Withdrawn,
 }
 
-public sealed record ProjectStep(DateOnly Day, [Text(60)] string Title);
+internal sealed record ProjectStep(DateOnly Day, [Text(60)] string Title);
 
 /// <param name="Sites">Where it takes place.</param>
 /// <param name="Places">For people who want to help; 0: nobody signs up.</param>
 /// <param name="Steps">With steps it is a long-running project, which ends with the last one.</param>
-public sealed record ProjectPlan(
+internal sealed record ProjectPlan(
     [Text(60)] string Title,
     [Text(4_000, Lines = true)] string About,
     [Text(4_000, Lines = true)] string Sites,
@@ -111,7 +111,7 @@ internal sealed record ProjectRow(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class ProjectActions
+internal static class ProjectActions
 {
     public const string Claim = "project.claim";
     public const string Decide = "project.decide";

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <summary>Corrects what a project says. One with wrong steps is withdrawn and offered anew.</summary>
-public sealed record CorrectProject(
+internal sealed record CorrectProject(
     string? RequestId,
     [Text(60)] string? Title,
     [Text(4_000, Lines = true)] string? About,
@@ -16,7 +16,7 @@ public sealed record CorrectProject(
 ) : IEdit;
 
 /// <summary>Corrects a project, and takes back its end.</summary>
-public sealed class ProjectAmendments(
+internal sealed class ProjectAmendments(
     CommandRunner commands,
     HubDatabase database,
     ProjectQueries projects,

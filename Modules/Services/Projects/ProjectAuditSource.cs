@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Modules.Services;
 
-public sealed class ProjectAuditSource : IFeature, IAuditSource
+internal sealed class ProjectAuditSource : IFeature, IAuditSource
 {
     public Sql Listed(string member) =>
         $"""

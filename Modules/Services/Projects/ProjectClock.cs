@@ -6,7 +6,7 @@ namespace Modules.Services;
 /// Asks for progress, and frees what has none. Each step is a change of the project's version, so it happens once.
 /// </summary>
 [PartOf(OptionalPart.Activities)]
-public sealed class ProjectClock(
+internal sealed class ProjectClock(
     CommandRunner commands,
     HubDatabase database,
     ProjectQueries projects,

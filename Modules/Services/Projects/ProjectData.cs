@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public sealed class ProjectData : IFeature, IPersonalData
+internal sealed class ProjectData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Projects];
 

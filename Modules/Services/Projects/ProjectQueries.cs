@@ -5,7 +5,7 @@ using Platform.Storage.Queries;
 
 namespace Modules.Services;
 
-public sealed record ProjectBrief(
+internal sealed record ProjectBrief(
     string Id,
     string Title,
     string NodeName,
@@ -16,12 +16,12 @@ public sealed record ProjectBrief(
 );
 
 /// <param name="Units">In whose name the reader may offer one.</param>
-public sealed record ProjectsView(ProjectBrief[] Projects, IReadOnlyList<HostUnit> Units);
+internal sealed record ProjectsView(ProjectBrief[] Projects, IReadOnlyList<HostUnit> Units);
 
 [method: ExplicitConstructor]
-public sealed record ProjectStepView(DateOnly Day, string Title, bool Reported);
+internal sealed record ProjectStepView(DateOnly Day, string Title, bool Reported);
 
-public sealed record ProjectEntry(
+internal sealed record ProjectEntry(
     long Seq,
     ProjectEntryKind Kind,
     string? UnitName,
@@ -31,7 +31,7 @@ public sealed record ProjectEntry(
 );
 
 /// <param name="Units">For which the reader may claim it.</param>
-public sealed record ProjectRights(HostUnit[] Units, bool Decides, bool Withdraws)
+internal sealed record ProjectRights(HostUnit[] Units, bool Decides, bool Withdraws)
 {
     public bool Corrects { get; init; }
 
@@ -40,7 +40,7 @@ public sealed record ProjectRights(HostUnit[] Units, bool Decides, bool Withdraw
 
 /// <param name="Step">The date that the unit reports on next.</param>
 /// <param name="DueAt">When the unit is asked; once it is, until when it has time.</param>
-public sealed record ProjectView(
+internal sealed record ProjectView(
     ProjectBrief Brief,
     string About,
     string Sites,
@@ -61,7 +61,7 @@ public sealed record ProjectView(
 
 /// <summary>Projects are shown to everybody in the organisation that offers them.</summary>
 [PartOf(OptionalPart.Activities)]
-public sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments amendments) : IFeature, IWorklistSource
+internal sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments amendments) : IFeature, IWorklistSource
 {
     public async Task<ProjectsView> List(Actor actor) =>
         new(

@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public static class ProjectRefusals
+internal static class ProjectRefusals
 {
     public static readonly Refusal Places = new(
         "project.places",

@@ -12,7 +12,7 @@ namespace Modules.Services;
 [Tags("Projects")]
 [PartOf(OptionalPart.Activities)]
 [OpenToUnconfirmed]
-public sealed class ProjectRoutes : IRoutes
+internal sealed class ProjectRoutes : IRoutes
 {
     private const string Bytes = "application/octet-stream";
 

@@ -3,12 +3,12 @@ using Platform.Storage;
 
 namespace Modules.Services;
 
-public sealed record OfferProject(string? RequestId, string? Node, ProjectPlan? Plan);
+internal sealed record OfferProject(string? RequestId, string? Node, ProjectPlan? Plan);
 
 /// <param name="Pictures">Ids of the caller's uploads for this project.</param>
 /// <param name="Step">It reports the next step ahead of its date.</param>
 /// <param name="Done">It is the last report.</param>
-public sealed record ReportProgress(
+internal sealed record ReportProgress(
     string? RequestId,
     [Text(4_000, Lines = true)] string? Text,
     string[]? Pictures,
@@ -17,12 +17,12 @@ public sealed record ReportProgress(
 );
 
 /// <param name="Free">Else the unit keeps it.</param>
-public sealed record DecideProject(string? RequestId, bool Free, [Text(4_000, Lines = true)] string? Reason);
+internal sealed record DecideProject(string? RequestId, bool Free, [Text(4_000, Lines = true)] string? Reason);
 
-public sealed record JoinProject(string? RequestId, bool Joins);
+internal sealed record JoinProject(string? RequestId, bool Joins);
 
 /// <summary>Projects that units claim. The first claim that is committed wins.</summary>
-public sealed class ProjectService(
+internal sealed class ProjectService(
     CommandRunner commands,
     HubDatabase database,
     ProjectQueries projects,

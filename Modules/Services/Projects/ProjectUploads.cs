@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <summary>The pictures of a project's entries.</summary>
-public sealed class ProjectUploads : IFeature, IUploadUse
+internal sealed class ProjectUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.Original];
 

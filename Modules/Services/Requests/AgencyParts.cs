@@ -5,7 +5,7 @@ using Platform.Storage.Queries;
 namespace Modules.Services;
 
 /// <summary>What a contact sends about a part: an answer, or without one a message to the broker.</summary>
-public sealed record AnswerPart(
+internal sealed record AnswerPart(
     string? RequestId,
     string? Case,
     [Optional, Text(4_000, Lines = true)] string? Text,
@@ -16,7 +16,7 @@ public sealed record AnswerPart(
 /// <param name="Filer">Only where the filer has ticked that.</param>
 /// <param name="IsOpen">It can be answered, also anew.</param>
 /// <param name="Texts">What was written for the agency, and by it.</param>
-public sealed record AgencyPart(
+internal sealed record AgencyPart(
     string Case,
     string NodeName,
     string? Filer,
@@ -27,16 +27,16 @@ public sealed record AgencyPart(
 );
 
 /// <param name="Outcome">Where the text is an answer.</param>
-public sealed record PartText(DateTimeOffset At, string Author, string? Outcome, string Text);
+internal sealed record PartText(DateTimeOffset At, string Author, string? Outcome, string Text);
 
 /// <param name="Parts">Those that wait come first, the earliest deadline first.</param>
-public sealed record AgencyPartsView(string Name, string AgencyName, AgencyPart[] Parts);
+internal sealed record AgencyPartsView(string Name, string AgencyName, AgencyPart[] Parts);
 
 /// <summary>
 /// What an agency's contact sees and does by their personal link. A request that has its answer is no longer there for
 /// them.
 /// </summary>
-public sealed class AgencyParts(HubDatabase database, CaseService cases, CaseStore store, TimeProvider clock) : IFeature
+internal sealed class AgencyParts(HubDatabase database, CaseService cases, CaseStore store, TimeProvider clock) : IFeature
 {
     /// <summary>
     /// Sixteen agencies that answer at once would overtake each other more often than a command is tried again.

@@ -4,12 +4,12 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <param name="Text">All that these agencies read of the request.</param>
-public sealed record SendParts(string? RequestId, string?[]? Agencies, [Text(4_000, Lines = true)] string? Text);
+internal sealed record SendParts(string? RequestId, string?[]? Agencies, [Text(4_000, Lines = true)] string? Text);
 
 /// <summary>An answer that came by phone.</summary>
 /// <param name="Who">Gave it, for the agency.</param>
 /// <param name="At">Unix milliseconds.</param>
-public sealed record EnterPartAnswer(
+internal sealed record EnterPartAnswer(
     string? RequestId,
     string? Agency,
     PartAnswer? Answer,
@@ -18,23 +18,23 @@ public sealed record EnterPartAnswer(
     long At
 );
 
-public sealed record DropPart(string? RequestId, string? Agency, [Text(4_000, Lines = true)] string? Reason);
+internal sealed record DropPart(string? RequestId, string? Agency, [Text(4_000, Lines = true)] string? Reason);
 
 /// <param name="Named">Agencies may see the filer's name from now on.</param>
-public sealed record NameFiler(string? RequestId, bool Named);
+internal sealed record NameFiler(string? RequestId, bool Named);
 
 /// <summary>What a request adds to its case.</summary>
 /// <param name="AnsweredOn">The working day of the first answer, without pauses, of <paramref name="Days"/>.</param>
 /// <param name="Broker">For who may send and settle parts now.</param>
-public sealed record ServiceRequestView(string[] Papers, bool Named, int Days, int? AnsweredOn, BrokerView? Broker);
+internal sealed record ServiceRequestView(string[] Papers, bool Named, int Days, int? AnsweredOn, BrokerView? Broker);
 
 /// <param name="Usual">The agencies that this service needs.</param>
 /// <param name="Droppable">The parts that can be dropped.</param>
 /// <param name="AllAgree">The whole can be answered 同意.</param>
-public sealed record BrokerView(AgencyView[] Agencies, string[] Usual, string[] Droppable, bool AllAgree);
+internal sealed record BrokerView(AgencyView[] Agencies, string[] Usual, string[] Droppable, bool AllAgree);
 
 /// <summary>What the broker does: the officer who has a request, and coordinates its parts.</summary>
-public sealed class Brokering(
+internal sealed class Brokering(
     HubDatabase database,
     CaseService cases,
     CaseLimits limits,

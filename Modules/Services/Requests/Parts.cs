@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <summary>How an agency answers its part.</summary>
-public enum PartAnswer
+internal enum PartAnswer
 {
     Yes,
     YesIf,
@@ -16,7 +16,7 @@ public enum PartAnswer
 /// <summary>
 /// What the parts of a request have come to. It is read from the thread, where no answer is ever overwritten.
 /// </summary>
-public static class Parts
+internal static class Parts
 {
     public const int Max = 16;
 

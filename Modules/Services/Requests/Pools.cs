@@ -5,13 +5,13 @@ namespace Modules.Services;
 
 /// <summary>So many people have asked for the same service that its agency might come and explain it once. It has no names.</summary>
 [method: ExplicitConstructor]
-public sealed record Pool(string Service, string ServiceName, string AgencyName, string Node, int People);
+internal sealed record Pool(string Service, string ServiceName, string AgencyName, string Node, int People);
 
 /// <summary>
 /// Counts equal requests under the committee whose directory lists the service, and proposes a gathering to it.
 /// </summary>
 [PartOf(OptionalPart.Services)]
-public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock)
+internal sealed class Pools(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock)
     : IFeature,
         IWorklistSource
 {

@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <summary>办事 as a kind of case: agencies answer its parts, and the one answer follows from theirs.</summary>
-public sealed partial class ServiceKind(HubDatabase database) : IFeature, ICaseKind
+internal sealed partial class ServiceKind(HubDatabase database) : IFeature, ICaseKind
 {
     public const string Approved = "approved";
     public const string Refused = "refused";

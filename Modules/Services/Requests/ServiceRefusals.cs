@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public static class ServiceRefusals
+internal static class ServiceRefusals
 {
     public static readonly Refusal Counter = new(
         "service.counter",

@@ -10,7 +10,7 @@ namespace Modules.Services;
 /// <param name="Unit">For which an organisation's offer is ordered.</param>
 /// <param name="Question">The filer's consultation that goes on as this request.</param>
 /// <param name="Visitor">For whom the counter files it.</param>
-public sealed record FileServiceRequest(
+internal sealed record FileServiceRequest(
     [Optional] string? RequestId,
     [Optional] string? Service,
     [Optional, Text(CaseFile.MaxName)] string? Subject,
@@ -23,7 +23,7 @@ public sealed record FileServiceRequest(
 
 /// <summary>Somebody without an account.</summary>
 /// <param name="Code">Made by the counter's device, and handed to them.</param>
-public sealed record CounterVisitor(
+internal sealed record CounterVisitor(
     [Text(CaseFile.MaxName)] string? Name,
     [Optional, Text(100)] string? Phone,
     string? Code
@@ -35,7 +35,7 @@ public sealed record CounterVisitor(
 }
 
 /// <summary>Files requests: one's own, a unit's order, and the counter's for people without an account.</summary>
-public sealed class ServiceRequests(
+internal sealed class ServiceRequests(
     CommandRunner commands,
     HubDatabase database,
     CaseService cases,

@@ -12,7 +12,7 @@ namespace Modules.Services;
 [Tags("Services")]
 [PartOf(OptionalPart.Services)]
 [OpenToUnconfirmed]
-public sealed class ServiceRoutes : IRoutes
+internal sealed class ServiceRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -116,10 +116,10 @@ public sealed class ServiceRoutes : IRoutes
     }
 }
 
-public sealed record NameByCode(string? Code, string? RequestId, bool Named);
+internal sealed record NameByCode(string? Code, string? RequestId, bool Named);
 
-public sealed record AnswerByLink(string? Code, AnswerPart? Part);
+internal sealed record AnswerByLink(string? Code, AnswerPart? Part);
 
-public sealed record PoolsView(IReadOnlyList<Pool> Items);
+internal sealed record PoolsView(IReadOnlyList<Pool> Items);
 
-public sealed record SettlePool(string? RequestId);
+internal sealed record SettlePool(string? RequestId);

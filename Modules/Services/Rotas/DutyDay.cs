@@ -5,7 +5,7 @@ namespace Modules.Services;
 
 /// <summary>When and where an agency is on duty on a day.</summary>
 /// <param name="Starts">In minutes of the day, as <paramref name="Ends"/>.</param>
-public sealed record DutyHours(int Starts, int Ends, int SlotMinutes, [Text(60)] string Place)
+internal sealed record DutyHours(int Starts, int Ends, int SlotMinutes, [Text(60)] string Place)
 {
     private const int MinSlot = 5;
 
@@ -29,7 +29,7 @@ public sealed record DutyHours(int Starts, int Ends, int SlotMinutes, [Text(60)]
 /// <summary>
 /// Who acts for an agency on duty: its contact by a personal link, or an officer of the node whose directory it is in.
 /// </summary>
-public sealed record DutyCaller(Actor? Officer, LinkedContact? Contact)
+internal sealed record DutyCaller(Actor? Officer, LinkedContact? Contact)
 {
     public string Id => Officer?.Member ?? Contact!.Id;
 
@@ -91,7 +91,7 @@ internal sealed record DutyDayRow(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class RotaActions
+internal static class RotaActions
 {
     public const string Add = "rota.add";
     public const string Cancel = "rota.cancel";

@@ -3,7 +3,7 @@ using Platform.Storage;
 
 namespace Modules.Services;
 
-public sealed record AddDutyDay(
+internal sealed record AddDutyDay(
     string? RequestId,
     string? Agency,
     [property: JsonRequired] DateOnly Day,
@@ -13,7 +13,7 @@ public sealed record AddDutyDay(
 /// <param name="With">The other agency's day.</param>
 /// <param name="Agrees">Else the agency takes its consent back, or declines.</param>
 /// <param name="Who">From an officer: who at the agency said so.</param>
-public sealed record SwapDuty(
+internal sealed record SwapDuty(
     string? RequestId,
     string? With,
     [property: JsonRequired] bool Agrees,
@@ -21,7 +21,7 @@ public sealed record SwapDuty(
 );
 
 /// <summary>What an agency does with single days: it adds, cancels and swaps them.</summary>
-public sealed class DutyDays(
+internal sealed class DutyDays(
     CommandRunner commands,
     HubDatabase database,
     RotaQueries duties,

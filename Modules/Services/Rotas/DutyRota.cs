@@ -4,14 +4,14 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <param name="Version">The one that the officer has seen; 0 for none.</param>
-public sealed record SetRota(string? RequestId, long Version, RotaPlan? Plan);
+internal sealed record SetRota(string? RequestId, long Version, RotaPlan? Plan);
 
 /// <summary>
 /// Deals out the days of duty by <see cref="Rota"/>, eight weeks ahead. A day that is dealt stays, because people book
 /// it.
 /// </summary>
 [PartOf(OptionalPart.Services)]
-public sealed class DutyRota(
+internal sealed class DutyRota(
     CommandRunner commands,
     HubDatabase database,
     RotaQueries duties,

@@ -3,16 +3,16 @@ namespace Modules.Services;
 /// <summary>An agency or a unit that takes turns.</summary>
 /// <param name="Since">When it joined the rota.</param>
 /// <param name="Listed">Since when it could take turns outside the rota.</param>
-public sealed record RotaMember(string Id, DateTimeOffset Since, DateTimeOffset? Listed = null);
+internal sealed record RotaMember(string Id, DateTimeOffset Since, DateTimeOffset? Listed = null);
 
 /// <summary>A turn that was taken or is planned. One that was declined or cancelled is none.</summary>
 /// <param name="Entered">When it was entered, if that was by hand.</param>
-public sealed record RotaTurn(string Member, DateTimeOffset At, DateTimeOffset? Entered = null);
+internal sealed record RotaTurn(string Member, DateTimeOffset At, DateTimeOffset? Entered = null);
 
 /// <summary>
 /// Whose turn it is: the fewest turns in the past 12 months, then the longest ago, then the order of the directory.
 /// </summary>
-public static class Rota
+internal static class Rota
 {
     public const int Months = 12;
 

@@ -4,13 +4,13 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <param name="Weekdays">0 is Sunday. None: the rota rests.</param>
-public sealed record RotaPlan(int[] Weekdays, DutyHours Hours);
+internal sealed record RotaPlan(int[] Weekdays, DutyHours Hours);
 
 [method: ExplicitConstructor]
-public sealed record DutyAgency(string Id, string Name);
+internal sealed record DutyAgency(string Id, string Name);
 
 /// <param name="SwapWith">The day for which its agency has agreed to swap it; <paramref name="SwapBy"/> said so.</param>
-public sealed record BoardDay(
+internal sealed record BoardDay(
     string Id,
     string Agency,
     string AgencyName,
@@ -27,7 +27,7 @@ public sealed record BoardDay(
 /// <param name="Id">Of the node that keeps the directory.</param>
 /// <param name="Agencies">Those for which the reader speaks.</param>
 /// <param name="Version">Of the rota; 0 while there is none.</param>
-public sealed record DutyBoard(
+internal sealed record DutyBoard(
     string Id,
     string Name,
     IReadOnlyList<DutyAgency> Agencies,
@@ -36,7 +36,7 @@ public sealed record DutyBoard(
     BoardDay[] Days
 );
 
-public sealed record DutyBoards(DutyBoard[] Boards);
+internal sealed record DutyBoards(DutyBoard[] Boards);
 
 [method: ExplicitConstructor]
 internal sealed record RotaRow(
@@ -56,7 +56,7 @@ internal sealed record RotaRow(
         );
 }
 
-public sealed class RotaQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
+internal sealed class RotaQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     /// <summary>One for each node that the officer acts for, the highest first.</summary>
     public async Task<DutyBoards> Boards(Actor actor) =>

@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public static class RotaRefusals
+internal static class RotaRefusals
 {
     public static readonly Refusal Hours = new(
         "rota.hours",

@@ -8,12 +8,12 @@ namespace Modules.Services;
 /// <summary>How far the 15-minute circle reaches, for the whole hub.</summary>
 /// <param name="Day">From which it applies.</param>
 [method: ExplicitConstructor]
-public sealed record CirclePolicy(long Version, DateOnly Day, int Metres, string Source);
+internal sealed record CirclePolicy(long Version, DateOnly Day, int Metres, string Source);
 
 /// <param name="Version">The last one that the officer has seen; 0 for none.</param>
-public sealed record SetCirclePolicy(string? RequestId, long Version, int Metres, [Text(60)] string? Source);
+internal sealed record SetCirclePolicy(string? RequestId, long Version, int Metres, [Text(60)] string? Source);
 
-public sealed record SetRegisteredPlace(
+internal sealed record SetRegisteredPlace(
     string? RequestId,
     [Text(60)] string? Address,
     Coordinates? Position,
@@ -22,7 +22,7 @@ public sealed record SetRegisteredPlace(
 
 /// <param name="Position">Null: its registered place is not known.</param>
 /// <param name="Nearest">Of the venues that are open.</param>
-public sealed record CircleUnit(
+internal sealed record CircleUnit(
     string Id,
     string Name,
     long Members,
@@ -35,7 +35,7 @@ public sealed record CircleUnit(
 /// <param name="Inside">Members, as <paramref name="Outside"/> and <paramref name="Unknown"/>.</param>
 /// <param name="Units">Those outside first, then those without a place, and in the order of the tree.</param>
 /// <param name="Policies">Every version, also one that has yet to begin.</param>
-public sealed record CircleView(
+internal sealed record CircleView(
     int Metres,
     long Inside,
     long Outside,
@@ -46,7 +46,7 @@ public sealed record CircleView(
 );
 
 /// <summary>十五分钟党群服务圈: who has no venue within a walk of the place where their branch is registered.</summary>
-public sealed class Circle(
+internal sealed class Circle(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

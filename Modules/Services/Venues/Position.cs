@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Modules.Services;
 
 /// <summary>GPS gives WGS-84. Maps of China give GCJ-02 (高德, 腾讯) or BD-09 (百度), which are hundreds of metres off.</summary>
-public enum CoordinateSystem
+internal enum CoordinateSystem
 {
     Wgs84,
     Gcj02,
@@ -11,14 +11,14 @@ public enum CoordinateSystem
 }
 
 /// <summary>Coordinates as somebody has them. There is no usual system: a guess would move the place to another block.</summary>
-public sealed record Coordinates(
+internal sealed record Coordinates(
     [property: JsonRequired] CoordinateSystem System,
     [property: JsonRequired] double Latitude,
     [property: JsonRequired] double Longitude
 );
 
 /// <summary>A point in WGS-84, in degrees.</summary>
-public readonly record struct Position(double Latitude, double Longitude)
+internal readonly record struct Position(double Latitude, double Longitude)
 {
     private const double Stored = 1_000_000;
     private const double Radian = Math.PI / 180;

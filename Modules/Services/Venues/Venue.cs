@@ -4,14 +4,14 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <summary>党群服务中心 of a region, or 活动站室 of an enterprise. The names are stored; never rename one.</summary>
-public enum VenueKind
+internal enum VenueKind
 {
     Centre,
     Station,
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum BookingState
+internal enum BookingState
 {
     /// <summary>It awaits approval, and holds the room meanwhile.</summary>
     Held,
@@ -27,7 +27,7 @@ public enum BookingState
 /// <param name="Opens">In minutes of the day, as <paramref name="Closes"/>.</param>
 /// <param name="DaysOff">It is open on weekends and holidays too.</param>
 /// <param name="Approves">A booking needs approval.</param>
-public sealed record VenuePlan(
+internal sealed record VenuePlan(
     VenueKind Kind,
     [Text(60)] string Name,
     [Text(60)] string Address,
@@ -42,7 +42,7 @@ public sealed record VenuePlan(
 
 /// <summary>[from, to): one may begin when another ends.</summary>
 [method: ExplicitConstructor]
-public sealed record TimeRange(DateTimeOffset From, DateTimeOffset To)
+internal sealed record TimeRange(DateTimeOffset From, DateTimeOffset To)
 {
     public bool Overlaps(TimeRange other) => From < other.To && other.From < To;
 
@@ -177,7 +177,7 @@ internal sealed record BookingRow(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class VenueActions
+internal static class VenueActions
 {
     public const string Cancel = "venue.cancel";
     public const string Close = "venue.close";

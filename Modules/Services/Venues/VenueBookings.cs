@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <param name="Times">More than one make a series, with <paramref name="EveryDays"/> from one to the next.</param>
-public sealed record BookVenue(
+internal sealed record BookVenue(
     string? RequestId,
     string? Unit,
     [Text(60)] string? Purpose,
@@ -15,7 +15,7 @@ public sealed record BookVenue(
 );
 
 /// <param name="Reason">Is needed to decline.</param>
-public sealed record DecideBooking(
+internal sealed record DecideBooking(
     string? RequestId,
     [property: JsonRequired] bool Approve,
     [Optional, Text(4_000, Lines = true)] string? Reason
@@ -23,7 +23,7 @@ public sealed record DecideBooking(
 
 /// <param name="From">The one time of a series that is given up; without it, all that have not begun.</param>
 /// <param name="Reason">Is needed where the venue cancels.</param>
-public sealed record CancelBooking(
+internal sealed record CancelBooking(
     string? RequestId,
     [Optional] long? From,
     [Optional, Text(4_000, Lines = true)] string? Reason
@@ -33,7 +33,7 @@ public sealed record CancelBooking(
 /// Books venues. Whether a time is free and how many bookings a unit has is decided inside the transaction.
 /// </summary>
 [PartOf(OptionalPart.Activities)]
-public sealed class VenueBookings(
+internal sealed class VenueBookings(
     CommandRunner commands,
     HubDatabase database,
     VenueQueries venues,

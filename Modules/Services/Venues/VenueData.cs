@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public sealed class VenueData : IFeature, IPersonalData
+internal sealed class VenueData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [VenueBookings];
 

@@ -7,7 +7,7 @@ namespace Modules.Services;
 /// <param name="Centres">Which of them are <see cref="VenueKind.Centre"/>, counted from 0.</param>
 /// <param name="Closed">Which of them are closed today.</param>
 /// <param name="Units">For which the reader may add venues.</param>
-public sealed record VenueList(
+internal sealed record VenueList(
     string[] Ids,
     string[] Names,
     double[] Latitudes,
@@ -17,11 +17,11 @@ public sealed record VenueList(
     IReadOnlyList<HostUnit> Units
 );
 
-public sealed record NearVenue(string Id, string Name, int Metres);
+internal sealed record NearVenue(string Id, string Name, int Metres);
 
 /// <param name="Until">Null: until further notice.</param>
 /// <param name="Nearest">The nearest venue that is open then.</param>
-public sealed record VenueClosure(
+internal sealed record VenueClosure(
     string Id,
     DateTimeOffset From,
     DateTimeOffset? Until,
@@ -30,11 +30,11 @@ public sealed record VenueClosure(
 );
 
 /// <summary>A time at which the venue is not free. Who has it is not told.</summary>
-public sealed record TakenTime(DateTimeOffset From, DateTimeOffset To, bool IsHeld);
+internal sealed record TakenTime(DateTimeOffset From, DateTimeOffset To, bool IsHeld);
 
 /// <param name="Times">Those that it has; if it has lost them all, those that it asked for.</param>
 /// <param name="IsOurs">The reader made it, or acts for its unit.</param>
-public sealed record BookingView(
+internal sealed record BookingView(
     string Id,
     string Venue,
     string VenueName,
@@ -48,11 +48,11 @@ public sealed record BookingView(
     bool Decides
 );
 
-public sealed record BookingsView(BookingView[] Bookings);
+internal sealed record BookingsView(BookingView[] Bookings);
 
 /// <param name="Bookings">The reader's own; for whoever keeps the venue, all.</param>
 /// <param name="Units">For which the reader may book.</param>
-public sealed record VenueView(
+internal sealed record VenueView(
     string Id,
     string NodeName,
     VenuePlan Plan,
@@ -65,7 +65,7 @@ public sealed record VenueView(
 );
 
 /// <summary>Where a member can ask in person.</summary>
-public sealed record ActivityCentre(
+internal sealed record ActivityCentre(
     string Id,
     string Name,
     string Address,
@@ -75,11 +75,11 @@ public sealed record ActivityCentre(
     bool DaysOff
 );
 
-public sealed record OwnCentreView(ActivityCentre? Centre);
+internal sealed record OwnCentreView(ActivityCentre? Centre);
 
 /// <summary>Venues are open to everybody under the same root.</summary>
 [PartOf(OptionalPart.Activities)]
-public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature, IApprovals
+internal sealed class VenueQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature, IApprovals
 {
     /// <summary>In a province, the list has those that are nearest in the tree.</summary>
     private const int MaxListed = 1_000;

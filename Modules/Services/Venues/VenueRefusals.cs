@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public static class VenueRefusals
+internal static class VenueRefusals
 {
     public static readonly Refusal Plan = new(
         "venue.plan",

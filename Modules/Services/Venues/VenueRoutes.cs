@@ -8,7 +8,7 @@ namespace Modules.Services;
 [Tags("Venues")]
 [PartOf(OptionalPart.Activities)]
 [OpenToUnconfirmed]
-public sealed class VenueRoutes : IRoutes
+internal sealed class VenueRoutes : IRoutes
 {
     private const int MaxFile = 1 << 20;
 

@@ -3,16 +3,16 @@ using Platform.Storage;
 
 namespace Modules.Services;
 
-public sealed record AddVenue(string? RequestId, string? Node, VenuePlan? Plan);
+internal sealed record AddVenue(string? RequestId, string? Node, VenuePlan? Plan);
 
 /// <param name="Version">The one that the officer has seen.</param>
-public sealed record ChangeVenue(string? RequestId, long Version, VenuePlan? Plan);
+internal sealed record ChangeVenue(string? RequestId, long Version, VenuePlan? Plan);
 
 /// <param name="From">The first day on which it is closed. Without one, closures are lifted.</param>
 /// <param name="Until">The last day. Without one, until further notice.</param>
 /// <param name="ForGood">It leaves the list, now.</param>
 /// <param name="Lifts">The closure that is lifted. Without one, all are.</param>
-public sealed record CloseVenue(
+internal sealed record CloseVenue(
     string? RequestId,
     [Optional] DateOnly? From,
     [Optional] DateOnly? Until,
@@ -22,7 +22,7 @@ public sealed record CloseVenue(
 );
 
 /// <summary>Keeps the directory of venues: for the officers of a venue's node and of those above it.</summary>
-public sealed class VenueService(
+internal sealed class VenueService(
     CommandRunner commands,
     VenueQueries venues,
     VenueBookings bookings,

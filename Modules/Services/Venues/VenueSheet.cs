@@ -3,13 +3,13 @@ using System.Globalization;
 namespace Modules.Services;
 
 /// <summary>What a table of venues adds and changes; after a check, what it would.</summary>
-public sealed record VenuesImported(int Added, int Changed, TablePreview Preview);
+internal sealed record VenuesImported(int Added, int Changed, TablePreview Preview);
 
 /// <summary>
 /// Takes a table of venues, whole or not at all. A name that the unit has already changes that venue, so a file can be
 /// sent again.
 /// </summary>
-public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IFeature
+internal sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IFeature
 {
     private const int LinesNamed = 10;
     private const string Of = "(党建|活动|服务)?(阵地|场地|场所|站点|场馆|中心)?";

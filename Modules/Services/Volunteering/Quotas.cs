@@ -8,14 +8,14 @@ namespace Modules.Services;
 /// <summary>一线 stints a year for the people of a node, and of those below it that have no quota of their own.</summary>
 /// <param name="Year">From which it applies.</param>
 [method: ExplicitConstructor]
-public sealed record VolunteerQuota(string Node, string Name, long Version, int Year, int Stints, string Source);
+internal sealed record VolunteerQuota(string Node, string Name, long Version, int Year, int Stints, string Source);
 
 /// <summary>How long a stint has to be, for the whole hub.</summary>
 [method: ExplicitConstructor]
-public sealed record StintPolicy(long Version, int Year, int Minutes, string Source);
+internal sealed record StintPolicy(long Version, int Year, int Minutes, string Source);
 
 /// <param name="Version">The last one that the officer has seen; 0 for none.</param>
-public sealed record SetQuota(
+internal sealed record SetQuota(
     string? RequestId,
     string? Node,
     long Version,
@@ -25,11 +25,11 @@ public sealed record SetQuota(
 );
 
 /// <param name="Version">The last one that the officer has seen; 0 for none.</param>
-public sealed record SetStintPolicy(string? RequestId, long Version, int Year, int Minutes, [Text(60)] string? Source);
+internal sealed record SetStintPolicy(string? RequestId, long Version, int Year, int Minutes, [Text(60)] string? Source);
 
 /// <param name="Quotas">Every version, of the nodes that the reader has a post at or above.</param>
 /// <param name="Units">The first of those for which the reader can set one, among the names that were searched for.</param>
-public sealed record QuotasView(
+internal sealed record QuotasView(
     int Year,
     IReadOnlyList<VolunteerQuota> Quotas,
     StintPolicy Policy,
@@ -40,7 +40,7 @@ public sealed record QuotasView(
 /// <summary>
 /// Keeps every version of the quotas and of a stint's least length, and works out what somebody owes.
 /// </summary>
-public sealed class Quotas(
+internal sealed class Quotas(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

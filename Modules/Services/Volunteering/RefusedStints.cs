@@ -5,7 +5,7 @@ namespace Modules.Services;
 /// <summary>
 /// A stint that its host refused or took back can be appealed for. Undone, it waits for the host again.
 /// </summary>
-public sealed class RefusedStints(HubDatabase database) : IFeature, IAppealable
+internal sealed class RefusedStints(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Stint;
 

@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Modules.Services;
 
-public sealed class StintAuditSource : IFeature, IAuditSource
+internal sealed class StintAuditSource : IFeature, IAuditSource
 {
     public Sql Listed(string member) =>
         $"""

@@ -3,7 +3,7 @@ using Modules.Registry;
 namespace Modules.Services;
 
 /// <summary>Disputes about a year's 一线 stints.</summary>
-public sealed class StintCorrections(StintQueries stints) : IFeature, ICorrectable
+internal sealed class StintCorrections(StintQueries stints) : IFeature, ICorrectable
 {
     public CorrectionField Field => CorrectionField.Stints;
 

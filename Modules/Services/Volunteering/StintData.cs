@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public sealed class StintData : IFeature, IPersonalData
+internal sealed class StintData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Stints];
 

@@ -11,7 +11,7 @@ namespace Modules.Services;
 /// <param name="Months">In branches with a quota.</param>
 /// <param name="Minutes">Of all confirmed work, whether it counts as a stint or not.</param>
 /// <param name="LeastMinutes">How long a stint has to be.</param>
-public sealed record VolunteerYear(
+internal sealed record VolunteerYear(
     int Year,
     int Owed,
     int Months,
@@ -22,7 +22,7 @@ public sealed record VolunteerYear(
 );
 
 /// <param name="Disputed">The person says that <paramref name="Done"/> is wrong, and nobody has decided yet.</param>
-public sealed record ShortPerson(
+internal sealed record ShortPerson(
     [property: NameOf("Member", Line = WithheldLine.IsDropped)] string Name,
     int Owed,
     int Done,
@@ -34,14 +34,14 @@ public sealed record ShortPerson(
 }
 
 /// <param name="People">Absent before 1 October.</param>
-public sealed record ShortBranch([property: JsonIgnore] string Node, string Name, ShortPerson[]? People);
+internal sealed record ShortBranch([property: JsonIgnore] string Node, string Name, ShortPerson[]? People);
 
 /// <param name="Hosts">Where the look is put on record.</param>
-public sealed record HostedStints([property: JsonIgnore] string[] Hosts, IReadOnlyList<Stint> Stints);
+internal sealed record HostedStints([property: JsonIgnore] string[] Hosts, IReadOnlyList<Stint> Stints);
 
 /// <summary>A member's own year, what waits for a host, and who still lacks a stint.</summary>
 [PartOf(OptionalPart.Activities)]
-public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalendar calendar, TimeProvider clock)
+internal sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalendar calendar, TimeProvider clock)
     : IFeature,
         IApprovals
 {

@@ -1,6 +1,6 @@
 namespace Modules.Services;
 
-public static class StintRefusals
+internal static class StintRefusals
 {
     public static readonly Refusal Facts = new(
         "stint.facts",

@@ -6,7 +6,7 @@ using Platform.Storage;
 namespace Modules.Services;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum StintState
+internal enum StintState
 {
     Reported,
     Confirmed,
@@ -19,7 +19,7 @@ public enum StintState
 /// <param name="Name">Of the person.</param>
 /// <param name="Answer">Why the host refused it, or took its confirmation back.</param>
 [method: ExplicitConstructor]
-public sealed record Stint(
+internal sealed record Stint(
     string Id,
     [property: JsonIgnore] string Member,
     string Name,
@@ -46,19 +46,19 @@ public sealed record Stint(
 }
 
 /// <param name="Minutes">Without travel.</param>
-public sealed record StintFacts(DateOnly Day, int Minutes, bool FrontLine, [Text(60)] string Work);
+internal sealed record StintFacts(DateOnly Day, int Minutes, bool FrontLine, [Text(60)] string Work);
 
 /// <summary>A member asks a host to confirm what they did.</summary>
-public sealed record ReportStint(string? RequestId, string? Host, StintFacts? Facts);
+internal sealed record ReportStint(string? RequestId, string? Host, StintFacts? Facts);
 
 /// <summary>A host confirms the work of people who had a place in its activity or project.</summary>
-public sealed record EnterStints(string? RequestId, string? Subject, string[]? Members, StintFacts? Facts);
+internal sealed record EnterStints(string? RequestId, string? Subject, string[]? Members, StintFacts? Facts);
 
 /// <param name="Reason">Needed to refuse it, or to take a confirmation back.</param>
-public sealed record DecideStint(string? RequestId, bool Confirm, [Optional, Text(4_000, Lines = true)] string? Reason);
+internal sealed record DecideStint(string? RequestId, bool Confirm, [Optional, Text(4_000, Lines = true)] string? Reason);
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class VolunteeringActions
+internal static class VolunteeringActions
 {
     public const string Confirm = "volunteering.confirm";
     public const string HostLook = "volunteering.stints.look";
@@ -72,7 +72,7 @@ public static class VolunteeringActions
 /// Stints are reported and confirmed. A wrong one is taken back and entered anew, never edited. Nobody confirms their
 /// own.
 /// </summary>
-public sealed class Stints(
+internal sealed class Stints(
     CommandRunner commands,
     HubDatabase database,
     StintQueries stints,

@@ -10,7 +10,7 @@ namespace Modules.Services;
 [Tags("Volunteering")]
 [PartOf(OptionalPart.Activities)]
 [OpenToUnconfirmed]
-public sealed class VolunteeringRoutes : IRoutes
+internal sealed class VolunteeringRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -63,4 +63,4 @@ public sealed class VolunteeringRoutes : IRoutes
     }
 }
 
-public sealed record ShortfallView(ShortBranch[] Branches);
+internal sealed record ShortfallView(ShortBranch[] Branches);

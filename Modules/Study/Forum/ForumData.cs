@@ -1,6 +1,6 @@
 namespace Modules.Study;
 
-public sealed class ForumData : IFeature, IPersonalData
+internal sealed class ForumData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Forum];
 

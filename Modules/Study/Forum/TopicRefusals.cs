@@ -1,6 +1,6 @@
 namespace Modules.Study;
 
-public static class TopicRefusals
+internal static class TopicRefusals
 {
     public static readonly Refusal Text = new("topic.text", "请填写标题和内容。", "Write a title and a text.", 400);
 

@@ -12,7 +12,7 @@ namespace Modules.Study;
 [Tags("Forum")]
 [PartOf(OptionalPart.Study)]
 [OpenToUnconfirmed]
-public sealed class TopicRoutes : IRoutes
+internal sealed class TopicRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -66,4 +66,4 @@ public sealed class TopicRoutes : IRoutes
     }
 }
 
-public sealed record OpenedTopic(string Id);
+internal sealed record OpenedTopic(string Id);

@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>Corrects the title of a topic.</summary>
-public sealed record CorrectTopicTitle(
+internal sealed record CorrectTopicTitle(
     string? RequestId,
     [Text(RoomLimits.TopicCodePoints)] string? Title,
     [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason,
@@ -13,7 +13,7 @@ public sealed record CorrectTopicTitle(
 ) : IEdit;
 
 /// <summary>A topic's author and its moderators correct its title. Only they read the earlier ones, which may have given offence.</summary>
-public sealed class TopicTitles(CommandRunner commands, HubDatabase database, Topics topics, Amendments amendments)
+internal sealed class TopicTitles(CommandRunner commands, HubDatabase database, Topics topics, Amendments amendments)
     : IFeature
 {
     public Task<Refusal?> Correct(Actor actor, string id, CorrectTopicTitle request) =>

@@ -10,7 +10,7 @@ namespace Modules.Study;
 /// Converts any file that an item takes. DOC and RTF become DOCX in LibreOffice, and a child process reads a PDF; the rest is
 /// <see cref="TextImport"/>'s. Throws <see cref="ImportRefusedException"/> for a file that it cannot read.
 /// </summary>
-public sealed class DocumentConverter(OfficeConverter office, Spool spools, ILogger<DocumentConverter> log)
+internal sealed class DocumentConverter(OfficeConverter office, Spool spools, ILogger<DocumentConverter> log)
     : IWebFeature,
         IDisposable
 {

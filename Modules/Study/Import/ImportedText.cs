@@ -2,13 +2,13 @@ namespace Modules.Study;
 
 /// <summary>A file converted to an item's text. Its pictures are stored; the editor decides where the text goes.</summary>
 /// <param name="Title">Empty if the file has none.</param>
-public sealed record ImportedText(string Title, string Body, DroppedCount[] Dropped);
+internal sealed record ImportedText(string Title, string Body, DroppedCount[] Dropped);
 
 /// <summary>How often the import left something out.</summary>
-public sealed record DroppedCount(Dropped Kind, int Count);
+internal sealed record DroppedCount(Dropped Kind, int Count);
 
 /// <summary>What an import leaves out.</summary>
-public enum Dropped
+internal enum Dropped
 {
     DeletedText,
     HiddenText,

@@ -10,7 +10,7 @@ namespace Modules.Study;
 [Tags("Study.Import")]
 [PartOf(OptionalPart.Study)]
 [OpenToUnconfirmed]
-public sealed class TextImportRoutes : IRoutes
+internal sealed class TextImportRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
         api.MapLazyPost("/study/items/{id}/import", Import).Takes<Stream>("application/octet-stream");

@@ -7,7 +7,7 @@ namespace Modules.Study;
 /// lesson from the 31st has its chance in the next month, and the same people cannot make a lesson win twice.
 /// </summary>
 [PartOf(OptionalPart.Study)]
-public sealed class BestLessons(
+internal sealed class BestLessons(
     CommandRunner commands,
     HubDatabase database,
     LessonQueries lessons,

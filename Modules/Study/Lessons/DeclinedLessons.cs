@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>A lesson that was not released can be appealed for. Undone, it waits for review again.</summary>
-public sealed class DeclinedLessons(HubDatabase database) : IFeature, IAppealable
+internal sealed class DeclinedLessons(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Lesson;
 

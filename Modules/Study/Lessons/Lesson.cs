@@ -104,7 +104,7 @@ public sealed record LessonList(IReadOnlyList<Lesson> Items, string? Next);
 public sealed record SharedLesson(string Lesson, string Title, string SharedBy, DateTimeOffset At);
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class LessonActions
+internal static class LessonActions
 {
     public const string Send = "lesson.send";
     public const string Release = "lesson.release";

@@ -1,6 +1,6 @@
 namespace Modules.Study;
 
-public sealed class LessonData : IFeature, IPersonalData
+internal sealed class LessonData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Lessons, LessonShares];
 

@@ -4,7 +4,7 @@ namespace Modules.Study;
 
 /// <summary>The member's lessons that won or were withdrawn.</summary>
 [PartOf(OptionalPart.Study)]
-public sealed class LessonNoticeSource(LessonQueries lessons) : IFeature, INoticeSource
+internal sealed class LessonNoticeSource(LessonQueries lessons) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow($"lesson where member = {request.Member}", $"study_item where member = {request.Member}");

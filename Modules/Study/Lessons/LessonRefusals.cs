@@ -1,6 +1,6 @@
 namespace Modules.Study;
 
-public static class LessonRefusals
+internal static class LessonRefusals
 {
     public static readonly Refusal Incomplete = new(
         "lesson.incomplete",

@@ -11,7 +11,7 @@ namespace Modules.Study;
 [Tags("Lessons")]
 [PartOf(OptionalPart.Study)]
 [OpenToUnconfirmed]
-public sealed class LessonRoutes : IRoutes
+internal sealed class LessonRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -176,7 +176,7 @@ public sealed class LessonRoutes : IRoutes
 }
 
 /// <summary>Open calls for lessons, the best lessons of past months, and texts to voice.</summary>
-public sealed record LessonOverview(
+internal sealed record LessonOverview(
     IReadOnlyList<LessonCall> Calls,
     IReadOnlyList<BestLesson> Best,
     LessonScript[] Scripts

@@ -13,10 +13,10 @@ public sealed record LessonCue(int Position, int? Page, int? Scroll, StagePointe
 
 /// <param name="Name">Of the deck that it came from.</param>
 [method: ExplicitConstructor]
-public sealed record LessonSlide(string Name, string Text, string? Small, string? Large);
+internal sealed record LessonSlide(string Name, string Text, string? Small, string? Large);
 
 /// <summary>The slides of a lesson that was made of a replay. They are copies, so they outlast the meeting's media.</summary>
-public sealed class LessonSlides(HubDatabase database, LogQueries log, Decks decks, MediaStore media) : IFeature
+internal sealed class LessonSlides(HubDatabase database, LogQueries log, Decks decks, MediaStore media) : IFeature
 {
     private const int Packet = SoundPackets.PacketMilliseconds;
 

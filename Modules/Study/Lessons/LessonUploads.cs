@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>The recordings and slides of lessons.</summary>
-public sealed class LessonUploads : IFeature, IUploadUse
+internal sealed class LessonUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.Lesson];
 

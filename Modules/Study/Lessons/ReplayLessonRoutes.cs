@@ -8,13 +8,13 @@ namespace Modules.Study;
 
 /// <param name="Id">The lesson's id, chosen by the caller.</param>
 /// <param name="From">The position in the replay at which it begins, in milliseconds.</param>
-public sealed record ReplayLesson(string? Id, [Text(StudyRules.TitleCodePoints)] string? Title, int From = 0);
+internal sealed record ReplayLesson(string? Id, [Text(StudyRules.TitleCodePoints)] string? Title, int From = 0);
 
 /// <summary>A lecturer publishes what they said in a gathering, with its slides, as a 微党课.</summary>
 [Tags("Lessons")]
 [PartOf(OptionalPart.Study)]
 [OpenToUnconfirmed]
-public sealed class ReplayLessonRoutes : IRoutes
+internal sealed class ReplayLessonRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapLazyPost("/gatherings/{id}/replay/lesson", Publish);
 

@@ -12,7 +12,7 @@ namespace Modules.Study;
 [Tags("Media")]
 [PartOf(OptionalPart.Study)]
 [OpenToUnconfirmed]
-public sealed class UploadRoutes : IRoutes
+internal sealed class UploadRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -66,4 +66,4 @@ public sealed class UploadRoutes : IRoutes
 }
 
 /// <summary>How many bytes are stored. The next part starts there.</summary>
-public sealed record UploadProgress(long Received);
+internal sealed record UploadProgress(long Received);

@@ -7,7 +7,7 @@ namespace Modules.Study;
 /// <summary>A filed month as a workbook, with the sums and the words of its page.</summary>
 [Tags("Months")]
 [OpenToUnconfirmed]
-public sealed class FiledMonthRoutes : IRoutes
+internal sealed class FiledMonthRoutes : IRoutes
 {
     private static readonly ExportFile File = ExportFile.Xlsx("filing");
 

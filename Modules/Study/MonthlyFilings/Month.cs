@@ -7,7 +7,7 @@ namespace Modules.Study;
 /// What is counted of a Party member in a month, in the order in which it is shown. Never minutes, titles, quiz results or
 /// points. What the hub has no facts of yet is not in here, and so in no filing. The names are stored; never rename one.
 /// </summary>
-public enum MonthFigure
+internal enum MonthFigure
 {
     /// <summary>Days with a visit.</summary>
     Days,
@@ -40,7 +40,7 @@ public enum MonthFigure
 
 /// <summary>A tenant's policy on what is filed of a month.</summary>
 [Section("Month", Applies.AtOnce)]
-public sealed class MonthOptions
+internal sealed class MonthOptions
 {
     /// <summary>True: filings hold sums only. Default: a line for each person, as the source asks.</summary>
     public bool SumsOnly { get; set; }
@@ -77,21 +77,21 @@ public readonly record struct Month(DateOnly First)
 }
 
 /// <summary>One of a member's figures. <paramref name="Count"/> is absent where it was filed as disputed.</summary>
-public sealed record MonthCount(MonthFigure Figure, long? Count);
+internal sealed record MonthCount(MonthFigure Figure, long? Count);
 
 /// <summary>From which day to which the member took part in an organisation.</summary>
-public sealed record MonthPeriod(DateOnly Since, DateOnly Until, string Node);
+internal sealed record MonthPeriod(DateOnly Since, DateOnly Until, string Node);
 
 /// <summary>What a later filing adds to this month.</summary>
 /// <param name="Month">Of that filing.</param>
-public sealed record MonthAddition(string Month, MonthCount[] Figures);
+internal sealed record MonthAddition(string Month, MonthCount[] Figures);
 
 /// <summary>A member's line of a month: what was filed about them, or what will be as things stand.</summary>
 /// <param name="FreezesAt">When it is filed.</param>
 /// <param name="Filed">It is frozen.</param>
 /// <param name="Figures">Empty: nothing is filed about this person. With everything that was added later.</param>
 /// <param name="Periods">More than one where the member moved.</param>
-public sealed record MonthLine(
+internal sealed record MonthLine(
     string Month,
     DateTimeOffset FreezesAt,
     bool Filed,
@@ -105,4 +105,4 @@ public sealed record MonthLine(
 /// <param name="Item">The study item or lesson to open.</param>
 /// <param name="Gathering">The gathering to open.</param>
 [method: ExplicitConstructor]
-public sealed record MonthEvent(DateOnly Day, StudyColumn? Column, string? Title, string? Item, string? Gathering);
+internal sealed record MonthEvent(DateOnly Day, StudyColumn? Column, string? Title, string? Item, string? Gathering);

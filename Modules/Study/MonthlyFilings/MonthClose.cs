@@ -11,7 +11,7 @@ namespace Modules.Study;
 /// county's committee. It goes through the members part by part, and each part is committed whole. So a close that was cut
 /// off goes on where it stopped, nothing large is ever in memory, and no room waits long for the database.
 /// </summary>
-public sealed class MonthClose(
+internal sealed class MonthClose(
     CommandRunner commands,
     HubDatabase database,
     MonthFacts facts,
@@ -581,7 +581,7 @@ public sealed class MonthClose(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class MonthActions
+internal static class MonthActions
 {
     public const string Close = "month.close";
     public const string Look = "month.look";

@@ -4,7 +4,7 @@ using Modules.Registry;
 namespace Modules.Study;
 
 /// <summary>Disputes about a month's figures.</summary>
-public sealed class MonthCorrections(MonthLines months) : IFeature, ICorrectable
+internal sealed class MonthCorrections(MonthLines months) : IFeature, ICorrectable
 {
     public CorrectionField Field => CorrectionField.Figure;
 

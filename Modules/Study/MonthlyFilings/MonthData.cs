@@ -1,6 +1,6 @@
 namespace Modules.Study;
 
-public sealed class MonthData : IFeature, IPersonalData
+internal sealed class MonthData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Months];
 

@@ -28,7 +28,7 @@ internal sealed record MonthCounts(
 /// <summary>
 /// Counts what members did in a month, for any number of them in one statement, and lists the events behind a figure.
 /// </summary>
-public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFeature
+internal sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFeature
 {
     private const int MaxEvents = 500;
     private const string Visit = "visit/";

@@ -36,7 +36,7 @@ internal sealed record MonthRow(
 /// <param name="Month">The month that was counted.</param>
 /// <param name="Disputed">People of whom a figure is left out because it was in dispute.</param>
 [method: ExplicitConstructor]
-public sealed record MonthSums(
+internal sealed record MonthSums(
     string Month,
     long Members,
     long Disputed,

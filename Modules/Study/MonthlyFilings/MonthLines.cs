@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>What is, or will be, filed about one member.</summary>
-public sealed class MonthLines(
+internal sealed class MonthLines(
     HubDatabase database,
     MonthFacts facts,
     IGrainFactory grains,

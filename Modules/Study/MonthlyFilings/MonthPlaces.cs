@@ -5,7 +5,7 @@ namespace Modules.Study;
 
 /// <summary>A membership at home or by an activity card, with the times between which it ran.</summary>
 [method: ExplicitConstructor]
-public sealed record MonthStay(
+internal sealed record MonthStay(
     string Member,
     string Node,
     MembershipKind Kind,
@@ -14,14 +14,14 @@ public sealed record MonthStay(
 );
 
 /// <summary>Where a member took part from one day to another, both included.</summary>
-public readonly record struct MonthSpan(DateOnly Since, DateOnly Until, string Node);
+internal readonly record struct MonthSpan(DateOnly Since, DateOnly Until, string Node);
 
 /// <summary>A node as filings need it.</summary>
 [method: ExplicitConstructor]
-public sealed record MonthNode(string Id, NodeKind Kind, string Path, string? Region, bool Dissolved);
+internal sealed record MonthNode(string Id, NodeKind Kind, string Path, string? Region, bool Dissolved);
 
 /// <summary>Where members took part in a month, and who gets their lines. Pure.</summary>
-public static class MonthPlaces
+internal static class MonthPlaces
 {
     /// <summary>
     /// A day belongs to where the member stood at its end. Whoever holds an activity card takes part at the host's. A member

@@ -11,7 +11,7 @@ namespace Modules.Study;
 /// </summary>
 [Tags("Months")]
 [OpenToUnconfirmed]
-public sealed class MonthRoutes : IRoutes
+internal sealed class MonthRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -83,4 +83,4 @@ public sealed class MonthRoutes : IRoutes
 }
 
 /// <summary>What stands behind a figure, the latest first.</summary>
-public sealed record MonthEvents(IReadOnlyList<MonthEvent> Events);
+internal sealed record MonthEvents(IReadOnlyList<MonthEvent> Events);

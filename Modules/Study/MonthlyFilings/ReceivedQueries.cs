@@ -11,7 +11,7 @@ namespace Modules.Study;
 /// <param name="Addressee">The organisation's name.</param>
 /// <param name="Sha256">What the file hashes to, and the one before it in the chain.</param>
 /// <param name="Sums">Of the month itself first, then of earlier months that were added to.</param>
-public sealed record ReceivedMonth(
+internal sealed record ReceivedMonth(
     string Month,
     string Addressee,
     DateTimeOffset At,
@@ -22,20 +22,20 @@ public sealed record ReceivedMonth(
 
 /// <summary>A transfer that an organisation was told of.</summary>
 /// <param name="Category">As it was on that day. Absent where a whole unit moved.</param>
-public sealed record ReceivedTransfer(DateTimeOffset At, string From, string To, Category? Category, long Members);
+internal sealed record ReceivedTransfer(DateTimeOffset At, string From, string To, Category? Category, long Members);
 
 /// <summary>How many came into the organisations below and how many left them in a month.</summary>
-public sealed record TransferSums(string Month, long In, long Out);
+internal sealed record TransferSums(string Month, long In, long Out);
 
 /// <summary>What was filed with an officer's organisations, the latest first.</summary>
-public sealed record ReceivedFilings(
+internal sealed record ReceivedFilings(
     ReceivedMonth[] Months,
     IReadOnlyList<ReceivedTransfer> Transfers,
     TransferSums[] Sums
 );
 
 /// <summary>Reads what organisations of this hub received. No line of a person is in it.</summary>
-public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) : IFeature
+internal sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) : IFeature
 {
     private const int MonthsShown = 13;
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web);

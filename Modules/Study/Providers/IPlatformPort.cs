@@ -1,7 +1,7 @@
 namespace Modules.Study;
 
 /// <summary>Where an open item can also appear. The names are stored; never rename one.</summary>
-public enum ContentPlatform
+internal enum ContentPlatform
 {
     /// <summary>微信公众号</summary>
     WeChat,
@@ -17,7 +17,7 @@ public enum ContentPlatform
 /// <param name="Node">The publishing organisation. The gateway picks the account by it.</param>
 /// <param name="Correction">Why this version replaces the one before; empty for the first.</param>
 /// <param name="Pictures">The JPEGs that the body names, by id.</param>
-public sealed record PlatformText(
+internal sealed record PlatformText(
     string Node,
     long Version,
     string Title,
@@ -31,7 +31,7 @@ public sealed record PlatformText(
 );
 
 /// <summary>How a call to a platform ended.</summary>
-public enum PlatformOutcome
+internal enum PlatformOutcome
 {
     Done,
 
@@ -46,7 +46,7 @@ public enum PlatformOutcome
 }
 
 /// <param name="Note">The platform's reason.</param>
-public sealed record PlatformAnswer(
+internal sealed record PlatformAnswer(
     PlatformOutcome Outcome,
     string? Url = null,
     string? Note = null,
@@ -56,7 +56,7 @@ public sealed record PlatformAnswer(
 /// <summary>
 /// The way to other platforms. Both calls are safe to repeat: one id is one post, and a removed id never comes back.
 /// </summary>
-public interface IPlatformPort
+internal interface IPlatformPort
 {
     bool IsOn { get; }
 

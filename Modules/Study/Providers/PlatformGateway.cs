@@ -10,7 +10,7 @@ namespace Modules.Study;
 /// The gateway that holds the organisation's accounts on other platforms. Without it, none are offered.
 /// </summary>
 [Section("Platforms", Applies.OnServer)]
-public sealed class PlatformOptions : IChannelSettings
+internal sealed class PlatformOptions : IChannelSettings
 {
     /// <summary>https, or this machine.</summary>
     public Uri? Gateway { get; set; }
@@ -38,7 +38,7 @@ public sealed class PlatformOptions : IChannelSettings
 }
 
 /// <summary>The port over HTTP, as docs/api/integrations.md describes it.</summary>
-public sealed class PlatformGateway(IOptions<PlatformOptions> options) : IFeature, IPlatformPort
+internal sealed class PlatformGateway(IOptions<PlatformOptions> options) : IFeature, IPlatformPort
 {
     private static readonly HttpClient Http = ProviderCalls.Create();
 

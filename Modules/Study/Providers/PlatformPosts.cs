@@ -5,7 +5,7 @@ using Platform.Storage.Queries;
 namespace Modules.Study;
 
 /// <summary>Where an item stands on another platform. The names are stored; never rename one.</summary>
-public enum PostState
+internal enum PostState
 {
     /// <summary>The post, its correction or its removal is on the way.</summary>
     Pending,
@@ -22,17 +22,17 @@ public enum PostState
 /// <summary>An item's copy on another platform.</summary>
 /// <param name="Note">What the platform said about the last call.</param>
 [method: ExplicitConstructor]
-public sealed record PlatformPost(ContentPlatform Platform, PostState State, string? Url, string? Note);
+internal sealed record PlatformPost(ContentPlatform Platform, PostState State, string? Url, string? Note);
 
 /// <param name="MayPost">The caller may send the item to other platforms now.</param>
-public sealed record PlatformsView(bool MayPost, IReadOnlyList<PlatformPost> Posts);
+internal sealed record PlatformsView(bool MayPost, IReadOnlyList<PlatformPost> Posts);
 
 /// <summary>Names the platform that a command is about.</summary>
-public sealed record OnPlatform(string? RequestId, ContentPlatform? Platform);
+internal sealed record OnPlatform(string? RequestId, ContentPlatform? Platform);
 
 /// <summary>What officers decide about other platforms. <see cref="PlatformSync"/> carries it out.</summary>
 [PartOf(OptionalPart.Study)]
-public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, StudyService study, IPlatformPort port)
+internal sealed class PlatformPosts(CommandRunner commands, HubDatabase database, StudyService study, IPlatformPort port)
     : IFeature,
         IWorklistSource
 {

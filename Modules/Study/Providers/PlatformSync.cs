@@ -8,7 +8,7 @@ namespace Modules.Study;
 /// state of its own, so after a crash it repeats the call under the same id.
 /// </summary>
 [PartOf(OptionalPart.Study)]
-public sealed class PlatformSync(
+internal sealed class PlatformSync(
     CommandRunner commands,
     HubDatabase database,
     StudyService study,

@@ -2,7 +2,7 @@ namespace Modules.Study;
 
 /// <summary>The questions of a table, to be put into an item, an exam or a test. Reading it stores nothing.</summary>
 /// <param name="Questions">Those of the lines that have no problem.</param>
-public sealed record QuestionBank(
+internal sealed record QuestionBank(
     IReadOnlyList<QuizQuestion> Questions,
     IReadOnlyList<TableProblem> Problems,
     TablePreview Preview

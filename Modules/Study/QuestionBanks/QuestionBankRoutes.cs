@@ -7,7 +7,7 @@ namespace Modules.Study;
 /// <summary>Reads questions from a table. It belongs to no optional part, because three of them have questions.</summary>
 [Tags("Study.Import")]
 [OpenToUnconfirmed]
-public sealed class QuestionBankRoutes : IRoutes
+internal sealed class QuestionBankRoutes : IRoutes
 {
     private const long MaxFile = 4L << 20;
 

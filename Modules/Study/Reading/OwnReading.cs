@@ -6,11 +6,11 @@ namespace Modules.Study;
 
 /// <summary>How long somebody read and listened on a day, in seconds.</summary>
 [method: ExplicitConstructor]
-public sealed record ReadingDay(DateOnly Day, long Read, long Heard);
+internal sealed record ReadingDay(DateOnly Day, long Read, long Heard);
 
 /// <param name="Item">Absent where it was cleared.</param>
 [method: ExplicitConstructor]
-public sealed record ReadingLine(DateOnly Day, string? Item, string? Title, long Read, long Heard);
+internal sealed record ReadingLine(DateOnly Day, string? Item, string? Title, long Read, long Heard);
 
 /// <summary>What only the reader sees.</summary>
 /// <param name="Goal">Minutes a week; 0: none, as long as the reader sets none.</param>
@@ -18,7 +18,7 @@ public sealed record ReadingLine(DateOnly Day, string? Item, string? Title, long
 /// <param name="Days">The last four weeks, the latest first.</param>
 /// <param name="Lines">What it was, the latest first.</param>
 /// <param name="Reminder">The minute of the day at which the reader is reminded; absent: never.</param>
-public sealed record ReadingView(
+internal sealed record ReadingView(
     int Goal,
     long Week,
     IReadOnlyList<ReadingDay> Days,
@@ -27,10 +27,10 @@ public sealed record ReadingView(
 );
 
 /// <summary>A goal of the reader's own; 0 takes it away.</summary>
-public sealed record SetGoal(int Minutes);
+internal sealed record SetGoal(int Minutes);
 
 /// <summary>A member's reading time, which nobody else is shown and which is filed nowhere.</summary>
-public sealed class OwnReading(
+internal sealed class OwnReading(
     CommandRunner commands,
     HubDatabase database,
     IGrainFactory grains,

@@ -8,7 +8,7 @@ namespace Modules.Study;
 [Tags("Study")]
 [PartOf(OptionalPart.Study)]
 [OpenToUnconfirmed]
-public sealed class PlatformRoutes : IRoutes
+internal sealed class PlatformRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -9,22 +9,22 @@ using Platform.Storage.Queries;
 namespace Modules.Study;
 
 /// <summary>The member wants the questions of today. <paramref name="Again"/>: five more, once all are answered.</summary>
-public sealed record OpenQuiz(bool Again);
+internal sealed record OpenQuiz(bool Again);
 
 /// <summary>An answer, as soon as it is tapped. <paramref name="Nth"/>: of the questions of that day.</summary>
 /// <param name="Choices">Of a 多选题: all chosen options. They count instead of the one choice.</param>
-public sealed record AnswerQuiz(DateOnly Day, int Nth, [property: JsonRequired] int Choice, int[]? Choices = null);
+internal sealed record AnswerQuiz(DateOnly Day, int Nth, [property: JsonRequired] int Choice, int[]? Choices = null);
 
 /// <summary>A round of questions as the member sees it on every device.</summary>
 /// <param name="Points">What the first round is worth; absent while it is not finished, and for those that follow.</param>
 /// <param name="More">All are answered, and there may be others.</param>
 /// <param name="Mistakes">Questions that come back, with the day.</param>
-public sealed record QuizView(DateOnly Day, QuizCard[] Cards, int? Points, bool More, QuizMistake[] Mistakes);
+internal sealed record QuizView(DateOnly Day, QuizCard[] Cards, int? Points, bool More, QuizMistake[] Mistakes);
 
 /// <param name="Item">The study item that it is about, its source; <paramref name="Title"/>: the item's.</param>
 /// <param name="Choice">Absent: not answered yet. So is everything that follows.</param>
 /// <param name="Correct">Also where it was right by an earlier key.</param>
-public sealed record QuizCard(
+internal sealed record QuizCard(
     int Nth,
     string Text,
     string[] Options,
@@ -44,14 +44,14 @@ public sealed record QuizCard(
     public int[]? RightOnes { get; init; }
 }
 
-public sealed record QuizMistake(DateOnly Day, string Text, string Item);
+internal sealed record QuizMistake(DateOnly Day, string Text, string Item);
 
 /// <summary>
 /// Five questions a day about what the member may read, and about their own mistakes. They are dealt once and stored, and so
 /// is each answer: any device goes on from there. The right answer leaves the hub after the member's.
 /// </summary>
 [PartOf(OptionalPart.Study)]
-public sealed class Quiz(
+internal sealed class Quiz(
     CommandRunner commands,
     HubDatabase database,
     QuizSheets sheets,

@@ -8,7 +8,7 @@ namespace Modules.Study;
 [Tags("Study")]
 [PartOf(OptionalPart.Study)]
 [OpenToUnconfirmed]
-public sealed class QuizRoutes : IRoutes
+internal sealed class QuizRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -50,4 +50,4 @@ public sealed class QuizRoutes : IRoutes
 }
 
 /// <summary>The member's own mistakes, the next to come back first.</summary>
-public sealed record QuizMistakes(QuizMistake[] Mistakes);
+internal sealed record QuizMistakes(QuizMistake[] Mistakes);

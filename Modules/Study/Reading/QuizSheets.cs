@@ -56,7 +56,7 @@ internal sealed record QuizSheet(AskedQuestion[] Asked, ReturningQuestion[] Mist
 }
 
 /// <summary>The rows of the quiz, which are read and written for all who answer in the same moment together.</summary>
-public sealed class QuizSheets(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
+internal sealed class QuizSheets(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     /// <summary>Dealt on two devices at once, the first hand stands.</summary>
     internal static readonly RowStatement Deal = RowStatement.Insert(

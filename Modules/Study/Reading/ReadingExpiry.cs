@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>What members have read and answered.</summary>
-public sealed class ReadingExpiry(HubDatabase database) : IFeature, IExpiring
+internal sealed class ReadingExpiry(HubDatabase database) : IFeature, IExpiring
 {
     private static readonly Kept Read = new(13, KeptUnit.Months);
 

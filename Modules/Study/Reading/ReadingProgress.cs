@@ -67,7 +67,7 @@ public sealed class ReadingStorage(CommandRunner commands, ReadingRows stored, T
 /// Turns the progress of members who have stopped reading into facts. It works from stored state, so it survives a
 /// restart.
 /// </summary>
-public sealed class ReadingPauses(HubDatabase database) : IFeature, IJob
+internal sealed class ReadingPauses(HubDatabase database) : IFeature, IJob
 {
     /// <summary>After this long without a report, every web node has sent what it had.</summary>
     public static readonly TimeSpan Pause = ReadingHeartbeats.ReportEvery * 2;

@@ -3,11 +3,11 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <param name="Minute">The minute of the day, from 0 to 1439. Absent: no reminder.</param>
-public sealed record SetReminder([Optional] int? Minute);
+internal sealed record SetReminder([Optional] int? Minute);
 
 /// <summary>Reminds a member to read, once a day at the time they chose. Nobody else can set it.</summary>
 [PartOf(OptionalPart.Study)]
-public sealed class ReadingReminders(
+internal sealed class ReadingReminders(
     CommandRunner commands,
     HubDatabase database,
     HubCalendar calendar,

@@ -13,7 +13,7 @@ public readonly record struct ReadingStretch(
 );
 
 /// <summary>What of a day went into an item.</summary>
-public readonly record struct ReadingTime(TimeSpan Read, TimeSpan Heard)
+internal readonly record struct ReadingTime(TimeSpan Read, TimeSpan Heard)
 {
     public TimeSpan All => Read + Heard;
 }
@@ -22,7 +22,7 @@ public readonly record struct ReadingTime(TimeSpan Read, TimeSpan Heard)
 /// One member's reading time: each second counts once, however many devices are open and in whatever order their web nodes
 /// report it. So what went into the items of a day always adds up to the time that passed.
 /// </summary>
-public sealed class ReadingState(HubCalendar calendar, params ReadingStretch[] counted)
+internal sealed class ReadingState(HubCalendar calendar, params ReadingStretch[] counted)
 {
     /// <summary>
     /// Nodes report once a minute: what is older than this is not taken from one item for another any more.

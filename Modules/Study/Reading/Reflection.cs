@@ -13,7 +13,7 @@ public enum Gone
 }
 
 /// <summary>What a 心得 has to be to earn its point.</summary>
-public static class ReflectionRules
+internal static class ReflectionRules
 {
     public const int MinLetters = 20;
     public const double MaxCopied = 0.7;

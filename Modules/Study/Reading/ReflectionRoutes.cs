@@ -12,7 +12,7 @@ namespace Modules.Study;
 [Tags("Study")]
 [PartOf(OptionalPart.Study)]
 [OpenToUnconfirmed]
-public sealed class ReflectionRoutes : IRoutes
+internal sealed class ReflectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

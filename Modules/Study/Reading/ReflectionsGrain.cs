@@ -185,7 +185,7 @@ internal sealed class ReflectionsGrain(
 }
 
 /// <summary>Pays what a thread gave while its grain or the member's went down.</summary>
-public sealed class ReflectionDues(HubDatabase database) : IFeature, IJob
+internal sealed class ReflectionDues(HubDatabase database) : IFeature, IJob
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
     private const int Some = 500;

@@ -8,12 +8,12 @@ namespace Modules.Study;
 /// <summary>A reflection that was written at a time that is told.</summary>
 /// <param name="Nth">The how-manieth of its author's.</param>
 /// <param name="To">The one that it answers, counted from 1.</param>
-public sealed record ScriptedReflection(string Member, string Name, long Nth, string Text, long? To, DateTimeOffset At);
+internal sealed record ScriptedReflection(string Member, string Name, long Nth, string Text, long? To, DateTimeOffset At);
 
 /// <summary>
 /// Writes the thread below an item as a hub that is shown has it behind it. No activation may hold it meanwhile.
 /// </summary>
-public static class ScriptedThread
+internal static class ScriptedThread
 {
     public static async Task WriteAsync(IJournal journal, string item, IReadOnlyList<ScriptedReflection> said)
     {

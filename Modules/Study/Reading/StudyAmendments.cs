@@ -3,20 +3,20 @@ using Platform.Storage;
 
 namespace Modules.Study;
 
-public sealed record CorrectStudio(
+internal sealed record CorrectStudio(
     string? RequestId,
     [Text(StudyRules.TitleCodePoints)] string? Name,
     [Optional, Text(300, Lines = true)] string? About,
     FieldValues? Was = null
 ) : IEdit;
 
-public sealed record RemoveStudio(string? RequestId);
+internal sealed record RemoveStudio(string? RequestId);
 
 /// <summary>Takes an item that was taken over from another organisation off the node's own shelf.</summary>
-public sealed record GiveBackItem(string? RequestId, string? Item);
+internal sealed record GiveBackItem(string? RequestId, string? Item);
 
 /// <summary>What those who publish for a node can put right about its studios and the items that it took over.</summary>
-public sealed class StudyAmendments(CommandRunner commands, HubDatabase database, StudyService study, Shelves shelves)
+internal sealed class StudyAmendments(CommandRunner commands, HubDatabase database, StudyService study, Shelves shelves)
     : IFeature
 {
     public Task<Refusal?> Correct(Actor actor, string id, CorrectStudio request) =>

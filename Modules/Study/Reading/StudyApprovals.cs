@@ -5,7 +5,7 @@ namespace Modules.Study;
 
 /// <summary>The items that are waiting for a review, or for the second signature on an emergency release.</summary>
 [PartOf(OptionalPart.Study)]
-public sealed class StudyApprovals(StudyService study) : IFeature, IApprovals
+internal sealed class StudyApprovals(StudyService study) : IFeature, IApprovals
 {
     async Task<IEnumerable<OpenRequest>> IApprovals.Requests(
         Actor officer,

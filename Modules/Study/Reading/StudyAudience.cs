@@ -38,7 +38,7 @@ internal static class StudyAudience
 /// rung.
 /// </summary>
 [PartOf(OptionalPart.Study)]
-public sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase database) : IFeature, IJob
+internal sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase database) : IFeature, IJob
 {
     public JobInfo Info { get; } =
         new("unsigned-emergencies", "上报未补签的紧急发布", "Escalate unsigned emergency posts");

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>The points that recent items, the day's quiz and the lessons still offer.</summary>
-public sealed class StudyChances(
+internal sealed class StudyChances(
     HubDatabase database,
     Readership readers,
     Quiz quiz,

@@ -1,6 +1,6 @@
 namespace Modules.Study;
 
-public sealed class StudyData(IGrainFactory grains) : IFeature, IPersonalData
+internal sealed class StudyData(IGrainFactory grains) : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Study, Reflections, Reading, Quiz];
 

@@ -11,7 +11,7 @@ namespace Modules.Study;
 [Tags("Study")]
 [PartOf(OptionalPart.Study)]
 [OpenToUnconfirmed]
-public sealed class StudyDeskRoutes : IRoutes
+internal sealed class StudyDeskRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -226,7 +226,7 @@ public sealed class StudyDeskRoutes : IRoutes
 /// <param name="MayWrite">The caller writes and publishes here; else they review and withdraw.</param>
 /// <param name="Reviewers">How many have to approve before something is shown.</param>
 /// <param name="MayGoWithout">Whether that may be nobody.</param>
-public sealed record StudyDeskView(
+internal sealed record StudyDeskView(
     DateOnly Monday,
     int Number,
     bool MayWrite,
@@ -245,7 +245,7 @@ public sealed record StudyDeskView(
 /// <param name="Reflections">How many stand below it; absent below 5 as well.</param>
 /// <param name="Article">A member sent it in.</param>
 /// <param name="From">The organisation it was taken over from; absent for the node's own items.</param>
-public sealed record DeskItemView(
+internal sealed record DeskItemView(
     string Id,
     StudyColumn Column,
     StudyStage Stage,
@@ -299,7 +299,7 @@ public sealed record DeskItemView(
 
 /// <param name="MayWrite">The caller may change it.</param>
 /// <param name="MayRelease">The caller may take the next step towards its readers.</param>
-public sealed record WorkView(
+internal sealed record WorkView(
     WorkingItem Item,
     bool MayWrite,
     bool MayRelease,
@@ -312,7 +312,7 @@ public sealed record WorkView(
 }
 
 /// <summary>What was typed is stored.</summary>
-public sealed record SavedView(long Revision);
+internal sealed record SavedView(long Revision);
 
 /// <summary>How many an emergency would tell.</summary>
-public sealed record AudienceView(long Members);
+internal sealed record AudienceView(long Members);

@@ -6,14 +6,14 @@ namespace Modules.Study;
 
 /// <summary>How many members opened an item, and how many read it to the end.</summary>
 [method: ExplicitConstructor]
-public sealed record ItemFigures(string Item, long Opened, long Read);
+internal sealed record ItemFigures(string Item, long Opened, long Read);
 
 /// <summary>An organisation directly below the desk's.</summary>
 /// <param name="Readers">How many of its members opened one of the week's items; absent below 5.</param>
-public sealed record BranchFigures(string Id, string Name, long? Readers);
+internal sealed record BranchFigures(string Id, string Name, long? Readers);
 
 /// <summary>What officers learn about reading: sums, and none so small that it points to a person.</summary>
-public sealed class StudyFigures(HubDatabase database) : IFeature
+internal sealed class StudyFigures(HubDatabase database) : IFeature
 {
     private const int MinShown = 5;
 

@@ -4,7 +4,7 @@ using Platform.Organisation;
 namespace Modules.Study;
 
 /// <summary>The pictures of study items, and the voice messages below them.</summary>
-public sealed class StudyMedia(IOrganisationStore organisation, Reflections reflections, StudyPictures illustrations)
+internal sealed class StudyMedia(IOrganisationStore organisation, Reflections reflections, StudyPictures illustrations)
     : IWebFeature,
         IMediaOwner
 {

@@ -5,7 +5,7 @@ namespace Modules.Study;
 
 /// <summary>Study items, replies below them, and the reminder to read.</summary>
 [PartOf(OptionalPart.Study)]
-public sealed class StudyNoticeTarget : IFeature, INoticeTarget
+internal sealed class StudyNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Unsigned = "sign";
 

@@ -3,7 +3,7 @@ namespace Modules.Study;
 /// <summary>
 /// The pictures in an item's text. They have no rights of their own: the released text decides who sees them.
 /// </summary>
-public sealed class StudyPictures(MediaStore media, Readership readers, StudyService study) : IFeature
+internal sealed class StudyPictures(MediaStore media, Readership readers, StudyService study) : IFeature
 {
     public const int MaxBytes = 100_000;
 

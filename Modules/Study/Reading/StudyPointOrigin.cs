@@ -3,7 +3,7 @@ using Platform.Storage;
 
 namespace Modules.Study;
 
-public sealed class StudyPointOrigin : IFeature, IPointOrigin
+internal sealed class StudyPointOrigin : IFeature, IPointOrigin
 {
     public Sql Title(Sql id) => StudyNoticeTarget.TitleOf(id);
 }

@@ -11,7 +11,7 @@ namespace Modules.Study;
 [Tags("Study")]
 [PartOf(OptionalPart.Study)]
 [OpenToUnconfirmed]
-public sealed class StudyRoutes : IRoutes
+internal sealed class StudyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -10,7 +10,7 @@ namespace Modules.Study;
 /// <param name="Revision">The one that was on the screen; 0 for a new item. Where another one is stored by now nothing is written.</param>
 /// <param name="PlanAt">When it is to appear, to the minute; absent: as soon as it is released.</param>
 /// <param name="Reason">Of a text that readers know already: what was wrong with it.</param>
-public sealed record SaveItem(
+internal sealed record SaveItem(
     long Revision,
     [Optional] string? Node,
     StudyColumn? Column,
@@ -29,21 +29,21 @@ public sealed record SaveItem(
 );
 
 /// <summary>A step of an item, as it stood on the screen.</summary>
-public sealed record StepItem(string? RequestId, long Revision);
+internal sealed record StepItem(string? RequestId, long Revision);
 
 /// <summary>A step that needs a reason.</summary>
-public sealed record StepWhy(string? RequestId, long Revision, [Text(200)] string? Why);
+internal sealed record StepWhy(string? RequestId, long Revision, [Text(200)] string? Why);
 
 /// <summary>The item appears in another node's week, too, and remains the same item.</summary>
-public sealed record TakeItem(string? RequestId, string? Item);
+internal sealed record TakeItem(string? RequestId, string? Item);
 
 /// <summary>What the node offers to its members to read on that day.</summary>
-public sealed record PickItem(string? RequestId, string? Item, DateOnly? Day);
+internal sealed record PickItem(string? RequestId, string? Item, DateOnly? Day);
 
-public sealed record SetReviewers(string? RequestId, int Reviewers, FieldValues? Was = null) : IEdit;
+internal sealed record SetReviewers(string? RequestId, int Reviewers, FieldValues? Was = null) : IEdit;
 
 /// <summary>A named studio that can be an item's author and has a page of its own.</summary>
-public sealed record FoundStudio(
+internal sealed record FoundStudio(
     string? RequestId,
     string? Id,
     [Text(StudyRules.TitleCodePoints)] string? Name,
@@ -56,7 +56,7 @@ public sealed record FoundStudio(
 /// <param name="DueAt">Of an article that a member sent in: until when they are to have an answer.</param>
 /// <param name="Answer">Why it was sent back.</param>
 [method: ExplicitConstructor]
-public sealed record WorkingItem(
+internal sealed record WorkingItem(
     string Id,
     string Node,
     string NodeName,
@@ -108,7 +108,7 @@ public sealed record WorkingItem(
 
 /// <summary>Writing, reviewing, releasing, correcting and withdrawing what a node publishes.</summary>
 [PartOf(OptionalPart.Study)]
-public sealed class StudyService(
+internal sealed class StudyService(
     CommandRunner commands,
     HubDatabase database,
     Shelves shelves,
@@ -804,7 +804,7 @@ public sealed class StudyService(
 public sealed record StudioRow(string Id, string Node, string NodeName, string Name, string About);
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class StudyActions
+internal static class StudyActions
 {
     public const string Submit = "study.submit";
     public const string Approve = "study.approve";

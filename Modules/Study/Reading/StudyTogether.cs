@@ -7,22 +7,22 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>Opens a gathering about an item in one of the member's groups.</summary>
-public sealed record StartTogether(string? RequestId, string? Node);
+internal sealed record StartTogether(string? RequestId, string? Node);
 
 /// <summary>The gathering that was opened.</summary>
-public sealed record StartedTogether(string Gathering);
+internal sealed record StartedTogether(string Gathering);
 
 /// <summary>A group in which the member may open a gathering.</summary>
 [method: ExplicitConstructor]
-public sealed record StudyGroup(string Id, string Name);
+internal sealed record StudyGroup(string Id, string Name);
 
 /// <summary>What a gathering studies.</summary>
 /// <param name="Linked">False if the gathering was not opened from an item.</param>
 /// <param name="Page">Absent if it was withdrawn, or if the caller may not read it.</param>
-public sealed record StudiedItem(bool Linked, StudyPage? Page);
+internal sealed record StudiedItem(bool Linked, StudyPage? Page);
 
 /// <summary>一起学: an ordinary gathering with an item on top.</summary>
-public sealed class StudyTogether(
+internal sealed class StudyTogether(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

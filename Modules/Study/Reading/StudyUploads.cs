@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>The pictures in any version of a study item's text.</summary>
-public sealed class StudyUploads : IFeature, IUploadUse
+internal sealed class StudyUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.Illustration];
 

@@ -3,7 +3,7 @@ using Platform.Storage;
 
 namespace Modules.Study;
 
-public sealed class ThreadSource : IFeature, IThreadSource
+internal sealed class ThreadSource : IFeature, IThreadSource
 {
     public Sql TopicNode(Sql topic) => $"select node from forum_topic where id = {topic}";
 

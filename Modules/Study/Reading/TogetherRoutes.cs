@@ -9,7 +9,7 @@ namespace Modules.Study;
 [Tags("Study")]
 [PartOf(OptionalPart.Study)]
 [OpenToUnconfirmed]
-public sealed class TogetherRoutes : IRoutes
+internal sealed class TogetherRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -4,10 +4,10 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>A participant enters the code on the hall's screen.</summary>
-public sealed record CheckInByCode(string? RequestId, string? Code);
+internal sealed record CheckInByCode(string? RequestId, string? Code);
 
 /// <summary>The organiser ticks or unticks a name. <paramref name="HalfDay"/> counts from 0.</summary>
-public sealed record CheckInByName(
+internal sealed record CheckInByName(
     string? RequestId,
     string? Member,
     [property: JsonRequired] int HalfDay,
@@ -17,7 +17,7 @@ public sealed record CheckInByName(
 /// <summary>The hall's screen. It names nobody.</summary>
 /// <param name="Code">Absent outside check-in times.</param>
 /// <param name="ChangesIn">Milliseconds until the next code.</param>
-public sealed record HallCode(
+internal sealed record HallCode(
     string Title,
     string NodeName,
     HalfDay? HalfDay,
@@ -27,7 +27,7 @@ public sealed record HallCode(
 );
 
 /// <summary>Checking in to each half-day of a class.</summary>
-public sealed class CheckIns(
+internal sealed class CheckIns(
     CommandRunner commands,
     HubDatabase database,
     ClassStore store,

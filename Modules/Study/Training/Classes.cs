@@ -7,13 +7,13 @@ namespace Modules.Study;
 /// <summary>Creates or changes a class or an online course.</summary>
 /// <param name="Version">The version being edited; 0 for a new class.</param>
 /// <param name="Questions">The exam. A class without one gives hours but no certificate. Null leaves the questions as they are.</param>
-public sealed record SaveClass(string? RequestId, long Version, ClassPlan? Plan, [Optional] QuizQuestion[]? Questions);
+internal sealed record SaveClass(string? RequestId, long Version, ClassPlan? Plan, [Optional] QuizQuestion[]? Questions);
 
 /// <summary>Cancels a class or closes a course. Hours earned in a course stay.</summary>
-public sealed record CancelClass(string? RequestId, [Text(200)] string? Reason);
+internal sealed record CancelClass(string? RequestId, [Text(200)] string? Reason);
 
 /// <summary>Planning, opening and cancelling classes and online courses.</summary>
-public sealed class Classes(
+internal sealed class Classes(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,
@@ -205,7 +205,7 @@ public sealed class Classes(
 }
 
 /// <summary>The audit's names for training. They are stored; never rename one.</summary>
-public static class TrainingActions
+internal static class TrainingActions
 {
     public const string Base = "training.base";
     public const string Cancel = "training.cancel";

@@ -3,16 +3,16 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>The organiser takes someone off the list.</summary>
-public sealed record RemoveParticipant(string? RequestId, string? Member);
+internal sealed record RemoveParticipant(string? RequestId, string? Member);
 
 /// <summary>Changes the number of places, also after the class has started.</summary>
-public sealed record SetClassPlaces(string? RequestId, int Places, FieldValues? Was = null) : IEdit;
+internal sealed record SetClassPlaces(string? RequestId, int Places, FieldValues? Was = null) : IEdit;
 
 /// <summary>
 /// Places and the waiting list. Who gets a place is decided in SQL, inside the transaction, so a class is never
 /// overbooked.
 /// </summary>
-public sealed class Enrolments(CommandRunner commands, HubDatabase database, ClassStore store, TrainingNotices notices)
+internal sealed class Enrolments(CommandRunner commands, HubDatabase database, ClassStore store, TrainingNotices notices)
     : IFeature
 {
     public Task<Refusal?> Enrol(Actor actor, string id, TrainingRequest request) =>

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>Exemptions from training hours because of illness.</summary>
-public sealed class HealthExemptions : IFeature, ISensitiveData
+internal sealed class HealthExemptions : IFeature, ISensitiveData
 {
     public Sensitive Field => Sensitive.Health;
 

@@ -4,7 +4,7 @@ using Modules.Registry;
 namespace Modules.Study;
 
 /// <summary>Disputes about a year's 学时.</summary>
-public sealed class HourCorrections(Hours hours) : IFeature, ICorrectable
+internal sealed class HourCorrections(Hours hours) : IFeature, ICorrectable
 {
     public CorrectionField Field => CorrectionField.Hours;
 

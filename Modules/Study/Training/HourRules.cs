@@ -25,7 +25,7 @@ public enum HourLimit
 }
 
 /// <summary>A session that has ended, and how long one member attended it.</summary>
-public sealed record AttendedSession(
+internal sealed record AttendedSession(
     HourKind Kind,
     string Id,
     string Title,
@@ -46,7 +46,7 @@ public sealed record HourEvent(
 );
 
 /// <summary>How sessions become 学时. All results are multiples of 0.5, which a double holds exactly.</summary>
-public static class HourRules
+internal static class HourRules
 {
     public const int MemberTarget = 32;
     internal const double YearCap = 366 * DayCap;

@@ -1,7 +1,7 @@
 namespace Modules.Study;
 
 /// <summary>The member's 学时, year by year.</summary>
-public sealed class HoursData(Hours hours) : IFeature, IComputedData
+internal sealed class HoursData(Hours hours) : IFeature, IComputedData
 {
     public string Key => "hours";
 

@@ -6,7 +6,7 @@ namespace Modules.Study;
 /// Removal from a class can be appealed against. Undone, the member has a free place again, or else is first on the
 /// waiting list.
 /// </summary>
-public sealed class Removals(HubDatabase database) : IFeature, IAppealable
+internal sealed class Removals(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Enrolment;
 

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>The revocation of a certificate can be appealed against. Undone, the certificate is valid again.</summary>
-public sealed class Revocations(HubDatabase database) : IFeature, IAppealable
+internal sealed class Revocations(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Certificate;
 

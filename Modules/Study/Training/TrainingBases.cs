@@ -7,7 +7,7 @@ using Platform.Storage.Queries;
 namespace Modules.Study;
 
 /// <summary>Creates or changes a training base. <paramref name="Hosts"/> are the names of the people who receive visitors.</summary>
-public sealed record SaveBase(
+internal sealed record SaveBase(
     string? RequestId,
     [Text(60)] string? Name,
     [Text(200)] string? Address,
@@ -17,24 +17,24 @@ public sealed record SaveBase(
 ) : IEdit;
 
 /// <summary>Offers a visit with one of the base's hosts. <paramref name="StartsAt"/> is in Unix milliseconds.</summary>
-public sealed record AddVisit(string? RequestId, long StartsAt, string? Host, int Places);
+internal sealed record AddVisit(string? RequestId, long StartsAt, string? Host, int Places);
 
 /// <summary>Books places for the member and their party, replacing any earlier booking. 0 cancels it.</summary>
-public sealed record BookVisit(string? RequestId, [property: JsonRequired] int People);
+internal sealed record BookVisit(string? RequestId, [property: JsonRequired] int People);
 
 /// <summary>A training base (培训基地) in a list.</summary>
 [method: ExplicitConstructor]
-public sealed record BaseBrief(string Id, string Name, string Address);
+internal sealed record BaseBrief(string Id, string Name, string Address);
 
 /// <summary>A booking, for the organiser. The name is absent if the person hides it from this officer.</summary>
-public sealed record VisitBooking([property: NameOf("Member")] string? Name, int People)
+internal sealed record VisitBooking([property: NameOf("Member")] string? Name, int People)
 {
     [JsonIgnore]
     public string? Member { get; init; }
 }
 
 /// <summary>A visit that can be booked. <paramref name="Mine"/> is the size of the reader's own party.</summary>
-public sealed record BaseVisit(
+internal sealed record BaseVisit(
     string Id,
     DateTimeOffset StartsAt,
     string Host,
@@ -45,7 +45,7 @@ public sealed record BaseVisit(
 );
 
 /// <summary>A training base with its visits from today on.</summary>
-public sealed record BaseView(
+internal sealed record BaseView(
     string Id,
     string Node,
     string NodeName,
@@ -58,7 +58,7 @@ public sealed record BaseView(
 );
 
 /// <summary>Training bases, their hosts and their visits.</summary>
-public sealed class TrainingBases(
+internal sealed class TrainingBases(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

@@ -1,6 +1,6 @@
 namespace Modules.Study;
 
-public sealed class TrainingData : IFeature, IPersonalData
+internal sealed class TrainingData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts =>
         [Classes, Exams, ExamKeys, Certificates, HourExemptions, BaseVisits, TrainingNotices];

@@ -4,7 +4,7 @@ namespace Modules.Study;
 
 /// <summary>News of classes, certificates and visits.</summary>
 [PartOf(OptionalPart.Training)]
-public sealed class TrainingNoticeSource(TrainingNotices training) : IFeature, INoticeSource
+internal sealed class TrainingNoticeSource(TrainingNotices training) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow($"training_notice where member = {request.Member} and at > {request.Since}");

@@ -4,7 +4,7 @@ namespace Modules.Study;
 
 /// <summary>News of a class, a certificate or a visit.</summary>
 [PartOf(OptionalPart.Training)]
-public sealed class TrainingNoticeTarget : IFeature, INoticeTarget
+internal sealed class TrainingNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "training";
 

@@ -1,6 +1,6 @@
 namespace Modules.Study;
 
-public static class TrainingRefusals
+internal static class TrainingRefusals
 {
     public static readonly Refusal Text = new(
         "training.text",

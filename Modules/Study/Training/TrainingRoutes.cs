@@ -12,7 +12,7 @@ namespace Modules.Study;
 [Tags("Training")]
 [PartOf(OptionalPart.Training)]
 [OpenToUnconfirmed]
-public sealed class TrainingRoutes : IRoutes
+internal sealed class TrainingRoutes : IRoutes
 {
     /// <summary>A plan with fifty questions is larger than other requests.</summary>
     private static readonly RequestSizeLimitAttribute PlanSize = new(512 * 1024);
@@ -261,12 +261,12 @@ public sealed class TrainingRoutes : IRoutes
 }
 
 /// <summary>The member's hours in one year, and all their certificates.</summary>
-public sealed record OwnTraining(YearHours Hours, IReadOnlyList<Certificate> Certificates);
+internal sealed record OwnTraining(YearHours Hours, IReadOnlyList<Certificate> Certificates);
 
-public sealed record TrainingCatalogue(IReadOnlyList<ClassBrief> Classes, IReadOnlyList<BaseBrief> Bases);
+internal sealed record TrainingCatalogue(IReadOnlyList<ClassBrief> Classes, IReadOnlyList<BaseBrief> Bases);
 
-public sealed record BaseList(IReadOnlyList<BaseBrief> Bases);
+internal sealed record BaseList(IReadOnlyList<BaseBrief> Bases);
 
-public sealed record TrainingPolicyView(TrainingPolicy Policy, bool CanChange);
+internal sealed record TrainingPolicyView(TrainingPolicy Policy, bool CanChange);
 
-public sealed record TrainingCreated(string Id);
+internal sealed record TrainingCreated(string Id);

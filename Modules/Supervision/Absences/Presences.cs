@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>The evidence of being seen, as SQL. It is gatherings only: never sign-ins, reading or messages.</summary>
-public static class Presences
+internal static class Presences
 {
     /// <summary>
     /// When a member was last present or caught up; null if never. Virtual branches and clubs count unless the branch

@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public sealed class UnseenData : IFeature, IPersonalData
+internal sealed class UnseenData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Unseen, UnseenAnswers];
 

@@ -4,7 +4,7 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <summary>A branch's list of members who were not seen.</summary>
-public sealed class UnseenLists(DutyUpdater books, UnseenQueries queries, UnseenService service, TimeProvider clock)
+internal sealed class UnseenLists(DutyUpdater books, UnseenQueries queries, UnseenService service, TimeProvider clock)
     : IWebFeature
 {
     public async Task<UnseenView> Read(Acting acting, NodeRow node)

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Tells a member that they are listed as absent for a long time.</summary>
-public sealed class UnseenNoticeSource(UnseenQueries unseen) : IFeature, INoticeSource
+internal sealed class UnseenNoticeSource(UnseenQueries unseen) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow($"unseen where member = {request.Member} and line_at <= {request.Now}");

@@ -8,7 +8,7 @@ using Platform.Storage.Queries;
 namespace Modules.Supervision;
 
 /// <summary>What was said about a member who was not seen. The names are stored; never rename one.</summary>
-public enum UnseenAnswer
+internal enum UnseenAnswer
 {
     Contacted,
 
@@ -26,7 +26,7 @@ public enum UnseenAnswer
 /// <param name="Answer">The last one, with who gave it and when.</param>
 /// <param name="Moving">A transfer is running.</param>
 [method: ExplicitConstructor]
-public sealed record UnseenMember(
+internal sealed record UnseenMember(
     string Member,
     [property: NameOf("Member", At = "Path", Also = ["AnsweredBy"])] string Name,
     string Node,
@@ -49,7 +49,7 @@ public sealed record UnseenMember(
 
 /// <summary>Somebody who missed the branch's last gathering without excuse.</summary>
 [method: ExplicitConstructor]
-public sealed record Absentee(
+internal sealed record Absentee(
     string Member,
     [property: NameOf("Member", At = "Path")] string Name,
     string Node,
@@ -61,7 +61,7 @@ public sealed record Absentee(
 
 /// <summary>Somebody who is on no list because an officer entered a leave for them.</summary>
 [method: ExplicitConstructor]
-public sealed record OnLeave(
+internal sealed record OnLeave(
     string Member,
     [property: NameOf("Member", At = "Path", Line = WithheldLine.IsDropped)] string Name,
     [property: JsonIgnore] string Path,
@@ -69,12 +69,12 @@ public sealed record OnLeave(
 );
 
 [method: ExplicitConstructor]
-public sealed record MissedGathering(string Id, string Topic, DateTimeOffset At);
+internal sealed record MissedGathering(string Id, string Topic, DateTimeOffset At);
 
 /// <summary>
 /// Reads who was not seen and who was absent last time. The desk shows no names, because a look at them is on record.
 /// </summary>
-public sealed class UnseenQueries(HubDatabase database) : IFeature, IWorklistSource
+internal sealed class UnseenQueries(HubDatabase database) : IFeature, IWorklistSource
 {
     /// <summary>So long the absentees of a gathering are brought to mind, unless there is another one.</summary>
     private static readonly TimeSpan Recent = TimeSpan.FromDays(7);

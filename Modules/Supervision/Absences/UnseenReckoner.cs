@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// Keeps, for each member who has missed a gathering since they were last seen, the days on which that becomes a line and a case.
 /// Nothing has to happen on those days: readers leave out what lies ahead.
 /// </summary>
-public sealed class UnseenReckoner(HubDatabase database, HubCalendar calendar) : IFeature
+internal sealed class UnseenReckoner(HubDatabase database, HubCalendar calendar) : IFeature
 {
     private const int MissedForCase = 3;
 

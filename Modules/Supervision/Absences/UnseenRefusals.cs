@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class UnseenRefusals
+internal static class UnseenRefusals
 {
     public static readonly Refusal Over = new(
         "unseen.over",

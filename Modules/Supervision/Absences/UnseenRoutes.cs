@@ -10,7 +10,7 @@ namespace Modules.Supervision;
 /// <summary>Members who were not seen: the branch's list, and the member's own page.</summary>
 [Tags("Absences")]
 [OpenToUnconfirmed]
-public sealed class UnseenRoutes : IRoutes
+internal sealed class UnseenRoutes : IRoutes
 {
     private static readonly ExportFile Workbook = ExportFile.Xlsx("unseen");
 
@@ -110,19 +110,19 @@ public sealed class UnseenRoutes : IRoutes
 
 /// <summary>A branch's members who were not seen, the longest first, and those who were absent last time.</summary>
 /// <param name="MaySet">The reader may change the policy.</param>
-public sealed record UnseenView(string Name, UnseenMember[] Lines, Absentee[] Absent, SeenPolicy? Policy, bool MaySet)
+internal sealed record UnseenView(string Name, UnseenMember[] Lines, Absentee[] Absent, SeenPolicy? Policy, bool MaySet)
 {
     /// <summary>Leaves that are running, without those whose name is withheld from the reader.</summary>
     public OnLeave[] Leaves { get; init; } = [];
 }
 
 /// <summary>Who it is that was not seen. Empty where the line has ended, or the name is withheld from the reader.</summary>
-public sealed record UnseenName(string Name);
+internal sealed record UnseenName(string Name);
 
 /// <summary>What the branch's record says about the reader's organisational life.</summary>
 /// <param name="Unseen">The same line that the secretary has, if there is one.</param>
 /// <param name="Next">The id of the reader's next gathering.</param>
-public sealed record OwnLifeView(
+internal sealed record OwnLifeView(
     DateTimeOffset? LastPresent,
     UnseenMember? Unseen,
     IReadOnlyList<MissedGathering> Missed,

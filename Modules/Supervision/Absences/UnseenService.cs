@@ -7,17 +7,17 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <param name="Until">The last day of a leave.</param>
-public sealed record AnswerUnseen(string? RequestId, UnseenAnswer? Answer, [Optional] DateOnly? Until);
+internal sealed record AnswerUnseen(string? RequestId, UnseenAnswer? Answer, [Optional] DateOnly? Until);
 
-public sealed record RequestContact(string? RequestId);
+internal sealed record RequestContact(string? RequestId);
 
 /// <summary>Whether a branch declines to count its members' presence in virtual branches and clubs, from a moment on.</summary>
 [method: ExplicitConstructor]
-public sealed record SeenPolicy(long Version, bool Declines, string Source, DateTimeOffset Since);
+internal sealed record SeenPolicy(long Version, bool Declines, string Source, DateTimeOffset Since);
 
 /// <summary>It applies from the next month.</summary>
 /// <param name="Version">The last version that the officer has seen; 0 for none.</param>
-public sealed record SetSeenPolicy(
+internal sealed record SetSeenPolicy(
     string? RequestId,
     long Version,
     [property: JsonRequired] bool Declines,
@@ -25,7 +25,7 @@ public sealed record SetSeenPolicy(
 );
 
 /// <summary>Answers about members who were not seen. None of them changes a standing.</summary>
-public sealed class UnseenService(
+internal sealed class UnseenService(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,
@@ -173,7 +173,7 @@ public sealed class UnseenService(
 }
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class UnseenActions
+internal static class UnseenActions
 {
     public const string Answer = "unseen.answer";
     public const string Look = "unseen.look";

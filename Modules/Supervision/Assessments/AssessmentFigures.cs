@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>The two figures that only assessments need: posts filled, and flags decided in time.</summary>
-public sealed class AssessmentFigures(
+internal sealed class AssessmentFigures(
     HubDatabase database,
     WorkingDays workingDays,
     HubCalendar calendar,

@@ -11,7 +11,7 @@ namespace Modules.Supervision;
 /// <param name="Earned">The stars that this score is worth.</param>
 /// <param name="Rises">Confirming it would give more stars.</param>
 /// <param name="ProposesAudit">The confirmed score was worth fewer stars than it held, and nobody has announced or declined an audit yet.</param>
-public sealed record Assessed(
+internal sealed record Assessed(
     string Node,
     string Name,
     int Stars,
@@ -25,12 +25,12 @@ public sealed record Assessed(
 );
 
 /// <summary>A score by the criteria of an office on the sector line. It gives no stars.</summary>
-public sealed record SectorScore(string Sector, string SectorName, string Node, string Name, Score Score);
+internal sealed record SectorScore(string Sector, string SectorName, string Node, string Name, Score Score);
 
 /// <summary>A node's own assessment, and those that it gives, by name and never by score.</summary>
 /// <param name="Total">How many it assesses; <paramref name="Below"/> is one page of them.</param>
 /// <param name="Waiting">How many of them the reader can confirm now, and how many of those rise.</param>
-public sealed record AssessmentView(
+internal sealed record AssessmentView(
     string Node,
     string Name,
     string? Parent,
@@ -55,7 +55,7 @@ public sealed record AssessmentView(
 }
 
 /// <summary>The scores that an office on the sector line gives.</summary>
-public sealed record SectorView(string Period, DateTimeOffset AsOf, bool MayJudge, int Total, SectorScore[] Scores);
+internal sealed record SectorView(string Period, DateTimeOffset AsOf, bool MayJudge, int Total, SectorScore[] Scores);
 
 /// <summary>An organisation with its stars, and its assessment if that is confirmed.</summary>
 /// <param name="LostAt">When it last lost a star.</param>
@@ -76,7 +76,7 @@ internal sealed record AssessedRow(
 );
 
 [PartOf(OptionalPart.Assessment)]
-public sealed class AssessmentQueries(
+internal sealed class AssessmentQueries(
     HubDatabase database,
     Oversight oversight,
     NodeArchive archive,

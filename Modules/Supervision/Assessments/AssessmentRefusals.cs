@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class AssessmentRefusals
+internal static class AssessmentRefusals
 {
     public static readonly Refusal Text = new("assessment.text", "请把文字填写完整。", "Fill in each text.", 400);
 

@@ -5,14 +5,14 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Takes back the confirmation of one organisation's last half-year, with the stars that it gave.</summary>
-public sealed record ReopenAssessment(
+internal sealed record ReopenAssessment(
     string? RequestId,
     string? Period,
     [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
 );
 
 /// <summary>The score follows the facts again, and waits to be judged and confirmed anew.</summary>
-public sealed class AssessmentReopening(
+internal sealed class AssessmentReopening(
     CommandRunner commands,
     HubDatabase database,
     Oversight oversight,

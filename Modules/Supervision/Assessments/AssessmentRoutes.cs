@@ -11,7 +11,7 @@ namespace Modules.Supervision;
 [Tags("Assessments")]
 [PartOf(OptionalPart.Assessment)]
 [OpenToUnconfirmed]
-public sealed class AssessmentRoutes : IRoutes
+internal sealed class AssessmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -104,4 +104,4 @@ public sealed class AssessmentRoutes : IRoutes
 
 /// <param name="Stars">0 before the first assessment.</param>
 /// <param name="ReadsScore">The reader may see the score behind them.</param>
-public sealed record StarsView(int Stars, bool ReadsScore);
+internal sealed record StarsView(int Stars, bool ReadsScore);

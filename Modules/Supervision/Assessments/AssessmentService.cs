@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// <summary>Scores a criterion that cannot be measured, and names the fact behind the score.</summary>
 /// <param name="Version">Of the judgement that the officer has seen; 0 for none.</param>
 /// <param name="Sector">The office on the sector line whose criterion it is.</param>
-public sealed record JudgeCriterion(
+internal sealed record JudgeCriterion(
     string? RequestId,
     string? Period,
     string? Criterion,
@@ -18,13 +18,13 @@ public sealed record JudgeCriterion(
 );
 
 /// <summary>Confirms the last half-year, with all its rises, for every organisation that the node assesses.</summary>
-public sealed record ConfirmAssessments(string? RequestId, string? Period);
+internal sealed record ConfirmAssessments(string? RequestId, string? Period);
 
 /// <summary>Decides against the audit that a lower score proposes.</summary>
-public sealed record DeclineAudit(string? RequestId);
+internal sealed record DeclineAudit(string? RequestId);
 
 /// <summary>What the level above decides about scores. Nothing here lowers stars, and no clock calls it.</summary>
-public sealed class AssessmentService(
+internal sealed class AssessmentService(
     CommandRunner commands,
     HubDatabase database,
     Oversight oversight,
@@ -180,7 +180,7 @@ public sealed class AssessmentService(
 }
 
 /// <summary>The audit trail's names for what is done here. They are stored: never rename one.</summary>
-public static class AssessmentActions
+internal static class AssessmentActions
 {
     public const string Confirm = "assessment.confirm";
     public const string Criteria = "assessment.criteria";

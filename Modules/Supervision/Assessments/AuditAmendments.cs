@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Takes back what was done in an audit. Each side takes back only its own steps.</summary>
-public sealed class AuditAmendments(
+internal sealed class AuditAmendments(
     CommandRunner commands,
     HubDatabase database,
     Oversight oversight,

@@ -4,7 +4,7 @@ namespace Modules.Supervision;
 
 /// <summary>Audits that were announced to the officer.</summary>
 [PartOf(OptionalPart.Assessment)]
-public sealed class AuditNoticeSource(BranchAuditQueries audits) : IFeature, INoticeSource
+internal sealed class AuditNoticeSource(BranchAuditQueries audits) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         $"{request.Actor.Offices.Length} > 0 and exists (select 1 from branch_audit where announced_at > {request.Since})";

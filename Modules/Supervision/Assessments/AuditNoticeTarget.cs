@@ -4,7 +4,7 @@ namespace Modules.Supervision;
 
 /// <summary>An audit that was announced.</summary>
 [PartOf(OptionalPart.Assessment)]
-public sealed class AuditNoticeTarget : IFeature, INoticeTarget
+internal sealed class AuditNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "audit";
 

@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 
 /// <summary>An audit of an organisation. It was held once it is reported.</summary>
 [method: ExplicitConstructor]
-public sealed record BranchAudit(
+internal sealed record BranchAudit(
     string Id,
     string Node,
     string NodeName,
@@ -32,7 +32,7 @@ public sealed record BranchAudit(
 }
 
 [method: ExplicitConstructor]
-public sealed record FindingEntry(
+internal sealed record FindingEntry(
     [property: JsonIgnore] string Finding,
     FindingStep Step,
     string Text,
@@ -44,7 +44,7 @@ public sealed record FindingEntry(
 
 /// <summary>A finding with its history, and the steps that the reader can take.</summary>
 /// <param name="Due">Until when the next step is due; <paramref name="IsMine"/> if it is the reader's.</param>
-public sealed record FindingView(
+internal sealed record FindingView(
     Finding Finding,
     FindingEntry[] History,
     FindingStep[] Steps,
@@ -58,7 +58,7 @@ public sealed record FindingView(
 
 /// <param name="MayReport">The reader is the auditor and the day has come.</param>
 /// <param name="MayManage">The reader can cancel it or choose another auditor.</param>
-public sealed record BranchAuditView(
+internal sealed record BranchAuditView(
     BranchAudit Audit,
     FindingView[] Findings,
     bool MayReport,
@@ -76,13 +76,13 @@ public sealed record BranchAuditView(
 
 /// <summary>Somebody who can audit the organisation, with one of their posts.</summary>
 [method: ExplicitConstructor]
-public sealed record Auditor(string Member, string Name, string NodeName);
+internal sealed record Auditor(string Member, string Name, string NodeName);
 
 /// <param name="Earliest">The first day for which an audit can be announced now.</param>
-public sealed record AuditorsView(DateOnly Earliest, IReadOnlyList<Auditor> Auditors);
+internal sealed record AuditorsView(DateOnly Earliest, IReadOnlyList<Auditor> Auditors);
 
 [PartOf(OptionalPart.Assessment)]
-public sealed class BranchAuditQueries(
+internal sealed class BranchAuditQueries(
     HubDatabase database,
     Oversight oversight,
     FindingRules rules,

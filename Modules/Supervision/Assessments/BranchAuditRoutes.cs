@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 [Tags("Assessments")]
 [PartOf(OptionalPart.Assessment)]
 [OpenToUnconfirmed]
-public sealed class BranchAuditRoutes : IRoutes
+internal sealed class BranchAuditRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -95,7 +95,7 @@ public sealed class BranchAuditRoutes : IRoutes
 }
 
 /// <summary>The id of an audit or a task book that was begun.</summary>
-public sealed record Begun(string Id)
+internal sealed record Begun(string Id)
 {
     public static Answer<Begun> Get(CommandOutcome outcome) =>
         Answers.Either((outcome.Refusal, (Begun?)new Begun(outcome.Result)));

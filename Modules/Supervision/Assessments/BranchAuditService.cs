@@ -4,18 +4,18 @@ using Platform.Storage;
 
 namespace Modules.Supervision;
 
-public sealed record AnnounceAudit(string? RequestId, string? Auditor, DateOnly? Day);
+internal sealed record AnnounceAudit(string? RequestId, string? Auditor, DateOnly? Day);
 
 /// <summary>Hands an audit, with its open findings, to another auditor.</summary>
-public sealed record ReplaceAuditor(string? RequestId, string? Auditor);
+internal sealed record ReplaceAuditor(string? RequestId, string? Auditor);
 
 /// <summary>Ends an audit: the auditor reports on it, or the level above cancels it. The text is the summary or the reason.</summary>
-public sealed record EndAudit(string? RequestId, [Text(500, Lines = true)] string? Text);
+internal sealed record EndAudit(string? RequestId, [Text(500, Lines = true)] string? Text);
 
-public sealed record RaiseFinding(string? RequestId, bool Major, [Text(500, Lines = true)] string? Text);
+internal sealed record RaiseFinding(string? RequestId, bool Major, [Text(500, Lines = true)] string? Text);
 
 /// <summary>Audits and their findings. This is the only place where a star can be lost.</summary>
-public sealed class BranchAuditService(
+internal sealed class BranchAuditService(
     CommandRunner commands,
     HubDatabase database,
     Oversight oversight,
@@ -304,7 +304,7 @@ public sealed class BranchAuditService(
 }
 
 /// <summary>The audit trail's names for what is done here. They are stored: never rename one.</summary>
-public static class BranchAuditActions
+internal static class BranchAuditActions
 {
     public const string Announce = "branch-audit.announce";
     public const string Cancel = "branch-audit.cancel";

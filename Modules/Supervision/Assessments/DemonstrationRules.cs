@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>What an organisation needs to become, or stay, a demonstration unit.</summary>
-public sealed class DemonstrationRules(HubDatabase database) : IFeature
+internal sealed class DemonstrationRules(HubDatabase database) : IFeature
 {
     private const int MinTenths = 600;
     internal const int MaxProgramme = 60;

@@ -4,7 +4,7 @@ using Dapper;
 namespace Modules.Supervision;
 
 /// <summary>What a finding waits for. The names are stored; never rename one.</summary>
-public enum FindingState
+internal enum FindingState
 {
     /// <summary>The branch's cause, step and date.</summary>
     Planning,
@@ -20,7 +20,7 @@ public enum FindingState
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum FindingStep
+internal enum FindingStep
 {
     Plan,
     AskReaudit,
@@ -42,7 +42,7 @@ public enum FindingStep
 
 /// <summary>The sides of an audit. Somebody may be on none, or on more than one.</summary>
 [Flags]
-public enum AuditSides
+internal enum AuditSides
 {
     None = 0,
 
@@ -58,7 +58,7 @@ public enum AuditSides
 /// <summary>Takes the next step on a finding.</summary>
 /// <param name="Text">Needed for every step but agreeing; in a plan, the step that the branch will take.</param>
 /// <param name="Cause">Of a plan, with its <paramref name="Day"/>.</param>
-public sealed record StepFinding(
+internal sealed record StepFinding(
     string? RequestId,
     long Version,
     FindingStep? Step,
@@ -71,7 +71,7 @@ public sealed record StepFinding(
 /// <param name="DisputedAt">While this is set, the clock stands still.</param>
 /// <param name="Failures">How many re-audits it has failed.</param>
 [method: ExplicitConstructor]
-public sealed record Finding(
+internal sealed record Finding(
     string Id,
     string Audit,
     [property: JsonIgnore] string Node,
@@ -90,7 +90,7 @@ public sealed record Finding(
 );
 
 /// <summary>The way of a finding (ISO 9001, 10.2): pure.</summary>
-public sealed class FindingRules(WorkingDays workingDays) : IFeature
+internal sealed class FindingRules(WorkingDays workingDays) : IFeature
 {
     internal const int PlanDays = 10;
     internal const int ReauditDays = 20;

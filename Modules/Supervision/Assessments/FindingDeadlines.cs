@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>The deadlines of an audit's findings.</summary>
-public sealed class FindingDeadlines(HubDatabase database) : IFeature, IWorklistDeadlines
+internal sealed class FindingDeadlines(HubDatabase database) : IFeature, IWorklistDeadlines
 {
     public async Task Recount(WorkingDays calendar)
     {

@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// What assessments, audits, task books and goals have in common: who reads them, who hears of a change, and how long a
 /// text may be.
 /// </summary>
-public sealed class Oversight(HubDatabase database) : IFeature
+internal sealed class Oversight(HubDatabase database) : IFeature
 {
     /// <summary>Whatever changes here may change a desk, so the pages listen for the desk's notice too.</summary>
     public const string Notice = NoticeKinds.Desk;

@@ -3,13 +3,13 @@ namespace Modules.Supervision;
 /// <summary>Something that an organisation is assessed by.</summary>
 /// <param name="Name">Also tells it apart within its scheme.</param>
 /// <param name="Figures">Ids of the ratios that measure it; none where it is judged.</param>
-public sealed record Criterion([Text(20)] string Name, int Weight, string[] Figures);
+internal sealed record Criterion([Text(20)] string Name, int Weight, string[] Figures);
 
 /// <summary>One version of the criteria.</summary>
 /// <param name="Version">0 for the defaults.</param>
 /// <param name="Since">The first half-year that it applies to.</param>
 /// <param name="Stars">The scores from which there are two, three, four and five stars. None on the sector line.</param>
-public sealed record Scheme(long Version, string Since, string Source, Criterion[] Criteria, int[] Stars)
+internal sealed record Scheme(long Version, string Since, string Source, Criterion[] Criteria, int[] Stars)
 {
     /// <summary>六有.</summary>
     public static readonly Scheme Default = new(
@@ -34,7 +34,7 @@ public sealed record Scheme(long Version, string Since, string Source, Criterion
 /// <summary>Sets new criteria from the next half-year on. The first ones of an office on the sector line apply at once.</summary>
 /// <param name="Version">The last version that the officer has seen.</param>
 /// <param name="Nodes">On the sector line: the organisations that they apply to.</param>
-public sealed record SetScheme(
+internal sealed record SetScheme(
     string? RequestId,
     long Version,
     Criterion[]? Criteria,
@@ -43,7 +43,7 @@ public sealed record SetScheme(
     [Text(500)] string? Source
 );
 
-public static class SchemeRules
+internal static class SchemeRules
 {
     public const int MaxTerritorial = 10;
     public const int MaxSector = 6;

@@ -7,12 +7,12 @@ using Platform.Storage.Queries;
 namespace Modules.Supervision;
 
 [method: ExplicitConstructor]
-public sealed record NamedNode(string Id, string Name);
+internal sealed record NamedNode(string Id, string Name);
 
 /// <summary>The versions of the criteria, the latest first.</summary>
 /// <param name="Figures">What a criterion can be measured by.</param>
 /// <param name="Named">On the sector line: whom the latest version names, of the organisations in <paramref name="Attached"/>.</param>
-public sealed record SchemesView(
+internal sealed record SchemesView(
     Scheme[] Versions,
     string Running,
     bool MayChange,
@@ -25,7 +25,7 @@ public sealed record SchemesView(
 /// The criteria as a policy: one for the territorial line, and one for each office on the sector line that wants its
 /// own.
 /// </summary>
-public sealed class Schemes(
+internal sealed class Schemes(
     CommandRunner commands,
     HubDatabase database,
     Oversight oversight,

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Scores organisations from the figures that other features count. Branches submit nothing.</summary>
-public sealed class Scoring(HubDatabase database, FigureShares figures) : IFeature
+internal sealed class Scoring(HubDatabase database, FigureShares figures) : IFeature
 {
     /// <summary>The scores of some nodes at or below a path. Each figure is read once for all of them.</summary>
     /// <param name="exact">Counts a very large subtree from its facts too, as is needed to confirm a score.</param>

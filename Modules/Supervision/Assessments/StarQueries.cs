@@ -5,7 +5,7 @@ namespace Modules.Supervision;
 /// <summary>
 /// The stars of organisations, which everybody may see. Only a decision of the level above changes them.
 /// </summary>
-public sealed class StarQueries(HubDatabase database) : IFeature
+internal sealed class StarQueries(HubDatabase database) : IFeature
 {
     /// <summary>The stars of the node <c>n</c> in a statement; 0 before its first assessment.</summary>
     public static Sql OfNode =>

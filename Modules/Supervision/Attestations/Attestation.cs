@@ -5,7 +5,7 @@ namespace Modules.Supervision;
 /// <summary>Asks for an attestation for one bank and one purpose. Asking is the sender's consent.</summary>
 /// <param name="Link">The contact's; a secretary names the <paramref name="Enterprise"/> instead.</param>
 /// <param name="Days">1 to 90, counted from the second consent.</param>
-public sealed record RequestAttestation(
+internal sealed record RequestAttestation(
     string? RequestId,
     [Optional] string? Link,
     [Optional] string? Enterprise,
@@ -16,14 +16,14 @@ public sealed record RequestAttestation(
 
 /// <summary>Consents to an attestation, or revokes it.</summary>
 /// <param name="Link">The contact's.</param>
-public sealed record AttestationStep(string? RequestId, [Optional] string? Link) : ByLink(Link);
+internal sealed record AttestationStep(string? RequestId, [Optional] string? Link) : ByLink(Link);
 
 /// <summary>All that an attestation says: no people, head-counts or scores.</summary>
 /// <param name="OrganisationSince">Since when the hub has it on record as running, like <paramref name="EnterpriseSince"/>.</param>
 /// <param name="Quarter">The last whole one, such as 2026-Q3.</param>
 /// <param name="WithDues">Otherwise dues are kept elsewhere, and <paramref name="Effective"/> is about gatherings alone.</param>
 /// <param name="Stars">Absent before the first assessment.</param>
-public sealed record AttestedFacts(
+internal sealed record AttestedFacts(
     string Organisation,
     DateOnly OrganisationSince,
     string Enterprise,
@@ -35,7 +35,7 @@ public sealed record AttestedFacts(
 );
 
 /// <summary>What is signed.</summary>
-public sealed record AttestedStatement(
+internal sealed record AttestedStatement(
     string Id,
     string Bank,
     string Purpose,
@@ -45,7 +45,7 @@ public sealed record AttestedStatement(
 );
 
 /// <summary>Words of the protocol. A bank is told only the first three.</summary>
-public enum AttestationState
+internal enum AttestationState
 {
     Valid,
     Expired,
@@ -71,7 +71,7 @@ public enum AttestationParty
 /// <summary>What a scan finds. Everything but the state is there only while it is valid.</summary>
 /// <param name="Signed">The statement's exact text. <paramref name="Signature"/> is over its UTF-8 bytes: ECDSA P-256 with SHA-256, in Base64.</param>
 /// <param name="PublicKey">This installation's, as in its operator's card.</param>
-public sealed record AttestationCheck(
+internal sealed record AttestationCheck(
     AttestationState State,
     AttestedStatement? Statement = null,
     string? Signed = null,
@@ -83,7 +83,7 @@ public sealed record AttestationCheck(
 /// <param name="Facts">What it says; while it waits, what it would say now.</param>
 /// <param name="Missing">Whose consent it waits for.</param>
 /// <param name="Link">For the QR code, while it is valid and the reader is a party.</param>
-public sealed record AttestationLine(
+internal sealed record AttestationLine(
     string Id,
     string Enterprise,
     string Bank,
@@ -149,7 +149,7 @@ internal sealed record Attestation(
 }
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class AttestationActions
+internal static class AttestationActions
 {
     public const string Ask = "attestation.ask";
     public const string Consent = "attestation.consent";

@@ -10,7 +10,7 @@ namespace Modules.Supervision;
 /// What banks and the parties read of attestations. Nothing is cached, so a revocation holds from its commit on.
 /// </summary>
 [PartOf(OptionalPart.Enterprises)]
-public sealed class AttestationQueries(
+internal sealed class AttestationQueries(
     HubDatabase database,
     Parties parties,
     Partners signer,

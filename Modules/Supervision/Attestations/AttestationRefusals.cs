@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class AttestationRefusals
+internal static class AttestationRefusals
 {
     public static readonly Refusal Fields = new(
         "attestation.fields",

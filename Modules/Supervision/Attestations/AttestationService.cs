@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// <summary>
 /// Attestations for banks. The contact and the secretary consent to each, and either of them can revoke it.
 /// </summary>
-public sealed class AttestationService(
+internal sealed class AttestationService(
     CommandRunner commands,
     HubDatabase database,
     AttestationQueries queries,

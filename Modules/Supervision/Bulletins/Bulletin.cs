@@ -6,11 +6,11 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <summary>Starts the draft of a period, such as 2026-Q4, or finds the one that is there.</summary>
-public sealed record DraftBulletin(string? RequestId, string? Period);
+internal sealed record DraftBulletin(string? RequestId, string? Period);
 
 /// <summary>Saves the officer's words, and publishes the bulletin if <paramref name="Publish"/> says so.</summary>
 /// <param name="PostedOn">补录: the day on which it was made public, before Hub had the organisation. It is stored on publishing.</param>
-public sealed record WriteBulletin(
+internal sealed record WriteBulletin(
     string? RequestId,
     long Version,
     [Text(100)] string? Title,
@@ -19,18 +19,18 @@ public sealed record WriteBulletin(
     DateOnly? PostedOn = null
 );
 
-public sealed record WithdrawBulletin(string? RequestId);
+internal sealed record WithdrawBulletin(string? RequestId);
 
 /// <summary>Whether one's name may stand in a bulletin. It can be changed at any time.</summary>
-public sealed record AgreeToName([property: JsonRequired] bool Agreed);
+internal sealed record AgreeToName([property: JsonRequired] bool Agreed);
 
 [method: ExplicitConstructor]
-public sealed record HeldKind(GatheringType Type, int Count);
+internal sealed record HeldKind(GatheringType Type, int Count);
 
 /// <summary>What a bulletin says by itself.</summary>
 /// <param name="Decisions">Those of the committee that it has published.</param>
 /// <param name="Results">Titles of the confirmed results.</param>
-public sealed record BulletinFacts(
+internal sealed record BulletinFacts(
     DateTimeOffset AsOf,
     HeldKind[] Held,
     BulletinFigure[] Figures,
@@ -42,16 +42,16 @@ public sealed record BulletinFacts(
 );
 
 /// <summary>A <see cref="Ratio"/> that can be read back.</summary>
-public sealed record BulletinFigure(string Definition, long Numerator, long Denominator, int? Tenths);
+internal sealed record BulletinFigure(string Definition, long Numerator, long Denominator, int? Tenths);
 
 /// <param name="Agreed">Absent until the person has answered.</param>
 [method: ExplicitConstructor]
-public sealed record BulletinName([property: JsonIgnore] string Member, string Name, bool? Agreed);
+internal sealed record BulletinName([property: JsonIgnore] string Member, string Name, bool? Agreed);
 
 /// <summary>A bulletin's page. Its readers get no name without consent; who writes the draft sees the words as they are.</summary>
 /// <param name="Names">Only for those who may write it.</param>
 /// <param name="Mine">The reader's own name, if it stands there.</param>
-public sealed record BulletinView(
+internal sealed record BulletinView(
     string Id,
     string Node,
     string NodeName,
@@ -73,11 +73,11 @@ public sealed record BulletinView(
     public bool BeforeHub { get; init; }
 }
 
-public sealed record BulletinList(BulletinLine[] Lines, bool More);
+internal sealed record BulletinList(BulletinLine[] Lines, bool More);
 
 /// <summary>A bulletin in which the member's name stands.</summary>
 [method: ExplicitConstructor]
-public sealed record Naming(string Id, string Title, string NodeName, bool? Agreed, DateTimeOffset At);
+internal sealed record Naming(string Id, string Title, string NodeName, bool? Agreed, DateTimeOffset At);
 
 [method: ExplicitConstructor]
 internal sealed record BulletinRow(
@@ -96,7 +96,7 @@ internal sealed record BulletinRow(
 );
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class BulletinActions
+internal static class BulletinActions
 {
     public const string Publish = "bulletin.publish";
     public const string Withdraw = "bulletin.withdraw";

@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public sealed class BulletinData : IFeature, IPersonalData
+internal sealed class BulletinData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [BulletinNames];
 

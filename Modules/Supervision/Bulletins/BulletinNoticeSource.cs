@@ -4,7 +4,7 @@ namespace Modules.Supervision;
 
 /// <summary>Bulletins that would like to name the member.</summary>
 [PartOf(OptionalPart.Records)]
-public sealed class BulletinNoticeSource(BulletinQueries bulletins) : IFeature, INoticeSource
+internal sealed class BulletinNoticeSource(BulletinQueries bulletins) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow($"bulletin_name where member = {request.Member} and at > {request.Since}");

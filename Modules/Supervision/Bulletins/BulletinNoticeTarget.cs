@@ -4,7 +4,7 @@ namespace Modules.Supervision;
 
 /// <summary>A bulletin that would like to name the member.</summary>
 [PartOf(OptionalPart.Records)]
-public sealed class BulletinNoticeTarget : IFeature, INoticeTarget
+internal sealed class BulletinNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "bulletin";
 

@@ -7,7 +7,7 @@ using Platform.Storage.Queries;
 namespace Modules.Supervision;
 
 /// <summary>Bulletins as people read them, and the facts from which they are drafted.</summary>
-public sealed class BulletinQueries(
+internal sealed class BulletinQueries(
     HubDatabase database,
     Catalogue catalogue,
     DutyQueries duties,

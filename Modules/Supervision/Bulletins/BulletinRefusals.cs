@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class BulletinRefusals
+internal static class BulletinRefusals
 {
     public static readonly Refusal Title = new(
         "bulletin.title",

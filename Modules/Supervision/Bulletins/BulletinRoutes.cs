@@ -11,7 +11,7 @@ namespace Modules.Supervision;
 [Tags("Bulletins")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class BulletinRoutes : IRoutes
+internal sealed class BulletinRoutes : IRoutes
 {
     /// <summary>A bulletin may be of any length. This is some 300,000 characters.</summary>
     private static readonly RequestSizeLimitAttribute WordsSize = new(1024 * 1024);

@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// 党务公开: drafted from facts, with an officer's words. Nobody waits for a consent: until it is given, the name is left
 /// out.
 /// </summary>
-public sealed class BulletinService(
+internal sealed class BulletinService(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public sealed class ContractData : IFeature, IPersonalData
+internal sealed class ContractData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [ContractFilings];
 

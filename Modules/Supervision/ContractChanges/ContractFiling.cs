@@ -5,7 +5,7 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <summary>变更, 解除 and 终止. The names are stored; never rename one.</summary>
-public enum ContractKind
+internal enum ContractKind
 {
     Change,
     Dismissal,
@@ -13,7 +13,7 @@ public enum ContractKind
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ContractState
+internal enum ContractState
 {
     Open,
     Acknowledged,
@@ -21,13 +21,13 @@ public enum ContractState
 }
 
 /// <summary>What is to happen to a contract, and on which day.</summary>
-public sealed record ContractChange(ContractKind? Kind, DateOnly? EffectiveOn, [Text(500, Lines = true)] string? Text);
+internal sealed record ContractChange(ContractKind? Kind, DateOnly? EffectiveOn, [Text(500, Lines = true)] string? Text);
 
 /// <summary>A secretary files a change of their own contract.</summary>
-public sealed record FileOwnContract(string? RequestId, ContractChange? Change);
+internal sealed record FileOwnContract(string? RequestId, ContractChange? Change);
 
 /// <param name="Name">The employee. Without it, the secretary of the organisation that covers the enterprise.</param>
-public sealed record FileContract(
+internal sealed record FileContract(
     string? RequestId,
     string? Link,
     [Optional, Text(40)] string? Name,
@@ -35,7 +35,7 @@ public sealed record FileContract(
 ) : ByLink(Link);
 
 /// <param name="Text">Required for an objection.</param>
-public sealed record AnswerContract(
+internal sealed record AnswerContract(
     string? RequestId,
     [property: JsonRequired] bool Objects,
     [Optional, Text(500, Lines = true)] string? Text
@@ -44,7 +44,7 @@ public sealed record AnswerContract(
 /// <summary>A filing as its sender reads it. It says nothing that the hub knows about a person.</summary>
 /// <param name="Named">The name that the contact typed.</param>
 /// <param name="Late">It was filed on or after the day on which the change takes effect.</param>
-public sealed record ContractFiling(
+internal sealed record ContractFiling(
     string Id,
     string Named,
     ContractKind Kind,
@@ -61,7 +61,7 @@ public sealed record ContractFiling(
 /// <summary>A filing as the secretary and the level above read it.</summary>
 /// <param name="Secretary">Absent where the enterprise named somebody who is not its secretary.</param>
 /// <param name="Enterprise">Absent, like <paramref name="Contact"/>, where the secretary filed.</param>
-public sealed record ContractLine(
+internal sealed record ContractLine(
     ContractFiling Filing,
     [property: JsonIgnore] string? Member,
     string? Secretary,
@@ -107,7 +107,7 @@ internal sealed record ContractRow(
 }
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class ContractActions
+internal static class ContractActions
 {
     public const string Acknowledge = "contract.acknowledge";
     public const string File = "contract.file";

@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// While a filing is unanswered, the hub does not end the secretary's post or declaration because of it. The deadline does not
 /// lift the hold: anyone who can end the post can also answer, and a post never ends just because time ran out.
 /// </summary>
-public sealed class ContractHold(HubDatabase database) : IFeature, IOfficeGuard
+internal sealed class ContractHold(HubDatabase database) : IFeature, IOfficeGuard
 {
     /// <summary>
     /// The filing <c>f</c> is about a secretary. Any other employee reads theirs, but it holds nothing.

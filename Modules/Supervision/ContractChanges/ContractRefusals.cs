@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class ContractRefusals
+internal static class ContractRefusals
 {
     public static readonly Refusal Fields = new(
         "contract.fields",

@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// Changes to a secretary's contract are filed before they take effect, and the level above acknowledges or objects.
 /// </summary>
 [PartOf(OptionalPart.Enterprises)]
-public sealed class ContractService(
+internal sealed class ContractService(
     CommandRunner commands,
     HubDatabase database,
     ContactService contacts,

@@ -3,7 +3,7 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <summary>What the figures of coverage and instructors mean.</summary>
-public static class CoverageFigures
+internal static class CoverageFigures
 {
     private const string RunningZh = "本辖区登记在营的全部企业";
     private const string RunningEn = "all enterprises registered and running here";

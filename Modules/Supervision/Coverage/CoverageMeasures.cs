@@ -17,7 +17,7 @@ namespace Modules.Supervision;
 /// <param name="NextAt">When it is measured next; null once it is over.</param>
 /// <param name="Why">Why it was dropped.</param>
 [method: ExplicitConstructor]
-public sealed record CoverageTarget(
+internal sealed record CoverageTarget(
     string Id,
     string Node,
     string Measure,
@@ -36,7 +36,7 @@ public sealed record CoverageTarget(
 
 /// <summary>The figures of a target at the end of a day, or when they were last read.</summary>
 [method: ExplicitConstructor]
-public sealed record CoverageSample(string Target, DateOnly Day, DateTimeOffset At, long Numerator, long Denominator);
+internal sealed record CoverageSample(string Target, DateOnly Day, DateTimeOffset At, long Numerator, long Denominator);
 
 /// <summary>How a target stands. The names go over the wire.</summary>
 public enum CoverageState
@@ -56,7 +56,7 @@ public enum CoverageState
 /// <param name="Remaining">How many more it takes to reach the goal.</param>
 /// <param name="DaysLeft">0 once it is over.</param>
 /// <param name="Days">Measured day by day, with what a straight line asked for.</param>
-public sealed record TargetProgress(
+internal sealed record TargetProgress(
     string Id,
     string Measure,
     int Goal,
@@ -75,10 +75,10 @@ public sealed record TargetProgress(
     TargetDay[] Days
 );
 
-public sealed record TargetDay(DateOnly Day, long Numerator, long Denominator, int Tenths, int Planned);
+internal sealed record TargetDay(DateOnly Day, long Numerator, long Denominator, int Tenths, int Planned);
 
 /// <summary>What can be a target, and how far one is: pure.</summary>
-public static class CoverageMeasures
+internal static class CoverageMeasures
 {
     /// <summary>Ratios of which more is better and which an office can bring about.</summary>
     public static readonly IReadOnlyList<Definition> All =

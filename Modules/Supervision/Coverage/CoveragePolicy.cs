@@ -10,7 +10,7 @@ namespace Modules.Supervision;
 /// <param name="LargeTies">The 规模以上 enterprises, and <paramref name="SocialTies"/> the 社会组织, that each committee member is tied to at least.</param>
 /// <param name="MassMonths">How long the founding of a 工会, 共青团 or 妇联 counts as work.</param>
 [method: ExplicitConstructor]
-public sealed record CoveragePolicy(
+internal sealed record CoveragePolicy(
     int Version,
     DateOnly Starts,
     int TiesMost,
@@ -26,7 +26,7 @@ public sealed record CoveragePolicy(
 
 /// <summary>A new version, by the root's secretary.</summary>
 /// <param name="Version">The latest one that the sender saw.</param>
-public sealed record SetCoveragePolicy(
+internal sealed record SetCoveragePolicy(
     string? RequestId,
     int Version,
     int TiesMost,
@@ -38,7 +38,7 @@ public sealed record SetCoveragePolicy(
 );
 
 /// <summary>The versions of the policy. A change leaves the running period and past ones alone.</summary>
-public sealed class CoveragePolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
+internal sealed class CoveragePolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
 {
     /// <summary>The version that applies on a day, in the tree that the path belongs to.</summary>
     public async Task<CoveragePolicy> On(string path, DateOnly day, CancellationToken cancellation = default) =>

@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class CoverageRefusals
+internal static class CoverageRefusals
 {
     public static readonly Refusal Measure = new(
         "coverage.measure",

@@ -12,7 +12,7 @@ namespace Modules.Supervision;
 [Tags("Coverage")]
 [PartOf(OptionalPart.Enterprises)]
 [OpenToUnconfirmed]
-public sealed class CoverageRoutes : IRoutes
+internal sealed class CoverageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -95,4 +95,4 @@ public sealed class CoverageRoutes : IRoutes
 }
 
 /// <summary>The versions, the latest first; <paramref name="InForce"/> names the one that applies today.</summary>
-public sealed record CoveragePolicyView(int InForce, CoveragePolicy[] Versions, bool MaySet);
+internal sealed record CoveragePolicyView(int InForce, CoveragePolicy[] Versions, bool MaySet);

@@ -4,7 +4,7 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <summary>Coverage targets and demonstration units in the export of figures.</summary>
-public sealed class CoverageSection(CoverageService coverage, HubCalendar calendar) : IWebFeature, IStatisticsSection
+internal sealed class CoverageSection(CoverageService coverage, HubCalendar calendar) : IWebFeature, IStatisticsSection
 {
     public async Task<IEnumerable<object[]>> Rows(StatisticsPlace place, CancellationToken cancellation) =>
         await coverage.Targets(place.Actor, place.Node, cancellation) is { } targets

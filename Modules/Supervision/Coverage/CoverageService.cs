@@ -8,7 +8,7 @@ using Platform.Storage.Queries;
 namespace Modules.Supervision;
 
 /// <summary>Sets a target. By who keeps the files of the node or of one above it.</summary>
-public sealed record SetTarget(
+internal sealed record SetTarget(
     string? RequestId,
     string? Id,
     string? Measure,
@@ -18,13 +18,13 @@ public sealed record SetTarget(
 );
 
 /// <summary>Drops a running target, with the reason. By who may set one.</summary>
-public sealed record DropTarget(string? RequestId, string? Id, [Text(200)] string? Why);
+internal sealed record DropTarget(string? RequestId, string? Id, [Text(200)] string? Why);
 
 /// <summary>Makes the node a demonstration unit. By an officer above it.</summary>
 /// <param name="Title">What it is an example of.</param>
 /// <param name="Reason">On what it was awarded: criteria and evidence.</param>
 /// <param name="Programme">The number of the approved programme. Needed where the title comes from outside the node's own enterprise.</param>
-public sealed record AwardUnit(
+internal sealed record AwardUnit(
     string? RequestId,
     string? Id,
     [Text(60)] string? Title,
@@ -34,7 +34,7 @@ public sealed record AwardUnit(
 );
 
 /// <summary>Reviews a demonstration unit: it is kept until another day. By an officer above it.</summary>
-public sealed record ReviewUnit(
+internal sealed record ReviewUnit(
     string? RequestId,
     string? Id,
     [Text(200)] string? Review,
@@ -42,15 +42,15 @@ public sealed record ReviewUnit(
 );
 
 /// <summary>Revokes it, with the reason. By an officer above it.</summary>
-public sealed record RevokeUnit(string? RequestId, string? Id, [Text(200)] string? Why);
+internal sealed record RevokeUnit(string? RequestId, string? Id, [Text(200)] string? Why);
 
 /// <summary>The targets of a node. <c>measures</c>: ids of the definitions for which one can be set; <c>maySet</c>: by the reader.</summary>
-public sealed record CoverageTargets(string Node, long AsOf, bool MaySet, string[] Measures, TargetProgress[] Targets);
+internal sealed record CoverageTargets(string Node, long AsOf, bool MaySet, string[] Measures, TargetProgress[] Targets);
 
 /// <summary>A unit that others are to look at (S0-15): awarded from above for a time, reviewed, revoked. Times are Unix milliseconds.</summary>
 /// <param name="Until">When it ends by itself, unless it is reviewed before.</param>
 [method: ExplicitConstructor]
-public sealed record Demonstration(
+internal sealed record Demonstration(
     string Id,
     string Node,
     string NodeName,
@@ -64,7 +64,7 @@ public sealed record Demonstration(
 );
 
 /// <summary>Demonstration units of a subtree: the latest with name, all of them counted. <c>mayAward</c>: the reader may make this node one.</summary>
-public sealed record DemonstrationList(
+internal sealed record DemonstrationList(
     string Node,
     long AsOf,
     bool MayAward,
@@ -76,14 +76,14 @@ public sealed record DemonstrationList(
 
 /// <summary>How many run below a node right below.</summary>
 [method: ExplicitConstructor]
-public sealed record DemonstrationCount(string Id, long Count);
+internal sealed record DemonstrationCount(string Id, long Count);
 
 /// <summary>
 /// Targets of coverage and demonstration units. That there is one running target a measure and one award a node the
 /// database holds by indexes. Figures come from the counts, which are at most a beat old.
 /// </summary>
 [PartOf(OptionalPart.Enterprises)]
-public sealed class CoverageService(
+internal sealed class CoverageService(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,
@@ -526,7 +526,7 @@ public sealed class CoverageService(
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class CoverageActions
+internal static class CoverageActions
 {
     public const string Drop = "coverage.drop";
     public const string Policy = "coverage.policy";
@@ -534,7 +534,7 @@ public static class CoverageActions
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class DemonstrationActions
+internal static class DemonstrationActions
 {
     public const string Award = "demonstration.award";
     public const string Review = "demonstration.review";

@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// <param name="Worked">Not on list B; <paramref name="Gaps"/>: on list A or B, each once.</param>
 /// <param name="WithDues">Covered by a branch whose dues the hub held in the quarter.</param>
 [method: ExplicitConstructor]
-public sealed record CoverageCell(
+internal sealed record CoverageCell(
     UnitKind Kind,
     bool Large,
     int Running,
@@ -67,7 +67,7 @@ internal sealed record CoverageTerms(
 /// <summary>
 /// 有效覆盖 and 工作覆盖: whether the organisation that covers an enterprise also lives, and whether anybody works there.
 /// </summary>
-public sealed class EffectiveCoverage(
+internal sealed class EffectiveCoverage(
     HubDatabase database,
     DutyQueries duties,
     CoveragePolicies policies,

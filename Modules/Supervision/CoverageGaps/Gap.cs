@@ -5,7 +5,7 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <summary>The gap lists A (no organisation) and B (no work), and the enterprises behind the other figures.</summary>
-public enum UnitList
+internal enum UnitList
 {
     A,
     B,
@@ -15,7 +15,7 @@ public enum UnitList
 }
 
 /// <summary>What takes a line off its list, or brings that nearer. Words of the protocol.</summary>
-public enum NextStep
+internal enum NextStep
 {
     FoundBranch,
     JoinBranch,
@@ -36,7 +36,7 @@ public enum NextStep
 /// A line of a list. Its owner is whoever has to act for its organisation; empty where nobody up to the root holds a
 /// post.
 /// </summary>
-public abstract record GapLine(string Node, string NodeName, [property: JsonIgnore] string Path)
+internal abstract record GapLine(string Node, string NodeName, [property: JsonIgnore] string Path)
 {
     public string[] Owners { get; init; } = [];
 
@@ -47,7 +47,7 @@ public abstract record GapLine(string Node, string NodeName, [property: JsonIgno
 /// <param name="Gathered">Its branch had a valid gathering in the last whole quarter.</param>
 /// <param name="Party">Declared Party members; <paramref name="Full"/>: the full members among them.</param>
 [method: ExplicitConstructor]
-public sealed record UnitGap(
+internal sealed record UnitGap(
     string Id,
     string Name,
     UnitKind Kind,
@@ -71,10 +71,10 @@ public sealed record UnitGap(
 
 /// <summary>A branch without a valid gathering since the last whole quarter began.</summary>
 [method: ExplicitConstructor]
-public sealed record BranchGap(string Node, string NodeName, string Path) : GapLine(Node, NodeName, Path);
+internal sealed record BranchGap(string Node, string NodeName, string Path) : GapLine(Node, NodeName, Path);
 
 /// <summary>Why nobody is in charge of a member. The first that holds is given.</summary>
-public enum Neglect
+internal enum Neglect
 {
     NoBranch,
     NoSecretary,
@@ -85,7 +85,7 @@ public enum Neglect
 /// <param name="Branch">The node, or the one above it where it is a group.</param>
 /// <param name="NotJoined">Has never signed in.</param>
 [method: ExplicitConstructor]
-public sealed record MemberGap(
+internal sealed record MemberGap(
     string? Member,
     [property: NameOf("Member", At = "Path")] string? Name,
     Relation Relation,
@@ -98,7 +98,7 @@ public sealed record MemberGap(
 ) : GapLine(Node, NodeName, Path);
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class GapActions
+internal static class GapActions
 {
     public const string Look = "gap.look";
     public const string MembersLook = "gap.members.look";

@@ -5,13 +5,13 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>What some part of the tree has of enterprises, of branches on list B and of members on list C.</summary>
-public sealed record GapTally(IReadOnlyList<CoverageCell> Cells, long Branches, long Members);
+internal sealed record GapTally(IReadOnlyList<CoverageCell> Cells, long Branches, long Members);
 
 /// <summary>
 /// The gap lists, a page at a time in tree order, so that the lines of one owner stand together. No line is stored: each is
 /// read from its facts, and is gone as soon as they no longer hold.
 /// </summary>
-public sealed class GapLists(
+internal sealed class GapLists(
     HubDatabase database,
     EffectiveCoverage coverage,
     TieQueries ties,

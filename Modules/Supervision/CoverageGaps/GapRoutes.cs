@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 [Tags("Gaps")]
 [PartOf(OptionalPart.Enterprises)]
 [OpenToUnconfirmed]
-public sealed class GapRoutes : IRoutes
+internal sealed class GapRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -151,15 +151,15 @@ public sealed class GapRoutes : IRoutes
 }
 
 /// <summary>The coverage of one kind of unit, of those that are 规模以上, or with neither of all.</summary>
-public sealed record CoverageRow(UnitKind? Kind, bool Large, Ratio Covered, Ratio Effective, Ratio Work);
+internal sealed record CoverageRow(UnitKind? Kind, bool Large, Ratio Covered, Ratio Effective, Ratio Work);
 
 /// <param name="Enterprises">On list A or B, each counted once.</param>
 /// <param name="Branches">On list B beside the enterprises.</param>
-public sealed record GapCounts(long A, long B, long Enterprises, long Branches, long C);
+internal sealed record GapCounts(long A, long B, long Enterprises, long Branches, long C);
 
 /// <summary>A node's coverage, without names. <c>mayName</c>: the reader may open the lists behind it.</summary>
 /// <param name="Quarter">The last whole one, such as <c>2026-Q3</c>.</param>
-public sealed record EffectiveCoverageView(
+internal sealed record EffectiveCoverageView(
     string Node,
     string NodeName,
     DateTimeOffset At,
@@ -169,8 +169,8 @@ public sealed record EffectiveCoverageView(
     GapCounts Gaps
 );
 
-public sealed record UnitGapsView(UnitGap[] Items, string? Next);
+internal sealed record UnitGapsView(UnitGap[] Items, string? Next);
 
-public sealed record BranchGapsView(BranchGap[] Items, string? Next);
+internal sealed record BranchGapsView(BranchGap[] Items, string? Next);
 
-public sealed record MemberGapsView(MemberGap[] Items, string? Next);
+internal sealed record MemberGapsView(MemberGap[] Items, string? Next);

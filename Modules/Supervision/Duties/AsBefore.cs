@@ -5,7 +5,7 @@ namespace Modules.Supervision;
 /// <summary>
 /// 按上次安排: the same weekday of the month and the same hour, on a day that is still to come in the period.
 /// </summary>
-public static class AsBefore
+internal static class AsBefore
 {
     private const int Week = 7;
 

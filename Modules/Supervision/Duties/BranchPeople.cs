@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 internal sealed record BranchPerson(string Branch, string Member, string Name, Category Category, Relation Relation);
 
 /// <summary>Who belonged to a branch at a moment, so that a period that is over keeps its people.</summary>
-public sealed class BranchPeople(HubDatabase database) : IFeature
+internal sealed class BranchPeople(HubDatabase database) : IFeature
 {
     /// <summary>The branches and their groups: the columns <c>branch</c> and <c>node</c>.</summary>
     internal static Sql Parts(string[] branches) =>

@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// <param name="Missed">In the last three months, or in all of a year that is over.</param>
 /// <param name="Leaderless">It has neither a secretary nor a deputy.</param>
 /// <param name="Idle">It had no valid gathering in the last whole quarter, nor since.</param>
-public sealed record BranchStanding(
+internal sealed record BranchStanding(
     string Id,
     string Name,
     string ParentName,
@@ -28,10 +28,10 @@ public sealed record BranchStanding(
 }
 
 /// <param name="Next">The <c>after</c> of the next page.</param>
-public sealed record BranchStandings(string Name, DateTimeOffset AsOf, BranchStanding[] Items, string? Next);
+internal sealed record BranchStandings(string Name, DateTimeOffset AsOf, BranchStanding[] Items, string? Next);
 
 /// <summary>The branches below an organisation, in the order of the tree. Nothing sorts them by a figure.</summary>
-public sealed class BranchTable(
+internal sealed class BranchTable(
     HubDatabase database,
     DutyList list,
     DutyQueries duties,

@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Takes back a talk that the caller recorded.</summary>
-public sealed record WithdrawTalk(
+internal sealed record WithdrawTalk(
     string? RequestId,
     string? Member,
     DateOnly? Day,
@@ -13,14 +13,14 @@ public sealed record WithdrawTalk(
 );
 
 /// <summary>Takes an entry out of an activist's file.</summary>
-public sealed record WithdrawReview(
+internal sealed record WithdrawReview(
     string? RequestId,
     string? Review,
     [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
 );
 
 /// <summary>Takes back why a duty was missed, so that the right reason can be given.</summary>
-public sealed record WithdrawMissedReason(
+internal sealed record WithdrawMissedReason(
     string? RequestId,
     string? Duty,
     string? Period,
@@ -28,7 +28,7 @@ public sealed record WithdrawMissedReason(
 );
 
 /// <summary>Takes back what officers enter about duties. An activist can appeal against the loss of a review.</summary>
-public sealed class DutyAmendments(CommandRunner commands, HubDatabase database) : IFeature, IAppealable
+internal sealed class DutyAmendments(CommandRunner commands, HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.WithdrawnReview;
 

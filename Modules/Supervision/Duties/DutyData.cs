@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public sealed class DutyData : IFeature, IPersonalData
+internal sealed class DutyData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Talks, ActivistReviews, DutyNotices];
 

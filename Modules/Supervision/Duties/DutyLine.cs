@@ -29,7 +29,7 @@ public enum DutyState
 /// <param name="Proof">The id of the gathering, evaluation, election or bulletin that does it.</param>
 /// <param name="At">When that took place.</param>
 [method: ExplicitConstructor]
-public sealed record DutyLine(
+internal sealed record DutyLine(
     string Node,
     DateTimeOffset EndsAt,
     string Duty,
@@ -50,7 +50,7 @@ public sealed record DutyLine(
 /// <param name="Host">The node that held it: this one, one of its groups, a level above or a club.</param>
 /// <param name="Duties">What it does once it is signed, with spaces between.</param>
 [method: ExplicitConstructor]
-public sealed record HeldGathering(
+internal sealed record HeldGathering(
     string Gathering,
     string Node,
     string Host,

@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// The one list of a year's duties, for the year's page, the committee's table, the ledger and the handbook. Periods that
 /// began before Hub had the branch are worked out when they are read, so a year of which nothing is known takes no rows.
 /// </summary>
-public sealed class DutyList(
+internal sealed class DutyList(
     HubDatabase database,
     DutyUpdater books,
     DutyQueries duties,

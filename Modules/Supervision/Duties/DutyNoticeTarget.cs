@@ -4,7 +4,7 @@ namespace Modules.Supervision;
 
 /// <summary>A missed duty concerns an officer only while they hold a post.</summary>
 [PartOf(OptionalPart.Records)]
-public sealed class DutyNoticeTarget : IFeature, INoticeTarget
+internal sealed class DutyNoticeTarget : IFeature, INoticeTarget
 {
     public IEnumerable<NoticeCondition> Conditions => [new("missed", static _ => OfficeConditions.HoldsPost)];
 }

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Switching a part changes which duties apply to every branch.</summary>
-public sealed class DutyPartFollower : IFeature, IPartFollower
+internal sealed class DutyPartFollower : IFeature, IPartFollower
 {
     private static Sql Branches =>
         $"select id from node where kind in ('Branch', 'JointBranch') and dissolved_at is null";

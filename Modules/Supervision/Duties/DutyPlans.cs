@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Gatherings that are planned or open, with the duties that they are going to serve.</summary>
-public sealed class DutyPlans(HubDatabase database, HubCalendar calendar) : IFeature
+internal sealed class DutyPlans(HubDatabase database, HubCalendar calendar) : IFeature
 {
     /// <summary>
     /// Those of these organisations, of their groups, and of the levels above that call their people.

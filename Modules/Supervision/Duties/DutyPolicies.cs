@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// <summary>Changes the policy from a later month on.</summary>
 /// <param name="Version">The last version that the officer has seen.</param>
 /// <param name="Duties">The whole list. A duty that is new has an empty id.</param>
-public sealed record SetDutyPolicy(
+internal sealed record SetDutyPolicy(
     string? RequestId,
     int Version,
     DateOnly Since,
@@ -21,7 +21,7 @@ public sealed record SetDutyPolicy(
 );
 
 /// <summary>Keeps every version of the list of duties.</summary>
-public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, PartSwitches parts, HubCalendar calendar)
+internal sealed class DutyPolicies(CommandRunner commands, HubDatabase database, PartSwitches parts, HubCalendar calendar)
     : IFeature
 {
     private const int MaxDuties = 30;
@@ -111,7 +111,7 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, P
 }
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class DutyActions
+internal static class DutyActions
 {
     public const string Deny = "duty.deny-talk";
     public const string Look = "duty.look";

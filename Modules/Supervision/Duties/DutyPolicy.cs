@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Modules.Supervision;
 
 /// <summary>Ids of the duties that the hub knows how to prove. They are stored; never rename one.</summary>
-public static class DutyIds
+internal static class DutyIds
 {
     public const string BranchMeeting = "branchMeeting";
     public const string Lesson = "lesson";
@@ -25,7 +25,7 @@ public static class DutyIds
 
 /// <summary>A duty on the list. One that was added is done by a valid gathering that has its name on the agenda.</summary>
 /// <param name="Measured">False: it is kept outside the hub, so it is 未计量 and never late.</param>
-public sealed record DutyRule(string Id, [Text(40)] string Zh, [Text(40)] string En, Cycle Cycle, bool Measured = true)
+internal sealed record DutyRule(string Id, [Text(40)] string Zh, [Text(40)] string En, Cycle Cycle, bool Measured = true)
 {
     [JsonIgnore]
     public bool IsAdded => !DutyPolicy.Default.Duties.Any(it => it.Id == Id);
@@ -36,7 +36,7 @@ public sealed record DutyRule(string Id, [Text(40)] string Zh, [Text(40)] string
 /// <param name="ShortestMinutes">Of a valid gathering.</param>
 /// <param name="SignDays">After so many days, minutes that wait for their signature are late.</param>
 /// <param name="LineMonths">After so many months without being seen a member gets a line; after <paramref name="CaseMonths"/>, a case.</param>
-public sealed record DutyPolicy(
+internal sealed record DutyPolicy(
     int Version,
     DateOnly Since,
     string Source,
@@ -77,7 +77,7 @@ public sealed record DutyPolicy(
 }
 
 /// <summary>Every version of the policy, the oldest first.</summary>
-public sealed record DutyVersions(DutyPolicy[] All)
+internal sealed record DutyVersions(DutyPolicy[] All)
 {
     public PartStates Parts { get; init; } = PartStates.AllOn;
 

@@ -10,7 +10,7 @@ namespace Modules.Supervision;
 /// Proposes the duties of a gathering, and checks those that its signer confirms. Only a duty that the record names can
 /// be confirmed.
 /// </summary>
-public sealed class DutyProofs(
+internal sealed class DutyProofs(
     HubDatabase database,
     GatheringJudge judge,
     DutyPolicies policies,

@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// Reads duties and valid gatherings, which <see cref="DutyUpdater"/> keeps within seconds of their facts. A gathering belongs to the
 /// period in which it opened, a duty to the one in which it ends. A duty without a line is not owed, or has not begun.
 /// </summary>
-public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IFeature, IFigures
+internal sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IFeature, IFigures
 {
     public static readonly Definition Duties = new(
         "duties",

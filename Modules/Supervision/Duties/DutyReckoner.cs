@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// <summary>
 /// Compares the duties that follow from the facts with those that are stored, and says what to write and whom to tell.
 /// </summary>
-public sealed class DutyReckoner(
+internal sealed class DutyReckoner(
     HubDatabase database,
     DutyPolicies policies,
     DutyQueries duties,

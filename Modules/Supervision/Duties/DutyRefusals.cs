@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class DutyRefusals
+internal static class DutyRefusals
 {
     public static readonly Refusal MaxDuties = new(
         "duty.most",

@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 [Tags("Duties")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class DutyRoutes : IRoutes
+internal sealed class DutyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -151,7 +151,7 @@ public sealed class DutyRoutes : IRoutes
 }
 
 /// <summary>A call about an organisation of the tree, by an officer of it or of a level above.</summary>
-public sealed record YearCall(string Id, Acting By, NodeAccess Door)
+internal sealed record YearCall(string Id, Acting By, NodeAccess Door)
 {
     public async Task<Answer<T>> Read<T>(Func<NodeRow, Task<Answer<T>>> read)
         where T : class
@@ -173,4 +173,4 @@ public sealed record YearCall(string Id, Acting By, NodeAccess Door)
 }
 
 /// <summary>Every version of the list of duties, the oldest first.</summary>
-public sealed record DutyPolicyView(DutyPolicy[] Versions, bool MayChange);
+internal sealed record DutyPolicyView(DutyPolicy[] Versions, bool MayChange);

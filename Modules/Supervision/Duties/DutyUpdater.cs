@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// Keeps duties in step with their facts. It goes to the organisations that were touched and to those whose period has ended, and
 /// to no others. Each part is committed whole, so work that was cut off goes on where it stopped.
 /// </summary>
-public sealed class DutyUpdater(
+internal sealed class DutyUpdater(
     CommandRunner commands,
     HubDatabase database,
     DutyPolicies policies,

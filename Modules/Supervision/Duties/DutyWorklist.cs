@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// The desk's lines about duties: those for which nothing is planned, and in grey those that were missed.
 /// </summary>
 [PartOf(OptionalPart.Records)]
-public sealed class DutyWorklist(HubDatabase database, DutyPolicies policies, DutyPlans plans, HubCalendar calendar)
+internal sealed class DutyWorklist(HubDatabase database, DutyPolicies policies, DutyPlans plans, HubCalendar calendar)
     : IFeature,
         IWorklistSource
 {

@@ -6,7 +6,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Why a duty was missed. The names are stored; never rename one.</summary>
-public enum MissedReason
+internal enum MissedReason
 {
     Busy,
     Away,
@@ -20,7 +20,7 @@ public enum MissedReason
 /// <param name="Proof">The gathering, evaluation, election or bulletin that does it or is planned for it.</param>
 /// <param name="DaysLeft">In the last 7 days, if nothing is planned. Today is one of them.</param>
 /// <param name="Late">It has waited too long for its signature.</param>
-public sealed record DutyCell(
+internal sealed record DutyCell(
     string Period,
     DateOnly First,
     DateOnly Last,
@@ -41,14 +41,14 @@ public sealed record DutyCell(
 }
 
 /// <param name="Kind">The kind of gathering to plan for it.</param>
-public sealed record DutyRow(string Id, string Zh, string En, Cycle Cycle, GatheringType? Kind, DutyCell[] Cells);
+internal sealed record DutyRow(string Id, string Zh, string En, Cycle Cycle, GatheringType? Kind, DutyCell[] Cells);
 
 /// <summary>年度: an organisation's duties by period.</summary>
 /// <param name="Done">Of the periods that have begun.</param>
 /// <param name="Acts">The reader is one of those who have to act for it.</param>
 /// <param name="KeepsFiles">The reader may see its people by name.</param>
 /// <param name="FiguresOnly">The reader is on the sector line: no names, reasons or facts behind the cells.</param>
-public sealed record DutyYear(
+internal sealed record DutyYear(
     string Node,
     string Name,
     NodeKind Kind,
@@ -67,7 +67,7 @@ public sealed record DutyYear(
 /// <param name="Node">The branch, or the first of its groups that has not met.</param>
 /// <param name="OpensAt">Absent where the period has no room left for it.</param>
 /// <param name="Last">When the one before it opened.</param>
-public sealed record DutyProposal(
+internal sealed record DutyProposal(
     string Node,
     string NodeName,
     GatheringType Type,
@@ -80,10 +80,10 @@ public sealed record DutyProposal(
     DateOnly Until
 );
 
-public sealed record ExplainMissed(string? RequestId, string? Duty, string? Period, MissedReason? Reason);
+internal sealed record ExplainMissed(string? RequestId, string? Duty, string? Period, MissedReason? Reason);
 
 /// <summary>What officers see of one organisation's duties, and what they can do about them.</summary>
-public sealed class DutyYears(
+internal sealed class DutyYears(
     CommandRunner commands,
     HubDatabase database,
     DutyList list,

@@ -86,7 +86,7 @@ internal sealed record DutyGathering(
 }
 
 /// <summary>Works out what a gathering that is over means for each organisation that it concerns.</summary>
-public sealed class GatheringJudge(
+internal sealed class GatheringJudge(
     HubDatabase database,
     BranchPeople people,
     GatheringQueries gatherings,

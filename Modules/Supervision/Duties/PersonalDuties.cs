@@ -10,7 +10,7 @@ namespace Modules.Supervision;
 /// <param name="Day">In this year or the last; today if absent.</param>
 /// <param name="Note">Only the two of them read it.</param>
 /// <param name="ForYear">The year of its day, which is the default, or the one before.</param>
-public sealed record RecordTalk(
+internal sealed record RecordTalk(
     string? RequestId,
     string? Member,
     DateOnly? Day = null,
@@ -18,16 +18,16 @@ public sealed record RecordTalk(
     int? ForYear = null
 );
 
-public sealed record DenyTalk(string? RequestId);
+internal sealed record DenyTalk(string? RequestId);
 
 /// <summary>An entry in an activist's file.</summary>
-public sealed record ReviewActivist(string? RequestId, string? Member, [Text(500, Lines = true)] string? Text);
+internal sealed record ReviewActivist(string? RequestId, string? Member, [Text(500, Lines = true)] string? Text);
 
 /// <summary>谈心谈话, as either of the two sees it.</summary>
 /// <param name="With">The other person's name.</param>
 /// <param name="Entered">The reader entered it, so it is the other who can deny it.</param>
 [method: ExplicitConstructor]
-public sealed record OwnTalk(
+internal sealed record OwnTalk(
     string Id,
     string With,
     DateOnly Day,
@@ -48,7 +48,7 @@ public sealed record OwnTalk(
 }
 
 [method: ExplicitConstructor]
-public sealed record ActivistReview(
+internal sealed record ActivistReview(
     [property: JsonIgnore] string Member,
     DateOnly Day,
     string Text,
@@ -58,7 +58,7 @@ public sealed record ActivistReview(
 
 /// <summary>Somebody whom a duty is about.</summary>
 /// <param name="Day">Of the period's last talk or entry; absent while there is none.</param>
-public sealed record DutyPerson(
+internal sealed record DutyPerson(
     string Member,
     [property: NameOf("Member", Also = ["Reviews", "OwnTalk"], Line = WithheldLine.GoesLast)] string Name,
     DateOnly? Day,
@@ -72,7 +72,7 @@ public sealed record DutyPerson(
 }
 
 /// <summary>The two duties that are done person by person: talks with members, and the review of activists.</summary>
-public sealed class PersonalDuties(
+internal sealed class PersonalDuties(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

@@ -6,7 +6,7 @@ namespace Modules.Supervision;
 
 /// <summary>应到 and 实到, of all Party members and of the registered ones. Excused members stay expected.</summary>
 [method: ExplicitConstructor]
-public sealed record MeetingTurnout(int Expected, int Present, int RegisteredExpected, int RegisteredPresent)
+internal sealed record MeetingTurnout(int Expected, int Present, int RegisteredExpected, int RegisteredPresent)
 {
     /// <summary>The gate of a valid gathering: half of the registered members, or half of all.</summary>
     public bool IsEnough => HasHalf || IsHalf(RegisteredPresent, RegisteredExpected);
@@ -25,7 +25,7 @@ public sealed record MeetingTurnout(int Expected, int Present, int RegisteredExp
 }
 
 /// <summary>Where a gathering is held, which decides the duties that it can serve.</summary>
-public enum Hosted
+internal enum Hosted
 {
     Branch,
     Group,
@@ -35,7 +35,7 @@ public enum Hosted
 }
 
 /// <summary>Which duties a gathering serves, and what each of them asks of it.</summary>
-public static class Serving
+internal static class Serving
 {
     public const int Max = 3;
 

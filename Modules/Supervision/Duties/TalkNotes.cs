@@ -3,14 +3,14 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Replaces the note of a talk that the caller recorded. An empty one removes it.</summary>
-public sealed record CorrectTalkNote(
+internal sealed record CorrectTalkNote(
     string? RequestId,
     [Text(2_000, Lines = true)] string? Note,
     FieldValues? Was = null
 ) : IEdit;
 
 /// <summary>The notes of talks. Only a talk's two people read its note, so no earlier wording is kept anywhere.</summary>
-public sealed class TalkNotes(CommandRunner commands, HubDatabase database) : IFeature
+internal sealed class TalkNotes(CommandRunner commands, HubDatabase database) : IFeature
 {
     /// <summary>By talk, for those in which the reader took part.</summary>
     public async Task<Dictionary<string, (string Note, DateTimeOffset At)>> Get(Actor reader, string[] talks) =>

@@ -4,7 +4,7 @@ namespace Modules.Supervision;
 
 /// <summary>Talks with the member that an officer has recorded.</summary>
 [PartOf(OptionalPart.Records)]
-public sealed class TalkNoticeSource(PersonalDuties duties) : IFeature, INoticeSource
+internal sealed class TalkNoticeSource(PersonalDuties duties) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow($"talk where member = {request.Member} and at > {request.Since}");

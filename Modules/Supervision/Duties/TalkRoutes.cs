@@ -10,7 +10,7 @@ namespace Modules.Supervision;
 [Tags("Duties")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class TalkRoutes : IRoutes
+internal sealed class TalkRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -33,7 +33,7 @@ public sealed class TalkRoutes : IRoutes
 }
 
 /// <summary>Puts the talks page together for one reader.</summary>
-public sealed class TalkSheetReader(
+internal sealed class TalkSheetReader(
     YearTalks talks,
     TalkNotes notes,
     NameRule names,
@@ -96,11 +96,11 @@ public sealed class TalkSheetReader(
 
 /// <summary>A branch's talks of one year, by person.</summary>
 /// <param name="Withheld">How many people are left out because their names are withheld from the reader.</param>
-public sealed record TalkSheet(string Name, int Year, int Have, int Needs, int Withheld, TalkSheetPerson[] People);
+internal sealed record TalkSheet(string Name, int Year, int Have, int Needs, int Withheld, TalkSheetPerson[] People);
 
 /// <param name="Needed">False for somebody who left during the year.</param>
 /// <param name="Talks">Those that officers held with this person.</param>
-public sealed record TalkSheetPerson(
+internal sealed record TalkSheetPerson(
     string Member,
     [property: NameOf("Member", Line = WithheldLine.IsDropped)] string Name,
     NamesakeHint? Namesake,
@@ -110,7 +110,7 @@ public sealed record TalkSheetPerson(
 );
 
 /// <param name="Note">Only for the talk's two people.</param>
-public sealed record TalkSheetLine(
+internal sealed record TalkSheetLine(
     string Id,
     DateOnly Day,
     TalkPerson By,

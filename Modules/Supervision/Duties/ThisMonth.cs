@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// <summary>A gathering on the branch's page.</summary>
 /// <param name="Id">Absent, like the topic, where the gathering is not for all the branch's members.</param>
 /// <param name="Host">Who holds it, unless that is the branch itself.</param>
-public sealed record MonthGathering(
+internal sealed record MonthGathering(
     string? Id,
     GatheringType Type,
     string? Topic,
@@ -17,12 +17,12 @@ public sealed record MonthGathering(
 );
 
 /// <summary>A duty as members see it: done, planned or neither, and never late.</summary>
-public sealed record MonthDuty(string Id, string Zh, string En, bool Done, bool Planned);
+internal sealed record MonthDuty(string Id, string Zh, string En, bool Done, bool Planned);
 
-public sealed record BranchThisMonth(string Branch, string Month, MonthGathering[] Gatherings, MonthDuty[] Duties);
+internal sealed record BranchThisMonth(string Branch, string Month, MonthGathering[] Gatherings, MonthDuty[] Duties);
 
 /// <summary>The running month of a branch, for its members: without late marks and without absentees.</summary>
-public sealed class ThisMonth(
+internal sealed class ThisMonth(
     HubDatabase database,
     DutyUpdater books,
     DutyQueries duties,

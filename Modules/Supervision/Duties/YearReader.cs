@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// <summary>
 /// Reads the facts of one year for some organisations at once, with the same few statements however many they are.
 /// </summary>
-public sealed class YearReader(
+internal sealed class YearReader(
     HubDatabase database,
     DutyQueries duties,
     BranchPeople people,

@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// <summary>That a talk took place. Its note is not part of this.</summary>
 /// <param name="ForYear">Only if it is for the year before that of its day.</param>
 [method: ExplicitConstructor]
-public sealed record YearTalk(
+internal sealed record YearTalk(
     string Id,
     DateOnly Day,
     string Officer,
@@ -20,15 +20,15 @@ public sealed record YearTalk(
     internal DateOnly CountsOn => CountedYear.Day(ForYear, Day);
 }
 
-public sealed record TalkPerson(string Member, [property: NameOf("Member", KeepsId = true)] string Name);
+internal sealed record TalkPerson(string Member, [property: NameOf("Member", KeepsId = true)] string Name);
 
 /// <param name="Talks">The earliest first.</param>
 /// <param name="People">The Party members who need a talk: those at the year's end, or today's while it runs.</param>
 /// <param name="Lacking">Those of them who have not had one.</param>
-public sealed record TalksOfYear(YearTalk[] Talks, TalkPerson[] People, TalkPerson[] Lacking);
+internal sealed record TalksOfYear(YearTalk[] Talks, TalkPerson[] People, TalkPerson[] Lacking);
 
 /// <summary>The talks that count for a year, for the duty, the talks page and the handbook.</summary>
-public sealed class YearTalks(
+internal sealed class YearTalks(
     HubDatabase database,
     BranchPeople people,
     DutyPolicies policies,

@@ -10,7 +10,7 @@ namespace Modules.Supervision;
 [Tags("EnterpriseContacts")]
 [PartOf(OptionalPart.Enterprises)]
 [OpenToUnconfirmed]
-public sealed class AttestationRoutes : IRoutes
+internal sealed class AttestationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -85,4 +85,4 @@ public sealed class AttestationRoutes : IRoutes
 }
 
 /// <summary>An address may try 30 attestation links a minute, with or without a session.</summary>
-public sealed class AttestationThrottle() : AddressThrottle(static () => 30), IWebFeature;
+internal sealed class AttestationThrottle() : AddressThrottle(static () => 30), IWebFeature;

@@ -4,7 +4,7 @@ namespace Modules.Supervision;
 
 /// <summary>News of contract changes, selections and attestations.</summary>
 [PartOf(OptionalPart.Enterprises)]
-public sealed class ContactNoticeSource(ContactNotices contacts) : IFeature, INoticeSource
+internal sealed class ContactNoticeSource(ContactNotices contacts) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow(

@@ -5,10 +5,10 @@ using Platform.Storage.Queries;
 namespace Modules.Supervision;
 
 [method: ExplicitConstructor]
-public sealed record ContactNotice(ContactNews News, string Id, string Title, DateTimeOffset At);
+internal sealed record ContactNotice(ContactNews News, string Id, string Title, DateTimeOffset At);
 
 /// <summary>Reads a member's notices back from the rows themselves.</summary>
-public sealed class ContactNotices(HubDatabase database) : IFeature
+internal sealed class ContactNotices(HubDatabase database) : IFeature
 {
     public Task<IReadOnlyList<ContactNotice>> GetAll(
         string member,

@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// <param name="Version">0 for the defaults.</param>
 /// <param name="AnswerDays">Working days in which the level above answers a filing.</param>
 [method: ExplicitConstructor]
-public sealed record ContactPolicy(
+internal sealed record ContactPolicy(
     long Version,
     int PassMark,
     int AnswerDays,
@@ -18,7 +18,7 @@ public sealed record ContactPolicy(
 
 /// <summary>Changes the policy from a day on. A selection or filing that is under way keeps the figures it began with.</summary>
 /// <param name="Version">The last version the officer has seen.</param>
-public sealed record SetContactPolicy(
+internal sealed record SetContactPolicy(
     string? RequestId,
     long Version,
     int PassMark,
@@ -29,7 +29,7 @@ public sealed record SetContactPolicy(
 );
 
 /// <summary>Keeps every version of the policy.</summary>
-public sealed class ContactPolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
+internal sealed class ContactPolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
 {
     private const int MaxAnswerDays = 60;
     private static readonly ContactPolicy Default = new(0, PassMark: 60, AnswerDays: 10, "", "", DateOnly.MinValue);

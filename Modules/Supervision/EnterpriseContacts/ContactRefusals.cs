@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class ContactRefusals
+internal static class ContactRefusals
 {
     public static readonly Refusal LinkInvalid = new(
         "link.invalid",

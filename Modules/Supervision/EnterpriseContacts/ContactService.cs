@@ -6,15 +6,15 @@ namespace Modules.Supervision;
 
 /// <summary>Names the enterprise's contact and gives them a link, which the officer's device has made.</summary>
 /// <param name="LastDay">Within a year.</param>
-public sealed record GiveContactLink(string? RequestId, string? Link, [Text(40)] string? Name, DateOnly? LastDay)
+internal sealed record GiveContactLink(string? RequestId, string? Link, [Text(40)] string? Name, DateOnly? LastDay)
     : ByLink(Link);
 
 /// <param name="Contact">The one whom the officer has seen, so that a link given meanwhile stays.</param>
-public sealed record RevokeContactLink(string? RequestId, string? Contact);
+internal sealed record RevokeContactLink(string? RequestId, string? Contact);
 
 /// <summary>A link that was given.</summary>
 [method: ExplicitConstructor]
-public sealed record GivenLink(
+internal sealed record GivenLink(
     string Id,
     string Name,
     string GivenBy,
@@ -26,7 +26,7 @@ public sealed record GivenLink(
 
 /// <summary>Whoever holds a valid link.</summary>
 [method: ExplicitConstructor]
-public sealed record EnterpriseContact(
+internal sealed record EnterpriseContact(
     string Id,
     string Name,
     DateTimeOffset Until,
@@ -39,7 +39,7 @@ public sealed record EnterpriseContact(
 );
 
 /// <summary>An enterprise has one contact at a time: a named person with a personal link and no account.</summary>
-public sealed class ContactService(
+internal sealed class ContactService(
     CommandRunner commands,
     HubDatabase database,
     EnterpriseRegistry registry,
@@ -141,7 +141,7 @@ public sealed class ContactService(
 }
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class ContactActions
+internal static class ContactActions
 {
     public const string Give = "contact.give";
     public const string Look = "contact.look";

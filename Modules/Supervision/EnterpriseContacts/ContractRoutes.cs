@@ -10,7 +10,7 @@ namespace Modules.Supervision;
 [Tags("EnterpriseContacts")]
 [PartOf(OptionalPart.Enterprises)]
 [OpenToUnconfirmed]
-public sealed class ContractRoutes : IRoutes
+internal sealed class ContractRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -52,4 +52,4 @@ public sealed class ContractRoutes : IRoutes
 
 /// <summary>Up to 50 filings, those that wait first.</summary>
 /// <param name="MayFile">The reader is a secretary.</param>
-public sealed record ContractsView(ContractLine[] Lines, bool MayFile);
+internal sealed record ContractsView(ContractLine[] Lines, bool MayFile);

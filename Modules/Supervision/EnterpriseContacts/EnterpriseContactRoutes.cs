@@ -10,7 +10,7 @@ namespace Modules.Supervision;
 [Tags("EnterpriseContacts")]
 [PartOf(OptionalPart.Enterprises)]
 [OpenToUnconfirmed]
-public sealed class EnterpriseContactRoutes : IRoutes
+internal sealed class EnterpriseContactRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -95,7 +95,7 @@ public sealed class EnterpriseContactRoutes : IRoutes
 
 /// <summary>The links that an enterprise was given, the latest first.</summary>
 /// <param name="Facts">What an attestation would say, where the reader may ask for one.</param>
-public sealed record EnterpriseContactView(
+internal sealed record EnterpriseContactView(
     IReadOnlyList<GivenLink> Links,
     bool MayGive,
     bool MaySelect,
@@ -103,7 +103,7 @@ public sealed record EnterpriseContactView(
 );
 
 /// <summary>All that a contact reads. An open page asks twice a second, because it has no session for the live hub.</summary>
-public sealed record ContactPage(
+internal sealed record ContactPage(
     string Name,
     string Enterprise,
     string Organisation,
@@ -114,4 +114,4 @@ public sealed record ContactPage(
 );
 
 /// <param name="Versions">The latest first.</param>
-public sealed record ContactPolicyView(ContactPolicy Current, ContactPolicy[] Versions, bool CanChange);
+internal sealed record ContactPolicyView(ContactPolicy Current, ContactPolicy[] Versions, bool CanChange);

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>The officers on the other side of an enterprise's contact.</summary>
-public sealed class Parties(OfficeService offices, Responsible responsible) : IFeature
+internal sealed class Parties(OfficeService offices, Responsible responsible) : IFeature
 {
     /// <summary>The kind of notice after which pages read filings, selections and attestations again.</summary>
     public const string Notice = "contact";

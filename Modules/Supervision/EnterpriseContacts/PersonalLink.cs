@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// A request of somebody without an account. The link stands after the # of their page and travels only in bodies, so it
 /// reaches no log and no referrer.
 /// </summary>
-public record ByLink(string? Link)
+internal record ByLink(string? Link)
 {
     /// <summary>Never printed: the link is a secret.</summary>
     public sealed override string ToString() => GetType().Name;

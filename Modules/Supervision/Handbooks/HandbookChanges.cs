@@ -5,7 +5,7 @@ using Platform.Storage;
 
 namespace Modules.Supervision;
 
-public enum PeopleChangeKind
+internal enum PeopleChangeKind
 {
     Came,
     Left,
@@ -27,7 +27,7 @@ public enum PeopleChangeKind
 
 /// <summary>Something that changed who belonged to a branch, or as what. For a departure, the day is the last one.</summary>
 /// <param name="Member">Empty for a merge.</param>
-public sealed record HandbookChange(
+internal sealed record HandbookChange(
     DateOnly Day,
     string Member,
     [property: NameOf("Member", Also = ["Place"])] string Name,
@@ -60,7 +60,7 @@ public sealed record HandbookChange(
 }
 
 /// <summary>Who came to a branch and left it without a transfer in Hub, and who joined or was confirmed there. It checks no right.</summary>
-public sealed class HandbookChanges(HubDatabase database, HubCalendar calendar) : IFeature
+internal sealed class HandbookChanges(HubDatabase database, HubCalendar calendar) : IFeature
 {
     public async Task<HandbookChange[]> GetAll(NodeRow branch, HandbookSpan span)
     {

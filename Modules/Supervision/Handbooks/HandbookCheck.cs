@@ -6,7 +6,7 @@ namespace Modules.Supervision;
 /// <param name="Records">Signed records that are printed.</param>
 /// <param name="Backfilled">Those of them that were entered afterwards.</param>
 /// <param name="Branches">Absent for a branch.</param>
-public sealed record HandbookView(
+internal sealed record HandbookView(
     string Node,
     string Name,
     DateOnly From,
@@ -25,7 +25,7 @@ public sealed record HandbookView(
 }
 
 /// <summary>Says what is missing before a handbook is made.</summary>
-public sealed class HandbookCheck(HandbookReader reader, HandbookGaps gaps, HandbookJobs jobs, HubCalendar calendar)
+internal sealed class HandbookCheck(HandbookReader reader, HandbookGaps gaps, HandbookJobs jobs, HubCalendar calendar)
     : IWebFeature
 {
     public async Task<HandbookView> Read(

@@ -3,7 +3,7 @@ using Modules.Meetings;
 
 namespace Modules.Supervision;
 
-public enum HandbookGapKind
+internal enum HandbookGapKind
 {
     /// <summary>A period has no meeting of a kind that it should have.</summary>
     Meeting,
@@ -28,7 +28,7 @@ public enum HandbookGapKind
 }
 
 /// <summary>Something that a handbook would lack.</summary>
-public sealed record HandbookGap(HandbookGapKind Kind)
+internal sealed record HandbookGap(HandbookGapKind Kind)
 {
     /// <summary>Such as 2026-06 or 2026-Q2.</summary>
     public string? Period { get; init; }
@@ -52,7 +52,7 @@ public sealed record HandbookGap(HandbookGapKind Kind)
 }
 
 /// <summary>Finds the duties and the people that a branch's handbook lacks.</summary>
-public sealed class HandbookGaps(MinutesService minutes, HubCalendar calendar) : IFeature
+internal sealed class HandbookGaps(MinutesService minutes, HubCalendar calendar) : IFeature
 {
     private static readonly Dictionary<string, GatheringType> Meetings = new(StringComparer.Ordinal)
     {

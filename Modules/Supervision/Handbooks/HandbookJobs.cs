@@ -7,7 +7,7 @@ using Platform.Storage.Queries;
 namespace Modules.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum HandbookJobState
+internal enum HandbookJobState
 {
     Running,
     Done,
@@ -20,12 +20,12 @@ public enum HandbookJobState
 }
 
 /// <summary>Asks for the handbooks of all branches below an organisation.</summary>
-public sealed record PackHandbooks(string? RequestId, DateOnly? From = null, DateOnly? To = null);
+internal sealed record PackHandbooks(string? RequestId, DateOnly? From = null, DateOnly? To = null);
 
 /// <summary>A zip of handbooks that is being made, or is ready.</summary>
 /// <param name="Done">How many of the <paramref name="Total"/> branches it holds so far.</param>
 [method: ExplicitConstructor]
-public sealed record HandbookJob(
+internal sealed record HandbookJob(
     string Id,
     DateOnly From,
     DateOnly To,
@@ -45,13 +45,13 @@ public sealed record HandbookJob(
 /// <param name="Part">Its number, from 1.</param>
 /// <param name="Books">How many handbooks it holds.</param>
 [method: ExplicitConstructor]
-public sealed record HandbookPart(int Part, int Books, long Bytes, [property: JsonIgnore] string Media);
+internal sealed record HandbookPart(int Part, int Books, long Bytes, [property: JsonIgnore] string Media);
 
 /// <summary>
 /// Keeps the state of the zips in the database, so that any process can tell the progress and serve the file. A zip is for the
 /// person who asked, for a day, and only while they hold the same posts.
 /// </summary>
-public sealed class HandbookJobs(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock)
+internal sealed class HandbookJobs(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock)
     : IFeature
 {
     public const int MaxBranches = 1_000;

@@ -13,7 +13,7 @@ namespace Modules.Supervision;
 /// If the process ends meanwhile, the zip is begun again by itself.
 /// </summary>
 [PartOf(OptionalPart.Records)]
-public sealed class HandbookPacker(
+internal sealed class HandbookPacker(
     HandbookJobs jobs,
     HandbookReader reader,
     IOrganisationStore organisation,

@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 /// <param name="Group">Empty for somebody who was in none.</param>
 /// <param name="Path">Where they stand today.</param>
 [method: ExplicitConstructor]
-public sealed record HandbookPerson(
+internal sealed record HandbookPerson(
     string Member,
     [property: NameOf(
         "Member",
@@ -30,7 +30,7 @@ public sealed record HandbookPerson(
 
 /// <summary>A post of the branch or of one of its groups.</summary>
 [method: ExplicitConstructor]
-public sealed record HandbookPost(
+internal sealed record HandbookPost(
     string Member,
     string Name,
     Role Role,
@@ -54,7 +54,7 @@ public sealed record HandbookPost(
 }
 
 /// <summary>The people of a branch as they were in a span of time. It checks no right.</summary>
-public sealed class HandbookPeople(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
+internal sealed class HandbookPeople(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     /// <summary>The span's last moment, or the branch's.</summary>
     public DateTimeOffset MomentOf(NodeRow branch, HandbookSpan span) =>

@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 /// <summary>
 /// Gathers a handbook through the same doors and rules as the pages, so that it holds nothing that its reader could not see there.
 /// </summary>
-public sealed class HandbookReader(
+internal sealed class HandbookReader(
     NodeArchive archive,
     HandbookPeople people,
     HandbookChanges peopleChanges,

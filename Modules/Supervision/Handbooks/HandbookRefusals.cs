@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class HandbookRefusals
+internal static class HandbookRefusals
 {
     public static readonly Refusal Span = new(
         "handbook.span",
@@ -29,7 +29,7 @@ public static class HandbookRefusals
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>
-public static class HandbookActions
+internal static class HandbookActions
 {
     public const string Export = "handbook.export";
     public const string Pack = "handbook.pack";

@@ -7,13 +7,13 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>The caller's zip for an organisation; absent if they have none.</summary>
-public sealed record HandbookPackView(HandbookJob? Job);
+internal sealed record HandbookPackView(HandbookJob? Job);
 
 /// <summary>支部工作手册: what it lacks, a branch's own file, and a committee's zip.</summary>
 [Tags("Handbooks")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class HandbookRoutes : IRoutes
+internal sealed class HandbookRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -1,7 +1,7 @@
 namespace Modules.Supervision;
 
 /// <summary>The days that a handbook covers, both included.</summary>
-public readonly record struct HandbookSpan(DateOnly From, DateOnly To)
+internal readonly record struct HandbookSpan(DateOnly From, DateOnly To)
 {
     private const int FirstYear = 2000;
     private const int MaxYears = 5;

@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>The zips of handbooks. A finished job does not keep its zip, which so goes after a day like an unused upload.</summary>
-public sealed class HandbookUploads : IFeature, IUploadUse
+internal sealed class HandbookUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.File];
 

@@ -10,7 +10,7 @@ namespace Modules.Supervision;
 [Tags("Enterprises")]
 [PartOf(OptionalPart.Enterprises)]
 [OpenToUnconfirmed]
-public sealed class EnterprisePageRoutes : IRoutes
+internal sealed class EnterprisePageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>
         api.MapLazyGet("/enterprises/{id}", Read).Shows(Shown.Roster | Shown.Office, EnterpriseActions.Look);
@@ -70,7 +70,7 @@ public sealed class EnterprisePageRoutes : IRoutes
 }
 
 /// <summary>An enterprise with its declared people, what the rules suggest, and what happened to it.</summary>
-public sealed record EnterprisePageView(
+internal sealed record EnterprisePageView(
     Enterprise Enterprise,
     IReadOnlyList<DeclaredMember> Declared,
     UnitSuggestion Suggestion,

@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public sealed class InstructorData : IFeature, IPersonalData
+internal sealed class InstructorData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Ties, EnterpriseVisits, FullTime];
 

@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class InstructorRefusals
+internal static class InstructorRefusals
 {
     public static readonly Refusal TiePost = new(
         "tie.post",

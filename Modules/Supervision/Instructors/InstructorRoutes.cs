@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 [Tags("Instructors")]
 [PartOf(OptionalPart.Enterprises)]
 [OpenToUnconfirmed]
-public sealed class InstructorRoutes : IRoutes
+internal sealed class InstructorRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -202,7 +202,7 @@ public sealed class InstructorRoutes : IRoutes
 
 /// <summary>A node's workers and visits, without names. <c>mayName</c>: the reader may open the lists behind them.</summary>
 /// <param name="Period">In which each enterprise is to be visited, such as <c>2026-Q4</c>.</param>
-public sealed record StaffingView(
+internal sealed record StaffingView(
     string Node,
     string NodeName,
     DateTimeOffset At,
@@ -215,12 +215,12 @@ public sealed record StaffingView(
     IReadOnlyList<TieCount> Ties
 );
 
-public sealed record TieHoldersView(TieHolder[] Items, string? Next);
+internal sealed record TieHoldersView(TieHolder[] Items, string? Next);
 
-public sealed record PartyWorkersView(IReadOnlyList<PartyWorker> Items, string? Next);
+internal sealed record PartyWorkersView(IReadOnlyList<PartyWorker> Items, string? Next);
 
 /// <summary>The caller's enterprises, the one longest without a visit first, and the days in which each is to be visited.</summary>
-public sealed record OwnEnterprisesView(DateOnly Today, DateOnly First, DateOnly Last, Tie[] Ties, Handover[] Offers);
+internal sealed record OwnEnterprisesView(DateOnly Today, DateOnly First, DateOnly Last, Tie[] Ties, Handover[] Offers);
 
 /// <param name="Overloaded">The person now has more enterprises than the policy wants.</param>
-public sealed record TiedView(bool Overloaded);
+internal sealed record TiedView(bool Overloaded);

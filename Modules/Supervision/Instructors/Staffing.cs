@@ -6,10 +6,10 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Records that a Party member works full time for the node, or with <paramref name="Ended"/> that they no longer do.</summary>
-public sealed record SetWorker(string? RequestId, string? Member, [Optional] bool? Ended);
+internal sealed record SetWorker(string? RequestId, string? Member, [Optional] bool? Ended);
 
 /// <summary>A cluster, or everything of a node that lies outside clusters.</summary>
-public sealed record WorkPlace(
+internal sealed record WorkPlace(
     string Node,
     string Name,
     [property: JsonIgnore] string Path,
@@ -26,7 +26,7 @@ public sealed record WorkPlace(
 }
 
 [method: ExplicitConstructor]
-public sealed record PartyWorker(
+internal sealed record PartyWorker(
     string Member,
     string Name,
     string Node,
@@ -36,7 +36,7 @@ public sealed record PartyWorker(
 );
 
 /// <summary>Full-time workers (专职党务工作者): who they are, and how many each place needs.</summary>
-public sealed class Staffing(
+internal sealed class Staffing(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

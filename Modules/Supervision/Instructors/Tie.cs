@@ -6,25 +6,25 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>By virtue of which post somebody looks after an enterprise. The names are stored; never rename one.</summary>
-public enum TieKind
+internal enum TieKind
 {
     Instructor,
     Committee,
 }
 
 /// <summary>Ties an enterprise to the holder of a post on <paramref name="Node"/>. Ties of that kind whose post has ended are handed on by it.</summary>
-public sealed record TieEnterprise(string? RequestId, string? Member, TieKind? Kind, string? Node);
+internal sealed record TieEnterprise(string? RequestId, string? Member, TieKind? Kind, string? Node);
 
-public sealed record EndTie(string? RequestId);
+internal sealed record EndTie(string? RequestId);
 
 /// <summary>The sender visited the enterprise today. With <paramref name="Withdraw"/>: the tick was a mistake.</summary>
-public sealed record RecordVisit(string? RequestId, [Optional] DateOnly? Withdraw);
+internal sealed record RecordVisit(string? RequestId, [Optional] DateOnly? Withdraw);
 
 /// <summary>An enterprise and who looks after it.</summary>
 /// <param name="Node">Of the post; <paramref name="Held"/>: the post still runs.</param>
 /// <param name="LastVisit">By anybody; <paramref name="OwnVisit"/>: by this person.</param>
 [method: ExplicitConstructor]
-public sealed record Tie(
+internal sealed record Tie(
     string Id,
     string Enterprise,
     string EnterpriseName,
@@ -46,7 +46,7 @@ public sealed record Tie(
 /// <summary>The holder of a post who can look after enterprises, with how many they have by all their posts.</summary>
 /// <param name="Visited">In the running period.</param>
 [method: ExplicitConstructor]
-public sealed record TieHolder(
+internal sealed record TieHolder(
     string Member,
     string Name,
     TieKind Kind,
@@ -69,7 +69,7 @@ public sealed record TieHolder(
 }
 
 /// <summary>A tie whose post has ended, and those nearby who have the fewest.</summary>
-public sealed record Handover(Tie Tie, TieHolder[] OfferedTo);
+internal sealed record Handover(Tie Tie, TieHolder[] OfferedTo);
 
 /// <summary>Parts of statements about a tie <c>t</c> and a post <c>o</c>.</summary>
 internal static class TieSql
@@ -96,7 +96,7 @@ internal static class TieSql
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class InstructorActions
+internal static class InstructorActions
 {
     public const string Look = "instructor.look";
     public const string Tie = "instructor.tie";

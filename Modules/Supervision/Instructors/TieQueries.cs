@@ -6,10 +6,10 @@ using Platform.Storage.Queries;
 namespace Modules.Supervision;
 
 /// <summary>The people of one kind who have enterprises, and those enterprises.</summary>
-public sealed record TieCount(TieKind Kind, int People, int Enterprises);
+internal sealed record TieCount(TieKind Kind, int People, int Enterprises);
 
 /// <summary>The ties of some part of the tree in the running round, and which of the lists have lines there.</summary>
-public sealed record TieTally(
+internal sealed record TieTally(
     long Assigned,
     long Visited,
     TiedPeople[] People,
@@ -34,14 +34,14 @@ public sealed record TieTally(
 }
 
 /// <param name="Members">By id, because one person may have enterprises in two districts.</param>
-public sealed record TiedPeople(TieKind Kind, string[] Members, int Enterprises);
+internal sealed record TiedPeople(TieKind Kind, string[] Members, int Enterprises);
 
 [method: ExplicitConstructor]
-public sealed record EnterpriseVisit(DateOnly Day, string Name);
+internal sealed record EnterpriseVisit(DateOnly Day, string Name);
 
 /// <summary>Reads who looks after which enterprise, and when it was visited.</summary>
 [PartOf(OptionalPart.Enterprises)]
-public sealed class TieQueries(
+internal sealed class TieQueries(
     HubDatabase database,
     CoveragePolicies policies,
     DistrictTotals districts,

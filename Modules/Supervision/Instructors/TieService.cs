@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Ties enterprises to instructors and committee members, and records their visits.</summary>
-public sealed class TieService(
+internal sealed class TieService(
     CommandRunner commands,
     TieQueries ties,
     EnterpriseRegistry enterprises,

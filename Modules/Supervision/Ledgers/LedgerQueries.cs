@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 /// <summary>
 /// Reads the ledger. It keeps nothing of its own, so it cannot disagree with the duties or the reports.
 /// </summary>
-public sealed class LedgerQueries(
+internal sealed class LedgerQueries(
     HubDatabase database,
     DutyList list,
     DutyQueries duties,

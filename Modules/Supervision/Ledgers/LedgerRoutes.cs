@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 [Tags("Ledgers")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class LedgerRoutes : IRoutes
+internal sealed class LedgerRoutes : IRoutes
 {
     private static readonly ExportFile Workbook = ExportFile.Xlsx("ledger");
 
@@ -49,7 +49,7 @@ public sealed class LedgerRoutes : IRoutes
 }
 
 /// <summary>Opens a ledger for those who may read it.</summary>
-public sealed class LedgerReader(
+internal sealed class LedgerReader(
     NodeArchive archive,
     LedgerQueries ledgers,
     Showing showing,

@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 [Tags("Ledgers")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class ResultRoutes : IRoutes
+internal sealed class ResultRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

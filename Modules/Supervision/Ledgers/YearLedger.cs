@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 
 /// <summary>台账: one organisation's year, read from its facts. Nothing in it is entered for its sake.</summary>
 /// <param name="ResultCounts">Of the organisation and those below it, in tree order.</param>
-public sealed record YearLedger(
+internal sealed record YearLedger(
     string Node,
     string Name,
     int Year,
@@ -26,7 +26,7 @@ public sealed record YearLedger(
 /// <param name="Host">The name of who held it.</param>
 /// <param name="Present">Of this organisation's own people.</param>
 /// <param name="EnteredLate">事后录入</param>
-public sealed record LedgerGathering(
+internal sealed record LedgerGathering(
     string Id,
     DateTimeOffset At,
     GatheringType Kind,
@@ -63,7 +63,7 @@ public sealed record LedgerGathering(
 }
 
 /// <param name="Reason">Why it was missed.</param>
-public sealed record LedgerDuty(
+internal sealed record LedgerDuty(
     string Duty,
     string Zh,
     string En,
@@ -77,14 +77,14 @@ public sealed record LedgerDuty(
 
 /// <param name="Settled">Those who are not overdue, whether they have paid or not.</param>
 /// <param name="Fen">Absent where the rules of dues keep the sum from this reader.</param>
-public sealed record LedgerDues(string Month, int Settled, int Members, long? Fen, bool Rounded)
+internal sealed record LedgerDues(string Month, int Settled, int Members, long? Fen, bool Rounded)
 {
     public int Paid { get; init; }
 }
 
 /// <param name="Name">Empty where it is withheld from the reader.</param>
 [method: ExplicitConstructor]
-public sealed record LedgerStep(
+internal sealed record LedgerStep(
     DateOnly Day,
     [property: JsonIgnore] string Member,
     [property: NameOf("Member")] string Name,
@@ -93,7 +93,7 @@ public sealed record LedgerStep(
 
 /// <param name="Name">Empty where it is withheld from the reader.</param>
 [method: ExplicitConstructor]
-public sealed record LedgerTransfer(
+internal sealed record LedgerTransfer(
     DateTimeOffset At,
     [property: JsonIgnore] string Member,
     [property: NameOf("Member")] string Name,
@@ -103,13 +103,13 @@ public sealed record LedgerTransfer(
 );
 
 [method: ExplicitConstructor]
-public sealed record LedgerAudit(DateOnly Day, string Auditor, string Summary, int Major, int Minor, int Closed);
+internal sealed record LedgerAudit(DateOnly Day, string Auditor, string Summary, int Major, int Minor, int Closed);
 
 [method: ExplicitConstructor]
-public sealed record ResultCount(string Node, string Name, int Count);
+internal sealed record ResultCount(string Node, string Name, int Count);
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class LedgerActions
+internal static class LedgerActions
 {
     public const string Export = "ledger.export";
     public const string Look = "ledger.look";

@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// Each step is committed whole, so one that was cut off goes on where it stopped.
 /// </summary>
 [PartOf(OptionalPart.Records)]
-public sealed class FormClock(
+internal sealed class FormClock(
     CommandRunner commands,
     HubDatabase database,
     FormService forms,

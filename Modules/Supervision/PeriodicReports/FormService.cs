@@ -5,7 +5,7 @@ using Platform.Storage.Queries;
 namespace Modules.Supervision;
 
 /// <summary>Forms, as the organisation that issues them sees them.</summary>
-public sealed class FormService(
+internal sealed class FormService(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,

@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// <summary>
 /// What a form may ask (为基层减负若干规定, 2024). A question is judged by its words, so this stops habit, not cunning.
 /// </summary>
-public static class QuestionRules
+internal static class QuestionRules
 {
     public const int Max = 5;
     public const int MaxText = 500;

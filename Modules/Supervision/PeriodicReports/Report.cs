@@ -6,14 +6,14 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum QuestionKind
+internal enum QuestionKind
 {
     YesNo,
     Number,
     Text,
 }
 
-public sealed record AskedQuestion([Text(QuestionRules.MaxText)] string? Text, QuestionKind? Kind);
+internal sealed record AskedQuestion([Text(QuestionRules.MaxText)] string? Text, QuestionKind? Kind);
 
 /// <summary>A form for all branches below an organisation.</summary>
 /// <param name="Basis">The rule or decision that calls for it.</param>
@@ -21,7 +21,7 @@ public sealed record AskedQuestion([Text(QuestionRules.MaxText)] string? Text, Q
 /// <param name="Deadline">It ends at 24:00 of this day.</param>
 /// <param name="Figures">Ids of the catalogue.</param>
 /// <param name="Repeats">It comes again for each following period.</param>
-public sealed record IssueForm(
+internal sealed record IssueForm(
     string? RequestId,
     [Text(500)] string? Title,
     [Text(500)] string? Basis,
@@ -33,12 +33,12 @@ public sealed record IssueForm(
     bool Repeats
 );
 
-public sealed record WithdrawForm(string? RequestId);
+internal sealed record WithdrawForm(string? RequestId);
 
 /// <summary>属实,报送. There is no field for a figure: a wrong one is corrected at the fact behind it.</summary>
 /// <param name="Answers">One for each question, in their order: <c>yes</c> or <c>no</c>, a number, or a text.</param>
 /// <param name="Seen">The report's <c>stamp</c> as it was shown, so that nobody vouches for figures that they did not see.</param>
-public sealed record SendReport(
+internal sealed record SendReport(
     string? RequestId,
     [Optional, Text(QuestionRules.MaxText, Lines = true)] string?[]? Answers,
     [Optional] string? Seen
@@ -46,7 +46,7 @@ public sealed record SendReport(
 
 /// <summary>Corrects one answer of a report that was sent. The earlier one stays visible.</summary>
 /// <param name="Question">Its place in the form, counted from 0.</param>
-public sealed record CorrectAnswer(
+internal sealed record CorrectAnswer(
     string? RequestId,
     int Question,
     [Text(QuestionRules.MaxText, Lines = true)] string? Answer,
@@ -55,7 +55,7 @@ public sealed record CorrectAnswer(
 ) : IEdit;
 
 [method: ExplicitConstructor]
-public sealed record ReportForm(
+internal sealed record ReportForm(
     string Id,
     [property: JsonIgnore] string Series,
     string Node,
@@ -73,16 +73,16 @@ public sealed record ReportForm(
 );
 
 /// <param name="Answer">What the branch has answered for this period, in whichever form.</param>
-public sealed record ReportQuestion(string Text, QuestionKind Kind, string? Answer);
+internal sealed record ReportQuestion(string Text, QuestionKind Kind, string? Answer);
 
 /// <summary>A figure that is no longer what was sent.</summary>
-public sealed record Adjustment(string Period, Ratio Was, Ratio Now);
+internal sealed record Adjustment(string Period, Ratio Was, Ratio Now);
 
 /// <summary>One branch's report: counted now while it waits, frozen once it is sent.</summary>
 /// <param name="Adjustments">Of earlier reports; they go with this one.</param>
 /// <param name="Changed">What has changed since this one was sent.</param>
 /// <param name="SentBy">A name; absent where the report sent itself.</param>
-public sealed record ReportView(
+internal sealed record ReportView(
     ReportForm Form,
     string Node,
     string NodeName,
@@ -106,7 +106,7 @@ public sealed record ReportView(
 
 /// <summary>A form as its issuer sees it: the sums of what was sent, and a page of the branches in tree order.</summary>
 /// <param name="Adjusted">The same sums with the adjustments that later reports brought.</param>
-public sealed record FormView(
+internal sealed record FormView(
     ReportForm Form,
     DateTimeOffset AsOf,
     int Sent,
@@ -122,7 +122,7 @@ public sealed record FormView(
 /// <summary>What the answers of all branches to one question come to.</summary>
 /// <param name="Yes">Only of a question for yes or no.</param>
 /// <param name="Sum">Only of a question for a number.</param>
-public sealed record AnswerTotal(int Answered, int? Yes, double? Sum)
+internal sealed record AnswerTotal(int Answered, int? Yes, double? Sum)
 {
     internal static AnswerTotal From(QuestionKind kind, string[] answers) =>
         new(
@@ -136,11 +136,11 @@ public sealed record AnswerTotal(int Answered, int? Yes, double? Sum)
         decimal.TryParse(answer, CultureInfo.InvariantCulture, out var number) ? (double)number : 0;
 }
 
-public sealed record FormBranch(string Node, string Name, DateTimeOffset? SentAt, string?[] Answers);
+internal sealed record FormBranch(string Node, string Name, DateTimeOffset? SentAt, string?[] Answers);
 
 /// <summary>A line of a list: a report of the organisation itself, or a form that it issued.</summary>
 [method: ExplicitConstructor]
-public sealed record FormLine(
+internal sealed record FormLine(
     string Id,
     string Title,
     string Period,
@@ -151,10 +151,10 @@ public sealed record FormLine(
     DateTimeOffset? WithdrawnAt
 );
 
-public sealed record FormList(FormLine[] Lines, bool More, bool MayIssue);
+internal sealed record FormList(FormLine[] Lines, bool More, bool MayIssue);
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class ReportActions
+internal static class ReportActions
 {
     public const string Issue = "report.issue";
     public const string Send = "report.send";

@@ -32,7 +32,7 @@ internal sealed record Filling(Ratio[] Figures, Adjustment[] Adjustments)
 }
 
 /// <summary>Fills reports from the catalogue and freezes them, for one branch or for all of a form.</summary>
-public sealed class ReportFiller(HubDatabase database, Catalogue catalogue) : IFeature
+internal sealed class ReportFiller(HubDatabase database, Catalogue catalogue) : IFeature
 {
     /// <summary>
     /// A report brings the adjustments of this many periods before its own. Older ones show on their own report.

@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class ReportRefusals
+internal static class ReportRefusals
 {
     public static readonly Refusal FormIssuer = new(
         "form.issuer",

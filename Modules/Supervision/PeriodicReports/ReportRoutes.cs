@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 [Tags("Reports")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class ReportRoutes : IRoutes
+internal sealed class ReportRoutes : IRoutes
 {
     private static readonly ExportFile Workbook = ExportFile.Xlsx("answers");
 
@@ -85,7 +85,7 @@ public sealed class ReportRoutes : IRoutes
 }
 
 /// <summary>The form, bulletin or result that a command made.</summary>
-public sealed record RecordId(string Id)
+internal sealed record RecordId(string Id)
 {
     internal static Answer<RecordId> Get(CommandOutcome outcome) =>
         outcome.Refusal ?? Answers.Ok(new RecordId(outcome.Result));

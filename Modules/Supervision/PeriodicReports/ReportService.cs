@@ -6,7 +6,7 @@ namespace Modules.Supervision;
 
 /// <summary>A branch's reports: they fill themselves, and an officer says that they are true.</summary>
 [PartOf(OptionalPart.Records)]
-public sealed class ReportService(
+internal sealed class ReportService(
     CommandRunner commands,
     HubDatabase database,
     NodeArchive archive,

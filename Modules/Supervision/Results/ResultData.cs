@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public sealed class ResultData : IFeature, IPersonalData
+internal sealed class ResultData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Results];
 

@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class ResultRefusals
+internal static class ResultRefusals
 {
     public static readonly Refusal Title = new("result.title", "请写成果名称。", "Give the result a title.", 400);
 

@@ -8,7 +8,7 @@ using Platform.Storage.Queries;
 namespace Modules.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum ResultState
+internal enum ResultState
 {
     Waiting,
     Confirmed,
@@ -17,7 +17,7 @@ public enum ResultState
 
 /// <param name="Node">The unit in whose name an officer enters it; left out, it goes to the member's own branch.</param>
 /// <param name="People">Ids of members of that organisation.</param>
-public sealed record EnterResult(
+internal sealed record EnterResult(
     string? RequestId,
     [Optional] string? Node,
     [Text(500)] string? Title,
@@ -27,14 +27,14 @@ public sealed record EnterResult(
 );
 
 /// <summary>Confirms a result, or returns it with a reason. One that was confirmed by mistake can still be returned.</summary>
-public sealed record DecideResult(
+internal sealed record DecideResult(
     string? RequestId,
     ResultState? State,
     [Optional, Text(500, Lines = true)] string? Reason
 );
 
 [method: ExplicitConstructor]
-public sealed record ResultPerson(
+internal sealed record ResultPerson(
     [property: JsonIgnore] string Result,
     string Member,
     [property: NameOf("Member", Line = WithheldLine.IsDropped)] string Name,
@@ -43,7 +43,7 @@ public sealed record ResultPerson(
 
 /// <summary>成果</summary>
 [method: ExplicitConstructor]
-public sealed record ResultLine(
+internal sealed record ResultLine(
     string Id,
     string Node,
     string NodeName,
@@ -62,11 +62,11 @@ public sealed record ResultLine(
     public ResultPerson[] People { get; init; } = [];
 }
 
-public sealed record ResultList(ResultLine[] Lines, bool More);
+internal sealed record ResultList(ResultLine[] Lines, bool More);
 
 /// <summary>Results that members and units enter, and that the secretary confirms. They earn no points.</summary>
 [PartOf(OptionalPart.Records)]
-public sealed class ResultService(
+internal sealed class ResultService(
     CommandRunner commands,
     HubDatabase database,
     IOrganisationStore organisation,
@@ -312,7 +312,7 @@ public sealed class ResultService(
 }
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
-public static class ResultActions
+internal static class ResultActions
 {
     public const string Confirm = "result.confirm";
     public const string Look = "result.look";

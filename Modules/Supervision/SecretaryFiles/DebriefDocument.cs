@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 /// The debrief 述职报告 as a Word document. It is protected, and only the secretary's own words are left open to editing.
 /// The level above fetches the same document from the hub, so a copy with other figures convinces nobody.
 /// </summary>
-public static class DebriefDocument
+internal static class DebriefDocument
 {
     public const string ContentType = WordWriter.ContentType;
     private static readonly string[] Grades = ["优秀", "合格", "基本合格", "不合格"];

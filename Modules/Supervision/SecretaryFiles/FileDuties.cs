@@ -3,7 +3,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>A branch's gatherings and duties, divided among those who led it.</summary>
-public sealed class FileDuties(HubDatabase database, DutyQueries duties, HubCalendar calendar) : IFeature
+internal sealed class FileDuties(HubDatabase database, DutyQueries duties, HubCalendar calendar) : IFeature
 {
     /// <summary>The valid ones, the latest first.</summary>
     internal async Task<IEnumerable<FileGathering>> Gatherings(

@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 /// <summary>A term as secretary or instructor.</summary>
 /// <param name="Until">When it ended or will end; absent where nothing says.</param>
 [method: ExplicitConstructor]
-public sealed record FileTerm(
+internal sealed record FileTerm(
     string Member,
     string Name,
     string Node,
@@ -40,7 +40,7 @@ public sealed record FileTerm(
 }
 
 /// <summary>Decides who reads a file: the person, and the level above for the terms that were held under it.</summary>
-public sealed class FileTerms(HubDatabase database, TimeProvider clock) : IFeature
+internal sealed class FileTerms(HubDatabase database, TimeProvider clock) : IFeature
 {
     /// <summary>None where the file is not there for the reader.</summary>
     public async Task<FileTerm[]> GetAll(Actor actor, string member) =>

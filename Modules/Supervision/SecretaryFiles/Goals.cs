@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum GoalMark
+internal enum GoalMark
 {
     Reached,
     Partly,
@@ -13,7 +13,7 @@ public enum GoalMark
 }
 
 /// <summary>A goal that is not agreed yet can be withdrawn by either side.</summary>
-public enum GoalStep
+internal enum GoalStep
 {
     Agree,
     Withdraw,
@@ -28,7 +28,7 @@ public enum GoalStep
 }
 
 /// <summary>Proposes a goal for a post that the person holds, with the fact that will prove it. By the person or by the level above.</summary>
-public sealed record ProposeGoal(
+internal sealed record ProposeGoal(
     string? RequestId,
     string? Node,
     int Year,
@@ -37,7 +37,7 @@ public sealed record ProposeGoal(
 );
 
 /// <param name="Text">The reason for a mark or a correction, or the reply to a mark.</param>
-public sealed record StepGoal(
+internal sealed record StepGoal(
     string? RequestId,
     long Version,
     GoalStep? Step,
@@ -46,7 +46,7 @@ public sealed record StepGoal(
 );
 
 /// <param name="AgreedBy">Names, like <paramref name="ProposedBy"/> and <paramref name="MarkedBy"/>.</param>
-public sealed record GoalView(
+internal sealed record GoalView(
     string Id,
     string Node,
     string Text,
@@ -92,7 +92,7 @@ internal sealed record Goal(
 /// The goals of secretaries and instructors. The facts are shown beside each, and the level above decides what they
 /// amount to.
 /// </summary>
-public sealed class Goals(
+internal sealed class Goals(
     CommandRunner commands,
     HubDatabase database,
     FileTerms terms,

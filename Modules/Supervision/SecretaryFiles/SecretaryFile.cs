@@ -4,7 +4,7 @@ using Dapper;
 namespace Modules.Supervision;
 
 /// <summary>The figures of a file that can be wrong. 学时 have their own way. The names are stored; never rename one.</summary>
-public enum FileFigure
+internal enum FileFigure
 {
     Terms,
     Gatherings,
@@ -15,7 +15,7 @@ public enum FileFigure
 }
 
 /// <summary>The parts of a debrief that are the secretary's words. The names are stored; never rename one.</summary>
-public enum DebriefPart
+internal enum DebriefPart
 {
     Work,
     Problems,
@@ -23,7 +23,7 @@ public enum DebriefPart
 }
 
 /// <param name="CountsAs">Its kind, and those whose duties it does too.</param>
-public sealed record FileGathering(
+internal sealed record FileGathering(
     string Id,
     [property: JsonIgnore] string Node,
     string Topic,
@@ -33,13 +33,13 @@ public sealed record FileGathering(
 );
 
 [method: ExplicitConstructor]
-public sealed record FileVisit(string Enterprise, DateOnly Day);
+internal sealed record FileVisit(string Enterprise, DateOnly Day);
 
 /// <summary>How the members rated the secretary in a 民主评议: the count of each grade, the best first.</summary>
-public sealed record FileRating(string NodeName, int Ballots, int[] Counts);
+internal sealed record FileRating(string NodeName, int Ballots, int[] Counts);
 
 [method: ExplicitConstructor]
-public sealed record FileObjection(
+internal sealed record FileObjection(
     string Id,
     [property: JsonIgnore] string Member,
     [property: JsonIgnore] string Node,
@@ -52,13 +52,13 @@ public sealed record FileObjection(
     string? AnsweredBy
 );
 
-public sealed record DebriefWords(DebriefPart Part, string Text);
+internal sealed record DebriefWords(DebriefPart Part, string Text);
 
 /// <summary>One year of a person's file, as far as the reader may see it. Each fact is from a day on which the person held the post.</summary>
 /// <param name="IsSecretary">In that year. An instructor's file has only goals and visits.</param>
 /// <param name="GoalPosts">The terms for which a goal can be proposed now.</param>
 /// <param name="Debrief">Absent before 1 December.</param>
-public sealed record SecretaryFile(
+internal sealed record SecretaryFile(
     string Member,
     string Name,
     int Year,
@@ -81,7 +81,7 @@ public sealed record SecretaryFile(
 );
 
 /// <summary>Changes the words of one part. An empty text brings back the draft's.</summary>
-public sealed record WriteDebrief(
+internal sealed record WriteDebrief(
     string? RequestId,
     int Year,
     DebriefPart? Part,
@@ -89,7 +89,7 @@ public sealed record WriteDebrief(
 );
 
 /// <summary>有误.</summary>
-public sealed record ObjectToFile(
+internal sealed record ObjectToFile(
     string? RequestId,
     int Year,
     FileFigure? Figure,
@@ -97,10 +97,10 @@ public sealed record ObjectToFile(
 );
 
 /// <summary>Answers in writing. A figure that is wrong is put right at the fact behind it.</summary>
-public sealed record AnswerObjection(string? RequestId, [Text(500, Lines = true)] string? Text);
+internal sealed record AnswerObjection(string? RequestId, [Text(500, Lines = true)] string? Text);
 
 /// <summary>The audit trail's names for what is done here. They are stored: never rename one.</summary>
-public static class SecretaryFileActions
+internal static class SecretaryFileActions
 {
     public const string Answer = "secretary-file.answer";
     public const string Export = "secretary-file.export";

@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public sealed class SecretaryFileData : IFeature, IPersonalData
+internal sealed class SecretaryFileData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Goals, Debriefs, FileObjections];
 

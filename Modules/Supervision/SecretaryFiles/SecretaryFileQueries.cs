@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// <summary>
 /// 一人一档. Nothing is copied into a file: it is read from the facts, and each goes to whoever held the post that day.
 /// </summary>
-public sealed class SecretaryFileQueries(
+internal sealed class SecretaryFileQueries(
     HubDatabase database,
     FileTerms terms,
     FileDuties duties,

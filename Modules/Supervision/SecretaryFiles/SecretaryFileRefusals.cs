@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class SecretaryFileRefusals
+internal static class SecretaryFileRefusals
 {
     public static readonly Refusal GoalTime = new(
         "goal.time",

@@ -11,7 +11,7 @@ namespace Modules.Supervision;
 [Tags("SecretaryFiles")]
 [PartOf(OptionalPart.Assessment)]
 [OpenToUnconfirmed]
-public sealed class SecretaryFileRoutes : IRoutes
+internal sealed class SecretaryFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

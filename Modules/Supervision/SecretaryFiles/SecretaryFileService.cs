@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 /// What a person can write into their file, which is words and objections but never a figure, and what waits there.
 /// </summary>
 [PartOf(OptionalPart.Assessment)]
-public sealed class SecretaryFileService(
+internal sealed class SecretaryFileService(
     CommandRunner commands,
     HubDatabase database,
     FileTerms terms,

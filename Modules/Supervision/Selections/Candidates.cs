@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>How people enter a selection, and what they do about their own application.</summary>
-public sealed class Candidates(
+internal sealed class Candidates(
     CommandRunner commands,
     HubDatabase database,
     SelectionStore store,

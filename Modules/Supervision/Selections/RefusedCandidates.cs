@@ -6,7 +6,7 @@ namespace Modules.Supervision;
 /// A candidate can appeal against the committee's no, and against an end without them. Undone, the committee has to decide again.
 /// Whoever was installed meanwhile keeps the post. The enterprise's own no is not the Party's to annul.
 /// </summary>
-public sealed class RefusedCandidates(HubDatabase database, SelectionStore store) : IFeature, IAppealable
+internal sealed class RefusedCandidates(HubDatabase database, SelectionStore store) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Selection;
 

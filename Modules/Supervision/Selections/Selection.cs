@@ -5,7 +5,7 @@ using Modules.Study;
 namespace Modules.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum SelectionState
+internal enum SelectionState
 {
     Open,
 
@@ -20,14 +20,14 @@ public enum SelectionState
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum SelectionResult
+internal enum SelectionResult
 {
     Appointment,
     Candidacy,
 }
 
 /// <summary>The ability test, and the examiners. The names are stored; never rename one.</summary>
-public enum ScorePart
+internal enum ScorePart
 {
     Test,
     First,
@@ -36,7 +36,7 @@ public enum ScorePart
 }
 
 /// <summary>Where a candidate stands. It follows from the facts, so a corrected score moves it.</summary>
-public enum CandidateStage
+internal enum CandidateStage
 {
     Recommended,
     Test,

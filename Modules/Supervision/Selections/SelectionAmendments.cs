@@ -4,7 +4,7 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <summary>Corrects the score of a test on paper.</summary>
-public sealed record CorrectTestScore(
+internal sealed record CorrectTestScore(
     string? RequestId,
     string? Application,
     [property: JsonRequired] int Score,
@@ -13,14 +13,14 @@ public sealed record CorrectTestScore(
 ) : IEdit;
 
 /// <summary>Takes back the committee's yes or no.</summary>
-public sealed record UndecideCandidate(
+internal sealed record UndecideCandidate(
     string? RequestId,
     string? Application,
     [Text(DecisionRecord.MaxReasonLength, Lines = true)] string? Reason
 );
 
 /// <summary>The committee corrects its own steps while the selection is open. The candidate reads each correction.</summary>
-public sealed class SelectionAmendments(CommandRunner commands, SelectionStore store) : IFeature
+internal sealed class SelectionAmendments(CommandRunner commands, SelectionStore store) : IFeature
 {
     public Task<Refusal?> CorrectScore(Actor actor, string id, CorrectTestScore request) =>
         Run(actor, id, request.RequestId, SelectionActions.CorrectScore, request.Application, (it, application, now) =>

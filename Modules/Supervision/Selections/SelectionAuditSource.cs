@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Modules.Supervision;
 
-public sealed class SelectionAuditSource : IFeature, IAuditSource
+internal sealed class SelectionAuditSource : IFeature, IAuditSource
 {
     public Sql SubjectName => $"select title from selection where id = a.subject";
 

@@ -6,7 +6,7 @@ namespace Modules.Supervision;
 /// <summary>Puts the post of an enterprise's secretary on the public page.</summary>
 /// <param name="LastDay">At least 10 days after today.</param>
 /// <param name="Questions">The ability test. Without them it is taken on paper, and the committee enters the scores.</param>
-public sealed record OpenSelection(
+internal sealed record OpenSelection(
     string? RequestId,
     string? Enterprise,
     [Text(100)] string? Title,
@@ -20,7 +20,7 @@ public sealed record OpenSelection(
 /// For somebody without an account, made by the sender's device. Without it the member applies.
 /// </param>
 /// <param name="Member">Whom an officer recommends, if they have an account.</param>
-public sealed record EnterSelection(
+internal sealed record EnterSelection(
     string? RequestId,
     [Optional] string? Link,
     [Optional] string? Member,
@@ -30,7 +30,7 @@ public sealed record EnterSelection(
 ) : ByLink(Link);
 
 /// <summary>What candidates do about their own application. Words of the protocol.</summary>
-public enum CandidateStep
+internal enum CandidateStep
 {
     Agree,
     Withdraw,
@@ -42,7 +42,7 @@ public enum CandidateStep
 /// <param name="Answers">To hand in: the option chosen for each question, counted from 0.</param>
 /// <param name="Part">To dispute, with a <paramref name="Text"/>.</param>
 /// <param name="Choices">Where the test has a 多选题: all options chosen for each question. They count instead of the answers.</param>
-public sealed record TakeCandidateStep(
+internal sealed record TakeCandidateStep(
     string? RequestId,
     [Optional] string? Link,
     [Optional] string? Application,
@@ -54,13 +54,13 @@ public sealed record TakeCandidateStep(
 ) : ByLink(Link);
 
 /// <summary>Names an examiner, or another one in their place. Scores already given stay.</summary>
-public sealed record NameExaminer(string? RequestId, [property: JsonRequired] ScorePart Part, string? Member);
+internal sealed record NameExaminer(string? RequestId, [property: JsonRequired] ScorePart Part, string? Member);
 
 /// <summary>A whole number from 0 to 100.</summary>
-public sealed record GiveScore(string? RequestId, string? Application, [property: JsonRequired] int Score);
+internal sealed record GiveScore(string? RequestId, string? Application, [property: JsonRequired] int Score);
 
 /// <param name="Score">The score as it should be; without it, it stands.</param>
-public sealed record AnswerScoreDispute(
+internal sealed record AnswerScoreDispute(
     string? RequestId,
     string? Application,
     [property: JsonRequired] ScorePart Part,
@@ -69,10 +69,10 @@ public sealed record AnswerScoreDispute(
 );
 
 /// <summary>The committee's yes or no.</summary>
-public sealed record DecideCandidate(string? RequestId, string? Application, [property: JsonRequired] bool Yes);
+internal sealed record DecideCandidate(string? RequestId, string? Application, [property: JsonRequired] bool Yes);
 
 /// <summary>The enterprise's yes or no.</summary>
-public sealed record ChooseCandidate(
+internal sealed record ChooseCandidate(
     string? RequestId,
     string? Link,
     string? Application,
@@ -83,7 +83,7 @@ public sealed record ChooseCandidate(
 /// <param name="Application">Who is chosen; without it, nobody.</param>
 /// <param name="Years">The term of an appointment.</param>
 /// <param name="Answer">What those who are not chosen read.</param>
-public sealed record EndSelection(
+internal sealed record EndSelection(
     string? RequestId,
     [Text(500, Lines = true)] string? Answer,
     string? Application = null,
@@ -93,11 +93,11 @@ public sealed record EndSelection(
 
 /// <summary>Makes the appointment or candidacy that had to wait for a transfer or a vacancy.</summary>
 /// <param name="Member">The account of somebody who applied without one.</param>
-public sealed record InstallChosen(string? RequestId, [Optional] string? Member);
+internal sealed record InstallChosen(string? RequestId, [Optional] string? Member);
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
 /// <remarks>What candidates do is not there: their own branch's secretary reads the audit.</remarks>
-public static class SelectionActions
+internal static class SelectionActions
 {
     public const string Decide = "selection.decide";
     public const string Dispute = "selection.dispute";

@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public sealed class SelectionData : IFeature, IPersonalData
+internal sealed class SelectionData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Selections];
 

@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 
 /// <summary>What each party reads of a selection.</summary>
 [PartOf(OptionalPart.Recruitment)]
-public sealed class SelectionQueries(
+internal sealed class SelectionQueries(
     HubDatabase database,
     SelectionStore store,
     Parties parties,

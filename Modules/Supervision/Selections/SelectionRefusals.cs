@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class SelectionRefusals
+internal static class SelectionRefusals
 {
     public static readonly Refusal Organisation = new(
         "selection.organisation",

@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>The committee takes back a selection's result, with the post or the candidacy that it gave. Scores stay.</summary>
-public sealed class SelectionReopening(
+internal sealed class SelectionReopening(
     CommandRunner commands,
     HubDatabase database,
     SelectionStore store,

@@ -10,7 +10,7 @@ namespace Modules.Supervision;
 [Tags("Selections")]
 [PartOf(OptionalPart.Recruitment)]
 [OpenToUnconfirmed]
-public sealed class SelectionRoutes : IRoutes
+internal sealed class SelectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
@@ -136,4 +136,4 @@ public sealed class SelectionRoutes : IRoutes
             : showing.WithAccessLog(desk, desk.Candidates.Length > 0 ? id : null);
 }
 
-public sealed record SelectionOpened(string Id);
+internal sealed record SelectionOpened(string Id);

@@ -7,7 +7,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>双荐双考双选: what the committee, the examiners and the enterprise do to find a secretary.</summary>
-public sealed class SelectionService(
+internal sealed class SelectionService(
     CommandRunner commands,
     HubDatabase database,
     SelectionStore store,

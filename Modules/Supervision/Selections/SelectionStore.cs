@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Reads selections and their candidates, and forgets those who were not chosen.</summary>
-public sealed class SelectionStore(HubDatabase database, Parties parties) : IFeature, IExpiring
+internal sealed class SelectionStore(HubDatabase database, Parties parties) : IFeature, IExpiring
 {
     internal static readonly Kept NotChosen = new(12, KeptUnit.Months);
 

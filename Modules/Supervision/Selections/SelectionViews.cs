@@ -4,7 +4,7 @@ namespace Modules.Supervision;
 
 /// <summary>A post as everybody may read it.</summary>
 /// <param name="OnPaper">The ability test is not taken in the hub.</param>
-public sealed record SelectionPost(
+internal sealed record SelectionPost(
     string Id,
     string Title,
     string Text,
@@ -19,20 +19,20 @@ public sealed record SelectionPost(
 );
 
 /// <param name="Was">The score that was disputed.</param>
-public sealed record ScoreDispute(string Text, DateTimeOffset DueAt, int Was, string? Answer);
+internal sealed record ScoreDispute(string Text, DateTimeOffset DueAt, int Was, string? Answer);
 
 /// <param name="MayAnswer">It is disputed, and the reader is an officer who did not enter it.</param>
-public sealed record SelectionScore(ScorePart Part, int Score, ScoreDispute? Dispute, bool MayAnswer);
+internal sealed record SelectionScore(ScorePart Part, int Score, ScoreDispute? Dispute, bool MayAnswer);
 
 /// <summary>A question of the ability test, without its key.</summary>
 /// <param name="Multiple">True for a 多选题.</param>
-public sealed record AbilityQuestion(string Text, string[] Options, bool? Multiple);
+internal sealed record AbilityQuestion(string Text, string[] Options, bool? Multiple);
 
 /// <summary>An application as the candidate reads it.</summary>
 /// <param name="Questions">While the test is to be taken.</param>
 /// <param name="Answer">The committee's words to those who were not chosen.</param>
 /// <param name="DeletedAt">From when on the application is deleted.</param>
-public sealed record OwnApplication(
+internal sealed record OwnApplication(
     string Id,
     SelectionPost Post,
     string Name,
@@ -53,7 +53,7 @@ public sealed record OwnApplication(
 /// <summary>An application as the committee or an examiner reads it.</summary>
 /// <param name="Phone">For the committee only, like the two decisions.</param>
 /// <param name="Awaits">The reader is an examiner whose score is missing.</param>
-public sealed record CandidateLine(
+internal sealed record CandidateLine(
     string Id,
     string Name,
     bool HasAccount,
@@ -72,12 +72,12 @@ public sealed record CandidateLine(
 }
 
 /// <param name="Name">Absent while nobody is named.</param>
-public sealed record ExaminerLine(ScorePart Part, string? Name);
+internal sealed record ExaminerLine(ScorePart Part, string? Name);
 
 /// <summary>A selection for those who work on it.</summary>
 /// <param name="Runs">The reader is of the committee; otherwise an examiner.</param>
 /// <param name="HasContact">The enterprise has somebody who can say yes.</param>
-public sealed record SelectionDesk(
+internal sealed record SelectionDesk(
     SelectionPost Post,
     string Enterprise,
     string Node,
@@ -96,7 +96,7 @@ public sealed record SelectionDesk(
 
 /// <summary>What an employer learns of a candidate who has agreed to it: the name, and nothing that the hub knows or has measured.</summary>
 /// <param name="Yes">The enterprise's own decision.</param>
-public sealed record Shortlisted(string Application, string Name, string Post, bool? Yes);
+internal sealed record Shortlisted(string Application, string Name, string Post, bool? Yes);
 
 /// <summary>A member's part in selections.</summary>
-public sealed record OwnSelections(OwnApplication[] Applications, SelectionPost[] Examining);
+internal sealed record OwnSelections(OwnApplication[] Applications, SelectionPost[] Examining);

@@ -5,10 +5,10 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <summary>A role at a node, whoever holds it.</summary>
-public sealed record TaskPost(string Node, Role Role);
+internal sealed record TaskPost(string Node, Role Role);
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum MeasureState
+internal enum MeasureState
 {
     Open,
 
@@ -19,7 +19,7 @@ public enum MeasureState
 }
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum MeasureStep
+internal enum MeasureStep
 {
     HandIn,
     Accept,
@@ -29,7 +29,7 @@ public enum MeasureStep
 }
 
 /// <summary>The reminders, in their order. The names are stored; never rename one.</summary>
-public enum TaskReminder
+internal enum TaskReminder
 {
     None,
     Soon,
@@ -38,9 +38,9 @@ public enum TaskReminder
 }
 
 /// <summary>Begins a task book. The post by which the officer keeps the node's files becomes its issuer.</summary>
-public sealed record OpenTaskBook(string? RequestId, [Text(500)] string? Title);
+internal sealed record OpenTaskBook(string? RequestId, [Text(500)] string? Title);
 
-public sealed record MeasurePlan(
+internal sealed record MeasurePlan(
     [Text(500)] string? Area,
     [Text(500)] string? Task,
     [Text(500)] string? Title,
@@ -51,11 +51,11 @@ public sealed record MeasurePlan(
 );
 
 /// <summary>Adds measures, all or none. One that the book has already is left out.</summary>
-public sealed record AddMeasures(string? RequestId, MeasurePlan[]? Measures);
+internal sealed record AddMeasures(string? RequestId, MeasurePlan[]? Measures);
 
 /// <param name="Text">The account, or the reason. Accepting needs none.</param>
 /// <param name="Day">The new deadline of a move.</param>
-public sealed record StepMeasure(
+internal sealed record StepMeasure(
     string? RequestId,
     long Version,
     MeasureStep? Step,
@@ -64,7 +64,7 @@ public sealed record StepMeasure(
 );
 
 [method: ExplicitConstructor]
-public sealed record TaskBook(
+internal sealed record TaskBook(
     string Id,
     string Node,
     string NodeName,
@@ -108,7 +108,7 @@ internal sealed record Measure(
 
 /// <param name="Day">Of a move: the deadline as it was before.</param>
 [method: ExplicitConstructor]
-public sealed record MeasureEntry(
+internal sealed record MeasureEntry(
     [property: JsonIgnore] string Measure,
     MeasureStep Step,
     string Text,
@@ -119,13 +119,13 @@ public sealed record MeasureEntry(
 
 /// <summary>A post with the names of those who hold it, or who act for it while it is vacant.</summary>
 /// <param name="Vacant">The holders only stand in.</param>
-public sealed record MeasurePost(string Node, string NodeName, Role Role, string[] Holders, bool Vacant);
+internal sealed record MeasurePost(string Node, string NodeName, Role Role, string[] Holders, bool Vacant);
 
 /// <param name="State">Done also where the facts prove it.</param>
 /// <param name="Share">How far it has come, in thousandths.</param>
 /// <param name="IsMine">The reader owns it.</param>
 /// <param name="Steps">What the reader can do.</param>
-public sealed record MeasureView(
+internal sealed record MeasureView(
     string Id,
     string Area,
     string Task,
@@ -152,7 +152,7 @@ public sealed record MeasureView(
 
 /// <summary>How far some measures have come: always from the measures themselves, never an average of averages.</summary>
 /// <param name="Base">The measures that were not dropped.</param>
-public sealed record TaskProgress(double Reached, int Base, int Dropped, int? Tenths)
+internal sealed record TaskProgress(double Reached, int Base, int Dropped, int? Tenths)
 {
     public const int Whole = 1_000;
 
@@ -168,14 +168,14 @@ public sealed record TaskProgress(double Reached, int Base, int Dropped, int? Te
     }
 }
 
-public sealed record TaskGroup(string Title, TaskProgress Progress, MeasureView[] Measures);
+internal sealed record TaskGroup(string Title, TaskProgress Progress, MeasureView[] Measures);
 
-public sealed record TaskArea(string Title, TaskProgress Progress, TaskGroup[] Tasks);
+internal sealed record TaskArea(string Title, TaskProgress Progress, TaskGroup[] Tasks);
 
 /// <summary>A book, as far as the reader sees it. Its progress counts the measures that are shown.</summary>
 /// <param name="IsWhole">False where the reader sees only the measures of their own posts and organisations.</param>
 /// <param name="Owners">How many different posts lead a measure.</param>
-public sealed record TaskBookView(
+internal sealed record TaskBookView(
     TaskBook Book,
     DateTimeOffset AsOf,
     bool Issues,
@@ -186,7 +186,7 @@ public sealed record TaskBookView(
 );
 
 /// <summary>The audit trail's names for what is done here. They are stored: never rename one.</summary>
-public static class TaskActions
+internal static class TaskActions
 {
     public const string Add = "task.add";
     public const string Look = "task.look";

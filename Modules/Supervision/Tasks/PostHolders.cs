@@ -6,7 +6,7 @@ namespace Modules.Supervision;
 /// <summary>
 /// Finds who holds posts now. Measures name posts and never people, so a handover needs no step of its own.
 /// </summary>
-public sealed class PostHolders(HubDatabase database, Responsible responsible, TimeProvider clock) : IFeature
+internal sealed class PostHolders(HubDatabase database, Responsible responsible, TimeProvider clock) : IFeature
 {
     internal async Task<Holders> Get(IEnumerable<string> paths)
     {

@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>What proves a measure or a goal. The names are stored; never rename one.</summary>
-public enum ProofKind
+internal enum ProofKind
 {
     /// <summary>Hub holds no fact for it: somebody writes an account, and somebody else accepts it.</summary>
     Account,
@@ -22,10 +22,10 @@ public enum ProofKind
 
 /// <param name="Subject">The id of the ratio, or the kind of gathering.</param>
 /// <param name="Target">Tenths of a percent for a ratio, otherwise how many.</param>
-public sealed record ProofPlan(ProofKind Kind, [Optional] string? Subject, [Optional] int? Target);
+internal sealed record ProofPlan(ProofKind Kind, [Optional] string? Subject, [Optional] int? Target);
 
 /// <param name="Origin"><see cref="From"/> as it is stored.</param>
-public sealed record Proof(ProofKind Kind, string Subject, [property: JsonIgnore] int Origin, int Target)
+internal sealed record Proof(ProofKind Kind, string Subject, [property: JsonIgnore] int Origin, int Target)
 {
     public const int NoOrigin = -1;
 
@@ -42,7 +42,7 @@ public sealed record Proof(ProofKind Kind, string Subject, [property: JsonIgnore
 }
 
 /// <summary>A proof with what the facts say now: a ratio, or a count.</summary>
-public sealed record Evidence(Proof Proof, Counted? Ratio, long Count)
+internal sealed record Evidence(Proof Proof, Counted? Ratio, long Count)
 {
     public int Share => Proof.Share(Proof.Kind == ProofKind.Ratio ? Ratio?.Tenths ?? 0 : Count);
 }
@@ -50,7 +50,7 @@ public sealed record Evidence(Proof Proof, Counted? Ratio, long Count)
 /// <summary>Whose facts count, and from which day to which.</summary>
 /// <param name="Year">The year whose ratios count, or the running one until it has come.</param>
 /// <param name="Member">Where it is set, only this person's visits count.</param>
-public sealed record ProofScope(
+internal sealed record ProofScope(
     string Node,
     string Path,
     DateOnly From,
@@ -60,7 +60,7 @@ public sealed record ProofScope(
 );
 
 /// <summary>Reads the facts that prove measures and goals.</summary>
-public sealed class Proofs(
+internal sealed class Proofs(
     HubDatabase database,
     IEnumerable<IFigures> figures,
     FigureShares shares,

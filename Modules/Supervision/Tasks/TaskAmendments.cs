@@ -2,10 +2,10 @@ using Platform.Organisation;
 
 namespace Modules.Supervision;
 
-public sealed record RenameTaskBook(string? RequestId, [Text(500)] string? Title, FieldValues? Was = null) : IEdit;
+internal sealed record RenameTaskBook(string? RequestId, [Text(500)] string? Title, FieldValues? Was = null) : IEdit;
 
 /// <summary>Corrects the wording of an open measure. One with a wrong lead or proof is dropped and added anew.</summary>
-public sealed record CorrectMeasure(
+internal sealed record CorrectMeasure(
     string? RequestId,
     long Version,
     [Text(500)] string? Area,
@@ -15,7 +15,7 @@ public sealed record CorrectMeasure(
 );
 
 /// <summary>What the issuer of a task book can put right in it.</summary>
-public sealed class TaskAmendments(
+internal sealed class TaskAmendments(
     CommandRunner commands,
     Oversight oversight,
     TaskService books,

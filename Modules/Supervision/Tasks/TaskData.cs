@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public sealed class TaskData : IFeature, IPersonalData
+internal sealed class TaskData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [TaskReminders, OversightSteps];
 

@@ -4,7 +4,7 @@ namespace Modules.Supervision;
 
 /// <summary>Measures that are due soon or overdue.</summary>
 [PartOf(OptionalPart.Assessment)]
-public sealed class TaskNoticeSource(TaskReminders tasks) : IFeature, INoticeSource
+internal sealed class TaskNoticeSource(TaskReminders tasks) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow($"task_reminder where member = {request.Member} and at > {request.Since}");

@@ -5,7 +5,7 @@ namespace Modules.Supervision;
 
 /// <summary>Reminders of a task book's measures.</summary>
 [PartOf(OptionalPart.Assessment)]
-public sealed class TaskNoticeTarget : IFeature, INoticeTarget
+internal sealed class TaskNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "measure";
 

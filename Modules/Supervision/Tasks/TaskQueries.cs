@@ -5,7 +5,7 @@ using Platform.Storage.Queries;
 namespace Modules.Supervision;
 
 [PartOf(OptionalPart.Assessment)]
-public sealed class TaskQueries(
+internal sealed class TaskQueries(
     HubDatabase database,
     PostHolders holders,
     Proofs proofs,

@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class TaskRefusals
+internal static class TaskRefusals
 {
     public static readonly Refusal DeadlinePast = new(
         "task.deadline",

@@ -6,7 +6,7 @@ namespace Modules.Supervision;
 
 /// <summary>A reminder that a person got.</summary>
 [method: ExplicitConstructor]
-public sealed record TaskNotice(
+internal sealed record TaskNotice(
     string Book,
     string Measure,
     string Title,
@@ -20,7 +20,7 @@ public sealed record TaskNotice(
 /// morning's digest.
 /// </summary>
 [PartOf(OptionalPart.Assessment)]
-public sealed class TaskReminders(
+internal sealed class TaskReminders(
     CommandRunner commands,
     HubDatabase database,
     TaskQueries tasks,

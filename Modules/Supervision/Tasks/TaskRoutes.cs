@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 [Tags("Tasks")]
 [PartOf(OptionalPart.Assessment)]
 [OpenToUnconfirmed]
-public sealed class TaskRoutes : IRoutes
+internal sealed class TaskRoutes : IRoutes
 {
     private const long MaxFile = 2L << 20;
     private static readonly ExportFile File = ExportFile.Xlsx("task-book");

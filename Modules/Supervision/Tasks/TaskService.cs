@@ -6,7 +6,7 @@ namespace Modules.Supervision;
 /// <summary>
 /// Task books. No step here marks one's own measure as done: a fact does, or somebody else accepts an account.
 /// </summary>
-public sealed class TaskService(
+internal sealed class TaskService(
     CommandRunner commands,
     HubDatabase database,
     Oversight oversight,

@@ -6,13 +6,13 @@ namespace Modules.Supervision;
 
 /// <summary>What became of a file. With any problem, nothing was added.</summary>
 /// <param name="Known">Measures that the book had already.</param>
-public sealed record TaskImport(int Added, int Known, TableProblem[] Problems, TablePreview Preview);
+internal sealed record TaskImport(int Added, int Known, TableProblem[] Problems, TablePreview Preview);
 
 /// <summary>
 /// Reads a task book from a table, one measure a line. An empty area or task continues the one above, as merged cells
 /// do.
 /// </summary>
-public sealed class TaskSheet(
+internal sealed class TaskSheet(
     HubDatabase database,
     TaskService tasks,
     Proofs proofs,

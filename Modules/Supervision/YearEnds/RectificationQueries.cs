@@ -7,7 +7,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum RectificationState
+internal enum RectificationState
 {
     Open,
     Done,
@@ -18,7 +18,7 @@ public enum RectificationState
 /// <param name="Member">The person in charge.</param>
 /// <param name="Home">The path of where they stand today.</param>
 [method: ExplicitConstructor]
-public sealed record Rectification(
+internal sealed record Rectification(
     string Id,
     string Node,
     int Year,
@@ -43,7 +43,7 @@ public sealed record Rectification(
 
 /// <summary>Reads 整改清单, and puts what is open into 待办. A merged branch's lines wait at its successor.</summary>
 [PartOf(OptionalPart.Records)]
-public sealed class RectificationQueries(
+internal sealed class RectificationQueries(
     HubDatabase database,
     NodeArchive archive,
     Amendments amendments,

@@ -7,7 +7,7 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <param name="People">Who can be put in charge.</param>
-public sealed record RectificationsView(
+internal sealed record RectificationsView(
     string Node,
     string Name,
     int Year,
@@ -15,13 +15,13 @@ public sealed record RectificationsView(
     NamedPerson[] People
 );
 
-public sealed record OwnRectificationsView(Rectification[] Lines);
+internal sealed record OwnRectificationsView(Rectification[] Lines);
 
 /// <summary>整改清单</summary>
 [Tags("YearEnds")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class RectificationRoutes : IRoutes
+internal sealed class RectificationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <param name="Member">The person in charge.</param>
-public sealed record AddRectification(
+internal sealed record AddRectification(
     string? RequestId,
     int Year,
     [Text(500, Lines = true)] string? Problem,
@@ -13,7 +13,7 @@ public sealed record AddRectification(
     DateOnly? Due
 );
 
-public sealed record CorrectRectification(
+internal sealed record CorrectRectification(
     string? RequestId,
     [Text(500, Lines = true)] string? Problem,
     [Text(500, Lines = true)] string? Measure,
@@ -24,10 +24,10 @@ public sealed record CorrectRectification(
 ) : IEdit;
 
 /// <summary>Says what was done, and when.</summary>
-public sealed record FinishRectification(string? RequestId, [Text(500, Lines = true)] string? Result, DateOnly? Day);
+internal sealed record FinishRectification(string? RequestId, [Text(500, Lines = true)] string? Result, DateOnly? Day);
 
 /// <summary>Those who keep a branch's files write its 整改清单. They, or the person in charge, report what was done.</summary>
-public sealed class RectificationService(
+internal sealed class RectificationService(
     CommandRunner commands,
     RectificationQueries rectifications,
     YearEndAccess access,

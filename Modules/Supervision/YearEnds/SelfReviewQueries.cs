@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 /// <summary>对照检查材料</summary>
 /// <param name="At">When it was last changed.</param>
 [method: ExplicitConstructor]
-public sealed record SelfReview(
+internal sealed record SelfReview(
     string Id,
     string Member,
     string Name,
@@ -21,10 +21,10 @@ public sealed record SelfReview(
 );
 
 [method: ExplicitConstructor]
-public sealed record SelfReviewReader(string Member, string Name, Role Role);
+internal sealed record SelfReviewReader(string Member, string Name, Role Role);
 
 /// <param name="Readers">Who reads it besides its author, as the posts are held today.</param>
-public sealed record OwnSelfReview(
+internal sealed record OwnSelfReview(
     int Year,
     int[] Years,
     bool MayHandIn,
@@ -35,7 +35,7 @@ public sealed record OwnSelfReview(
 
 /// <param name="At">Absent while nothing is handed in.</param>
 /// <param name="Review">Only for its readers.</param>
-public sealed record SelfReviewLine(
+internal sealed record SelfReviewLine(
     string Member,
     [property: NameOf("Member", Also = ["Review"])] string Name,
     DateTimeOffset? At,
@@ -43,7 +43,7 @@ public sealed record SelfReviewLine(
 );
 
 /// <summary>A self-review is read by its author and by the branch's own secretary, deputies and 组织委员.</summary>
-public sealed class SelfReviewQueries(
+internal sealed class SelfReviewQueries(
     HubDatabase database,
     YearEndAccess access,
     HubCalendar calendar,

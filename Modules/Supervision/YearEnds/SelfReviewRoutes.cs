@@ -7,15 +7,15 @@ using Platform.Organisation;
 
 namespace Modules.Supervision;
 
-public sealed record SelfReviewsView(string Node, string Name, int Year, SelfReviewLine[] Lines);
+internal sealed record SelfReviewsView(string Node, string Name, int Year, SelfReviewLine[] Lines);
 
-public sealed record SelfReviewReminders(int Count);
+internal sealed record SelfReviewReminders(int Count);
 
 /// <summary>对照检查材料</summary>
 [Tags("YearEnds")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class SelfReviewRoutes : IRoutes
+internal sealed class SelfReviewRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

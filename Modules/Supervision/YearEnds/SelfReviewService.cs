@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>Hands in the caller's self-review as text, or changes it. The text may be empty if there is a file.</summary>
-public sealed record SaveSelfReview(
+internal sealed record SaveSelfReview(
     string? RequestId,
     int Year,
     [Text(8_000, Lines = true)] string? Text,
@@ -13,12 +13,12 @@ public sealed record SaveSelfReview(
 ) : IEdit;
 
 /// <summary>Erases the caller's self-review, or only its file.</summary>
-public sealed record WithdrawSelfReview(string? RequestId, int Year, bool FileOnly = false);
+internal sealed record WithdrawSelfReview(string? RequestId, int Year, bool FileOnly = false);
 
-public sealed record RemindOfSelfReviews(string? RequestId, int Year);
+internal sealed record RemindOfSelfReviews(string? RequestId, int Year);
 
 /// <summary>Members hand in 对照检查材料, and their branch reminds them.</summary>
-public sealed class SelfReviewService(
+internal sealed class SelfReviewService(
     CommandRunner commands,
     HubDatabase database,
     SelfReviewQueries reviews,

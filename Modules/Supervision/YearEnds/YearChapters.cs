@@ -16,7 +16,7 @@ internal sealed record YearChapters(int Year, YearFact[] Facts, YearWriting Writ
 }
 
 /// <summary>Reads a year's lists for the book.</summary>
-public sealed class YearChapterReader(
+internal sealed class YearChapterReader(
     YearTexts texts,
     YearTalks talks,
     YearPlanQueries plans,

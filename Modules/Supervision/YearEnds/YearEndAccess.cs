@@ -5,7 +5,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>An organisation's year, opened for somebody who keeps its roster.</summary>
-public sealed record OpenYear(NodeOnRecord Place, int Year)
+internal sealed record OpenYear(NodeOnRecord Place, int Year)
 {
     public NodeRow Node => Place.Node;
 
@@ -20,7 +20,7 @@ public sealed record OpenYear(NodeOnRecord Place, int Year)
 }
 
 /// <summary>Decides who opens a year's end, and which years there are.</summary>
-public sealed class YearEndAccess(NodeArchive archive, HubDatabase database, HubCalendar calendar, TimeProvider clock)
+internal sealed class YearEndAccess(NodeArchive archive, HubDatabase database, HubCalendar calendar, TimeProvider clock)
     : IFeature
 {
     private const int YearsBack = 5;

@@ -3,7 +3,7 @@ using Platform.Organisation;
 namespace Modules.Supervision;
 
 /// <summary>Opens a branch's year for reading, as a look at that year.</summary>
-public sealed class YearEndAccessLog(YearEndAccess access, Showing showing) : IWebFeature
+internal sealed class YearEndAccessLog(YearEndAccess access, Showing showing) : IWebFeature
 {
     public async Task<(Refusal? Refusal, OpenYear? Year)> Open(Actor actor, string node, int? year)
     {

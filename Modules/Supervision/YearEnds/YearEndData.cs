@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Modules.Supervision;
 
-public sealed class YearEndData : IFeature, IPersonalData, IUploadUse
+internal sealed class YearEndData : IFeature, IPersonalData, IUploadUse
 {
     public IEnumerable<MyDataPart> Parts =>
         [

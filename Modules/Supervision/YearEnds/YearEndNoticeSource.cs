@@ -4,7 +4,7 @@ namespace Modules.Supervision;
 
 /// <summary>A self-review that the branch has asked for, and the member's open 整改. Each goes once it is done.</summary>
 [PartOf(OptionalPart.Records)]
-public sealed class YearEndNoticeSource(HubDatabase database, RectificationQueries rectifications, HubCalendar calendar)
+internal sealed class YearEndNoticeSource(HubDatabase database, RectificationQueries rectifications, HubCalendar calendar)
     : IFeature,
         INoticeSource
 {

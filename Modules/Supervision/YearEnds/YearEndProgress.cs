@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>In the order of the page, which begins with <see cref="People"/>.</summary>
-public enum YearEndStep
+internal enum YearEndStep
 {
     Records,
     Talks,
@@ -16,7 +16,7 @@ public enum YearEndStep
     People,
 }
 
-public enum YearEndState
+internal enum YearEndState
 {
     NotBegun,
     Begun,
@@ -28,7 +28,7 @@ public enum YearEndState
 
 /// <param name="Have">Signed meetings, people talked with, lines of the 整改清单, written parts, or planned meetings.</param>
 /// <param name="Lacks">Duties without a record, people, open lines, parts, or meetings still to plan.</param>
-public sealed record YearEndLine(YearEndStep Step, YearEndState State, int Have, int Lacks)
+internal sealed record YearEndLine(YearEndStep Step, YearEndState State, int Have, int Lacks)
 {
     /// <summary>The id of the 组织生活会 or of the evaluation.</summary>
     public string? Subject { get; init; }
@@ -38,7 +38,7 @@ public sealed record YearEndLine(YearEndStep Step, YearEndState State, int Have,
 }
 
 /// <summary>How far branches are with closing a year. Nothing is ticked off: each step is read from its facts.</summary>
-public sealed class YearEndProgress(
+internal sealed class YearEndProgress(
     HubDatabase database,
     DutyList list,
     DutyQueries duties,

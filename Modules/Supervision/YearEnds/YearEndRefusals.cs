@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class YearEndRefusals
+internal static class YearEndRefusals
 {
     public static readonly Refusal Year = new(
         "year-end.year",
@@ -96,7 +96,7 @@ public static class YearEndRefusals
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>
-public static class YearEndActions
+internal static class YearEndActions
 {
     public const string Look = "year-end.look";
     public const string ReadReviews = "year-end.read-reviews";

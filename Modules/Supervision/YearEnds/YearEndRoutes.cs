@@ -7,7 +7,7 @@ namespace Modules.Supervision;
 
 /// <summary>A branch's steps, or above the branches those of each one below.</summary>
 /// <param name="Years">The year that is being closed comes first.</param>
-public sealed record YearEndView(string Node, string Name, int Year, int[] Years, bool KeepsFiles)
+internal sealed record YearEndView(string Node, string Name, int Year, int[] Years, bool KeepsFiles)
 {
     public BranchYearEnd? Branch { get; init; }
 
@@ -20,7 +20,7 @@ public sealed record YearEndView(string Node, string Name, int Year, int[] Years
 /// <param name="Secretary">On the year's last day, as on the handbook's cover.</param>
 /// <param name="People">The step before <paramref name="Steps"/>.</param>
 /// <param name="Reviews">Self-reviews that are handed in.</param>
-public sealed record BranchYearEnd(
+internal sealed record BranchYearEnd(
     YearEndLine[] Steps,
     string? Secretary,
     int Reviews,
@@ -29,13 +29,13 @@ public sealed record BranchYearEnd(
     YearEndLine People
 );
 
-public sealed record YearEndRow(string Id, string Name, string ParentName, YearEndLine[] Steps, YearEndLine People);
+internal sealed record YearEndRow(string Id, string Name, string ParentName, YearEndLine[] Steps, YearEndLine People);
 
 /// <summary>年度收尾: how far a branch is with closing a year.</summary>
 [Tags("YearEnds")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class YearEndRoutes : IRoutes
+internal sealed class YearEndRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapLazyGet("/nodes/{id}/year-end", Read).Shows(Shown.Office);
 
@@ -53,7 +53,7 @@ public sealed class YearEndRoutes : IRoutes
     }
 }
 
-public sealed class YearEndReader(
+internal sealed class YearEndReader(
     YearEndAccess access,
     YearEndProgress progress,
     SelfReviewQueries reviews,

@@ -4,7 +4,7 @@ using Platform.Http;
 namespace Modules.Supervision;
 
 /// <param name="To">The page on which it can be checked.</param>
-public sealed record YearFact(string Id, string Zh, string En, string To);
+internal sealed record YearFact(string Id, string Zh, string En, string To);
 
 /// <summary>The figures with which a summary and a 述职 begin. They come from the handbook's own data, and name nobody.</summary>
 /// <param name="paidUp">How many have paid their dues for December.</param>

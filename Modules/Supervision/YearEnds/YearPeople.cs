@@ -6,11 +6,11 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <param name="Confirmed">False takes a confirmation back.</param>
-public sealed record ConfirmYearPeople(string? RequestId, int Year, bool Confirmed = true);
+internal sealed record ConfirmYearPeople(string? RequestId, int Year, bool Confirmed = true);
 
 /// <summary>A post that was held in the year. A day is absent where nobody knows it, or the post still runs.</summary>
 /// <param name="Group">For a post in a 党小组.</param>
-public sealed record YearPost(
+internal sealed record YearPost(
     string Member,
     [property: NameOf("Member")] string Name,
     Role Role,
@@ -24,7 +24,7 @@ public sealed record YearPost(
 /// <param name="AtEnd">The same on its last day, or today.</param>
 /// <param name="Changes">The earliest first.</param>
 /// <param name="SeenFrom">The day on which Hub got the branch, if the year began before it.</param>
-public sealed record YearTimeline(
+internal sealed record YearTimeline(
     NamedPerson[] AtStart,
     NamedPerson[] AtEnd,
     HandbookChange[] Changes,
@@ -33,7 +33,7 @@ public sealed record YearTimeline(
 );
 
 /// <summary>The first step of closing a year. Until it is confirmed, no table's 全体 is turned into names.</summary>
-public sealed class YearPeople(
+internal sealed class YearPeople(
     CommandRunner commands,
     HubDatabase database,
     YearEndAccess access,

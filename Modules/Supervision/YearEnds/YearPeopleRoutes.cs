@@ -11,7 +11,7 @@ namespace Modules.Supervision;
 /// <param name="People">Everybody whom the branch has had.</param>
 /// <param name="Sisters">The other branches under the same organisation.</param>
 /// <param name="Merged">Branches that have gone into this one since the year began. Each has its own people.</param>
-public sealed record YearPeopleView(
+internal sealed record YearPeopleView(
     string Node,
     string Name,
     int Year,
@@ -31,7 +31,7 @@ public sealed record YearPeopleView(
 [Tags("YearEnds")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class YearPeopleRoutes : IRoutes
+internal sealed class YearPeopleRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -5,13 +5,13 @@ using Platform.Storage;
 
 namespace Modules.Supervision;
 
-public sealed record YearTextsView(string Node, string Name, int Year, YearFact[] Facts, YearWriting Writing);
+internal sealed record YearTextsView(string Node, string Name, int Year, YearFact[] Facts, YearWriting Writing);
 
 /// <summary>A branch's summary, 述职 and plan: the year's facts, and what people have written.</summary>
 [Tags("YearEnds")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class YearTextRoutes : IRoutes
+internal sealed class YearTextRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

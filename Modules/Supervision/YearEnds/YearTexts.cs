@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Modules.Supervision;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum YearPaper
+internal enum YearPaper
 {
     Summary,
     Debrief,
@@ -13,7 +13,7 @@ public enum YearPaper
 
 /// <summary>Writes one part of a paper. An empty text clears it.</summary>
 /// <param name="Year">The year that the paper is about. For a plan it may be next year.</param>
-public sealed record SaveYearText(
+internal sealed record SaveYearText(
     string? RequestId,
     int Year,
     YearPaper? Paper,
@@ -24,13 +24,13 @@ public sealed record SaveYearText(
 
 /// <summary>A secretary's 述职.</summary>
 /// <param name="Parts">Once anything is written, absent for everybody but its author and the level above.</param>
-public sealed record YearDebrief(string Member, string Name, bool IsOwn, DebriefWords[]? Parts);
+internal sealed record YearDebrief(string Member, string Name, bool IsOwn, DebriefWords[]? Parts);
 
 /// <summary>What people have written about a year. A part that nobody has written is empty.</summary>
-public sealed record YearWriting(DebriefWords[] Summary, YearDebrief[] Debriefs, string Plan, string NextPlan);
+internal sealed record YearWriting(DebriefWords[] Summary, YearDebrief[] Debriefs, string Plan, string NextPlan);
 
 /// <summary>The words of a branch's summary, 述职 and plan. The 述职 is the one in the secretary's file.</summary>
-public sealed class YearTexts(CommandRunner commands, HubDatabase database, YearEndAccess access, HubCalendar calendar)
+internal sealed class YearTexts(CommandRunner commands, HubDatabase database, YearEndAccess access, HubCalendar calendar)
     : IFeature
 {
     public async Task<YearWriting> Read(OpenYear year)

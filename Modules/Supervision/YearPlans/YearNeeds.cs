@@ -32,7 +32,7 @@ internal sealed record MeetingNeed(NodeRow Host, DutyRule Rule, Period Period, P
 }
 
 /// <summary>Finds the meetings that a branch's duties still need in a year, by today's committee and groups.</summary>
-public sealed class YearNeeds(
+internal sealed class YearNeeds(
     HubDatabase database,
     IOrganisationStore organisation,
     DutyUpdater books,

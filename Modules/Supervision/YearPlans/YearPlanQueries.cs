@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// <summary>A meeting that was planned ahead.</summary>
 /// <param name="Host">The name of the branch or group.</param>
 /// <param name="InYearPlan">It came with an accepted plan, and was not planned by itself.</param>
-public sealed record PlannedMeeting(
+internal sealed record PlannedMeeting(
     string Id,
     GatheringType Kind,
     string Topic,
@@ -21,10 +21,10 @@ public sealed record PlannedMeeting(
 /// <param name="Meetings">The earliest first.</param>
 /// <param name="Unplanned">How many more meetings the duties need in the periods that are not over.</param>
 /// <param name="HolidaysKnown">False while Hub has only the year's statutory days.</param>
-public sealed record YearPlan(PlannedMeeting[] Meetings, int Unplanned, bool HolidaysKnown);
+internal sealed record YearPlan(PlannedMeeting[] Meetings, int Unplanned, bool HolidaysKnown);
 
 /// <summary>What a branch has planned for a year.</summary>
-public sealed class YearPlanQueries(HubDatabase database, YearNeeds needs, WorkingDays days, HubCalendar calendar)
+internal sealed class YearPlanQueries(HubDatabase database, YearNeeds needs, WorkingDays days, HubCalendar calendar)
     : IFeature
 {
     public async Task<YearPlan> Get(NodeRow branch, int year) => (await Get([branch], year))[branch.Id];

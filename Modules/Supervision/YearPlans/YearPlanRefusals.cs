@@ -1,6 +1,6 @@
 namespace Modules.Supervision;
 
-public static class YearPlanRefusals
+internal static class YearPlanRefusals
 {
     public static readonly Refusal Year = new(
         "year-plan.year",

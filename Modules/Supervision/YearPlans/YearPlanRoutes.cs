@@ -9,7 +9,7 @@ namespace Modules.Supervision;
 [Tags("Duties")]
 [PartOf(OptionalPart.Records)]
 [OpenToUnconfirmed]
-public sealed class YearPlanRoutes : IRoutes
+internal sealed class YearPlanRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {

@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// <param name="Node">The branch or one of its groups.</param>
 /// <param name="Duties">The ids of one to three duties. Its kind and agenda follow from them.</param>
 /// <param name="OpensAt">Unix milliseconds.</param>
-public sealed record MeetingToPlan(
+internal sealed record MeetingToPlan(
     string? Node,
     string[]? Duties,
     [Text(RoomLimits.TopicCodePoints)] string? Topic,
@@ -16,7 +16,7 @@ public sealed record MeetingToPlan(
 );
 
 /// <summary>Plans all of these meetings, or none.</summary>
-public sealed record AcceptYearPlan(
+internal sealed record AcceptYearPlan(
     string? RequestId,
     int Year,
     MeetingToPlan[]? Meetings,
@@ -24,10 +24,10 @@ public sealed record AcceptYearPlan(
 );
 
 /// <summary>Cancels the meetings of the year's plan that have not begun.</summary>
-public sealed record WithdrawYearPlan(string? RequestId, int Year, [Text(RoomLimits.ReasonCodePoints)] string? Reason);
+internal sealed record WithdrawYearPlan(string? RequestId, int Year, [Text(RoomLimits.ReasonCodePoints)] string? Reason);
 
 /// <summary>Accepts and withdraws a year's plan.</summary>
-public sealed class YearPlanService(
+internal sealed class YearPlanService(
     CommandRunner commands,
     YearNeeds needs,
     YearPlanQueries queries,
@@ -177,7 +177,7 @@ public sealed class YearPlanService(
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>
-public static class YearPlanActions
+internal static class YearPlanActions
 {
     public const string Accept = "duty.plan-year";
 }

@@ -8,7 +8,7 @@ namespace Modules.Supervision;
 /// <param name="First">With <paramref name="Last"/>, the days on which it does all its duties.</param>
 /// <param name="MovedFrom">The day of the rule, if that has passed or may be a holiday.</param>
 /// <param name="Refusal">Why the reader can't plan it.</param>
-public sealed record ProposedMeeting(
+internal sealed record ProposedMeeting(
     string Node,
     string NodeName,
     GatheringType Kind,
@@ -23,7 +23,7 @@ public sealed record ProposedMeeting(
 );
 
 /// <param name="Holidays">The days that the proposal avoids.</param>
-public sealed record YearProposal(
+internal sealed record YearProposal(
     string Name,
     int Year,
     YearPlan Plan,
@@ -33,7 +33,7 @@ public sealed record YearProposal(
 );
 
 /// <summary>Proposes a day and a topic for each meeting that a year still needs.</summary>
-public sealed class YearProposals(
+internal sealed class YearProposals(
     YearNeeds needs,
     YearPlanQueries queries,
     YearPlanService service,

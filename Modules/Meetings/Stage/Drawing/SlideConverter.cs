@@ -7,7 +7,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>Turns a file into the pages of a deck. Each page is stored as soon as it is drawn, which is the progress.</summary>
-public sealed class SlideConverter(
+internal sealed class SlideConverter(
     Decks decks,
     MediaStore media,
     MediaConverter pictures,
