@@ -20,10 +20,10 @@ newer() {
 # What a project is built from.
 parts_of() {
   case $1 in
-    Grains.Tests) echo Grains Storage Testing Grains.Tests ;;
-    Web.Tests) echo Grains Storage Web Demo Silo Testing Bench samples Web.Tests ;;
-    Bench) echo Grains Storage Web Demo Silo Testing Bench ;;
-    *) echo Grains Storage Web Demo "$1" ;;
+    Grains.Tests) echo Platform Grains Modules Testing Grains.Tests ;;
+    Web.Tests) echo Platform Grains Modules Web Demo Silo Testing Bench samples Web.Tests ;;
+    Bench) echo Platform Grains Modules Web Demo Silo Testing Bench ;;
+    *) echo Platform Grains Modules Web Demo "$1" ;;
   esac
 }
 

@@ -106,7 +106,7 @@ class Plan:
             for name, seconds in part.costs.items()
             if SWEEPS.search(name) and name not in classes
         )
-        share = len(routes) / (len(self._sources.routes_below("Web/")) or 1)
+        share = len(routes) / (len(self._sources.routes_below("")) or 1)
         return sum(self._priced(part, classes).values()) + swept * share
 
     def _describe(self, part: Part) -> list[str]:

@@ -23,7 +23,7 @@ def files_below(folder):
 class TouchedTests(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        tops = ("Grains", "Web", *TEST_PROJECTS)
+        tops = ("Platform", "Grains", "Modules", "Web", *TEST_PROJECTS)
         cls.sources = Sources(
             ROOT, [path for top in tops for path in files_below(ROOT / top)]
         )
@@ -42,7 +42,7 @@ class TouchedTests(unittest.TestCase):
         )
 
     def test_a_feature_touches_its_tests_and_routes_and_no_others(self):
-        path = "Web/Registry/Transfers/TransferRoutes.cs"
+        path = "Modules/Registry/Transfers/TransferRoutes.cs"
         routes = self.touched(path).routes
         self.assertIn("TransferTests", self.names(path))
         self.assertIn("POST /api/transfers/{id}/submit", routes)
@@ -52,7 +52,7 @@ class TouchedTests(unittest.TestCase):
     def test_a_feature_without_a_folder_of_tests_touches_its_area(self):
         self.assertLessEqual(
             self.sources.tests_below("Grains.Tests/Dues/", "Web.Tests/Dues/"),
-            touched_by("Grains/Dues/Unheard/Of.cs", self.sources).classes,
+            touched_by("Modules/Dues/Unheard/Of.cs", self.sources).classes,
         )
 
     def test_a_page_touches_the_screens_and_its_stories(self):
@@ -65,7 +65,8 @@ class TouchedTests(unittest.TestCase):
         self.assertIn("EverySpeakerTests", self.names(path))
 
     def test_the_repeat_filter_touches_every_repeat(self):
-        self.assertIn("RepeatTests", self.names("Web/Core/Api/Repeats.cs"))
+        path = "Platform/Http/Api/Repeats.cs"
+        self.assertIn("RepeatTests", self.names(path))
 
     def test_shared_helpers_and_docs_touch_nothing(self):
         for path in ("Web.Tests/Browser/Visitor.cs", "docs/api/rooms.md"):

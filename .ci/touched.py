@@ -6,8 +6,18 @@ from posixpath import basename, dirname
 
 from sources import TEST_PROJECTS, Source, Sources, is_story
 
-# What more test classes or route folders name than this is shared code.
+# What more test classes name than this is shared code.
 SHARED_FROM: int = 12
+
+# The folders that are not named after their area, as in SourceFile.cs.
+AREAS: dict[str, str] = {
+    **dict.fromkeys(["Storage", "Http"], "Core"),
+    **dict.fromkeys(
+        ["Members", "Branches", "VirtualBranches"], "Organisation"
+    ),
+    "Meetings": "Gatherings",
+    "Sockets": "Live",
+}
 
 CLIENT: str = "Web/ClientApp/"
 SCREENS: str = "Web.Tests/Browser/EveryScreenTests"
@@ -19,15 +29,15 @@ SOUND: list[str] = [
 
 # What no folder's name tells: a pattern for changed paths, and their tests.
 ALSO: dict[str, list[str]] = {
-    r"^(Grains|Web)/.*/([Vv]oice|sound|Turns)/": SOUND,
-    r"^Grains/Core/Commands/|^Web/Core/Api/Re(peats|questContent)\.cs": [
+    r"^(Grains|Modules|Web)/.*/([Vv]oice|sound|Turns)/": SOUND,
+    r"^Platform/(Core/Commands/|Http/Api/Re(peats|questContent)\.cs)": [
         "Web.Tests/Matrix/Repeats/"
     ],
-    r"^Grains/Core/Edits/": ["Web.Tests/Matrix/Edits/"],
-    r"^Web/Core/Security/": ["Web.Tests/Attacks/"],
-    r"^Web/Live/": ["Web.Tests/Faults/"],
-    r"^Storage/": ["Grains.Tests/Core/Storage/"],
-    r"^(Storage|Grains/Admin)/Backups/": [
+    r"^Platform/Core/Edits/": ["Web.Tests/Matrix/Edits/"],
+    r"^Platform/Http/Security/": ["Web.Tests/Attacks/"],
+    r"^(Web/Live|Platform/Sockets)/": ["Web.Tests/Faults/"],
+    r"^Platform/Storage/": ["Grains.Tests/Core/Storage/"],
+    r"^(Platform/Storage|Modules/Admin)/Backups/": [
         "Web.Tests/Admin/Backups/",
         "Web.Tests/Releases/Restores/",
     ],
@@ -56,7 +66,7 @@ def touched_by(path: str, sources: Sources) -> Touched:
         touched = _by_client(path, sources)
     elif path.startswith(TEST_PROJECTS):
         touched = _by_tests(file, sources)
-    elif re.match(r"(Grains|Web)/\w+/", path):
+    elif re.match(r"(Platform|Grains|Modules|Web)/\w+/", path):
         touched = _by_server(file, sources)
     else:
         touched = Touched(_users(file, sources))
@@ -80,25 +90,28 @@ def _users(file: Source, sources: Sources) -> set[str]:
     }
 
 
-def _by_server(file: Source, sources: Sources) -> Touched:
-    _, area, *feature = dirname(file.path).split("/")
-    place = "/".join([area, *feature[:1]])
+def _routes_of(area: str, feature: str, sources: Sources) -> set[str]:
+    folder = "Meetings" if area == "Gatherings" else area
+    folders = [folder, "Http"] if area == "Core" else [folder]
+    tops = ("Platform", "Modules", "Web")
+    return sources.routes_below(
+        *(f"{top}/{it}/{feature}" for top in tops for it in folders)
+    )
 
-    def tests_of(folder: str) -> set[str]:
-        starts = (f"{project}{folder}/" for project in TEST_PROJECTS)
+
+def _by_server(file: Source, sources: Sources) -> Touched:
+    _, folder, *below = dirname(file.path).split("/")
+    area = AREAS.get(folder, folder)
+    feature = f"{below[0]}/" if below else ""
+
+    def tests_of(place: str) -> set[str]:
+        starts = (f"{project}{place}" for project in TEST_PROJECTS)
         return sources.tests_below(*starts)
 
-    callers = _unless_shared(
-        {
-            dirname(it.path) + "/"
-            for it in sources.below("Web/")
-            if it.words & file.types.keys()
-        }
-    )
-    routes = sources.routes_below(f"Web/{place}/", *callers)
+    tests = tests_of(f"{area}/{feature}") or tests_of(f"{area}/")
+    routes = _routes_of(area, feature, sources)
     return Touched(
-        (tests_of(place) or tests_of(area)) | _users(file, sources),
-        routes or sources.routes_below(f"Web/{area}/"),
+        tests | _users(file, sources), routes or _routes_of(area, "", sources)
     )
 
 
@@ -106,7 +119,7 @@ def _by_tests(file: Source, sources: Sources) -> Touched:
     if own := sources.tests_in([file]):
         return Touched(own)
     if script := re.search(r"/Matrix/Areas/(\w+?)(Objects)?\.", file.path):
-        return Touched(routes=sources.routes_below(f"Web/{script[1]}/"))
+        return Touched(routes=_routes_of(script[1], "", sources))
     if re.search(r"Tests(/Support|/Browser|/Matrix)?$", dirname(file.path)):
         return Touched(_users(file, sources))
     beside = sources.tests_below(dirname(file.path) + "/")

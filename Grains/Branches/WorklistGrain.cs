@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Grains.Branches;
 
-[StatelessWorker(1)]
+[StatelessWorker(1), GrainType("desk")]
 public sealed class WorklistGrain(HubDatabase database) : Grain, IWorklistGrain
 {
     /// <summary>

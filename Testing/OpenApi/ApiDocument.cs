@@ -43,6 +43,7 @@ public static partial class ApiDocument
     private static void Describe(OpenApiOptions options)
     {
         options.ShouldInclude = static route => route.RelativePath!.StartsWith("api/", StringComparison.Ordinal);
+        options.AddSchemaTransformer(XmlComments.Describe);
         options.AddSchemaTransformer(Schema);
         options.AddOperationTransformer(Operation);
         options.AddOperationTransformer(RequestBodies.Describe);

@@ -8,6 +8,18 @@ public sealed class ArchitectureTests
     /// <summary>Hub looks for no services, routes or settings in these.</summary>
     private static readonly string[] Unlisted = ["Modules.All", "Platform.Sockets", "Platform.Storage"];
 
+    private static readonly string[] AcrossAreas =
+    [
+        "Attacks",
+        "Browser",
+        "Faults",
+        "Hosting",
+        "Live",
+        "Matrix",
+        "Releases",
+        "Support",
+    ];
+
     [Fact]
     public void Every_library_is_in_the_list_of_modules() =>
         Assert.Equal(
@@ -23,11 +35,12 @@ public sealed class ArchitectureTests
     public void Grains_shows_the_four_live_things_at_its_top() =>
         Assert.Equal(["Branches", "Gatherings", "Members", "VirtualBranches"], TopFolders("Grains"));
 
-    [Theory]
-    [InlineData("Grains.Tests", "Support")]
-    [InlineData("Web.Tests", "Attacks", "Browser", "Faults", "Hosting", "Live", "Matrix", "Releases", "Support")]
-    public void Each_test_project_shows_the_twelve_areas(string project, params string[] acrossAreas) =>
-        Assert.Equal(Areas.All.Concat(acrossAreas).Order(), TopFolders(project));
+    [Fact]
+    public void The_tests_have_a_folder_for_each_area() =>
+        Assert.Equal(
+            Areas.All.Concat(AcrossAreas).Order(),
+            TopFolders("Grains.Tests").Union(TopFolders("Web.Tests")).Order()
+        );
 
     [Fact]
     public void A_tests_namespace_is_its_area() =>
@@ -36,6 +49,15 @@ public sealed class ArchitectureTests
             where
                 Areas.All.Contains(file.Area)
                 && !file.Text.Contains($"namespace {file.Project}.{file.Area};", StringComparison.Ordinal)
+            select file.Name
+        );
+
+    [Fact]
+    public void A_librarys_namespace_is_its_project() =>
+        Assert.Empty(
+            from file in SourceFile.In("Platform", "Modules")
+            let name = file.Project == "Modules/All" ? "Modules" : file.Project.Replace('/', '.')
+            where !file.Text.Contains($"namespace {name}", StringComparison.Ordinal)
             select file.Name
         );
 

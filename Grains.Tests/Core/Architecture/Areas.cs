@@ -1,30 +1,29 @@
+using System.Xml.Linq;
+
 namespace Grains.Tests.Core;
 
-/// <summary>The twelve areas, and whose tables each may read. The compiler cannot see that, because SQL is text.</summary>
+/// <summary>
+/// The areas, and whose tables each project may read. SQL is text, so the compiler cannot check that, but the same project
+/// references decide.
+/// </summary>
 internal static class Areas
 {
-    /// <summary>Each may use those before it.</summary>
-    private static readonly string[] Base =
+    private static readonly Dictionary<string, SourceFile> Projects = SourceFile
+        .Matching("*.csproj", "Platform", "Grains", "Modules", "Web")
+        .ToDictionary(static it => Path.GetFileName(it.Name));
+
+    public static readonly string[] All =
     [
-        "Core",
-        "Organisation",
-        "Notifications",
-        "Gatherings",
-        "Cases",
-        "Registry",
+        .. ReachableFrom(Projects["Modules.All.csproj"]).Where(static it => it != "All").Distinct(),
     ];
 
-    /// <summary>Each may use the base, but no other of these.</summary>
-    private static readonly string[] Optional = ["Elections", "Study", "Dues", "Services"];
+    public static bool MayRead(SourceFile file, string owner) =>
+        ReachableFrom(Projects[$"{file.Project.Replace('/', '.')}.csproj"]).Contains(owner);
 
-    public static readonly string[] All = [.. Base, .. Optional, "Supervision", "Admin"];
-
-    /// <summary>The folders above all areas.</summary>
-    public static readonly string[] OnTop = ["All", "Hosting", "Live", "Reference", "Today"];
-
-    public static bool MayUse(string user, string used) =>
-        user == used || OnTop.Contains(user) || Below(user).Contains(used);
-
-    private static IEnumerable<string> Below(string area) =>
-        area == "Supervision" ? [.. Base, .. Optional] : Base.TakeWhile(lower => lower != area);
+    private static IEnumerable<string> ReachableFrom(SourceFile project) =>
+        XDocument
+            .Parse(project.Text)
+            .Descendants("ProjectReference")
+            .SelectMany(static it => ReachableFrom(Projects[Path.GetFileName(it.Attribute("Include")!.Value)]))
+            .Prepend(project.Project == "Grains" ? "Gatherings" : project.Area);
 }

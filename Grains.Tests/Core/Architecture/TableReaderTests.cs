@@ -33,22 +33,22 @@ public sealed class TableReaderTests(SqliteFixture fixture) : IClassFixture<Sqli
     }
 
     [Theory]
-    [InlineData("Core", "select id from node", "node")]
-    [InlineData("Organisation", "from node n left join\n gathering g on g.node = n.id", "gathering")]
-    [InlineData("Gatherings", "Sql.AnyRow($\"reflection r where r.seq = 1\")", "reflection")]
-    [InlineData("Study", "select 1 from dues_month", "dues_month")]
-    [InlineData("Supervision", "select 1 from dues_month", null)]
-    [InlineData("Core", "from node in nodes", null)]
-    [InlineData("Core", "// from node to node", null)]
-    [InlineData("Core", "with held as (select 1) select * from held", null)]
-    public void The_check_finds_each_way_of_reading_a_table(string area, string text, string? forbidden) =>
+    [InlineData("Platform/Core", "select id from node", "node")]
+    [InlineData("Platform/Organisation", "from node n left join\n gathering g on g.node = n.id", "gathering")]
+    [InlineData("Grains/Gatherings", "Sql.AnyRow($\"reflection r where r.seq = 1\")", "reflection")]
+    [InlineData("Modules/Study", "select 1 from dues_month", "dues_month")]
+    [InlineData("Modules/Supervision", "select 1 from dues_month", null)]
+    [InlineData("Platform/Core", "from node in nodes", null)]
+    [InlineData("Platform/Core", "// from node to node", null)]
+    [InlineData("Platform/Core", "with held as (select 1) select * from held", null)]
+    public void The_check_finds_each_way_of_reading_a_table(string folder, string text, string? forbidden) =>
         Assert.Equal(
-            forbidden is null ? [] : [$"Modules/{area}/A.cs reads {forbidden}"],
-            UpwardReads(new SourceFile($"Modules/{area}/A.cs", text))
+            forbidden is null ? [] : [$"{folder}/A.cs reads {forbidden}"],
+            UpwardReads(new SourceFile($"{folder}/A.cs", text))
         );
 
     private static IEnumerable<string> UpwardReads(SourceFile file) =>
         from table in Tables.ReadBy(file)
-        where !Areas.MayUse(file.Area, Tables.Owners[table])
+        where !Areas.MayRead(file, Tables.Owners[table])
         select $"{file.Name} reads {table}";
 }

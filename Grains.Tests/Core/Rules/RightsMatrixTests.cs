@@ -63,6 +63,17 @@ public sealed class RightsMatrixTests
     private static IEnumerable<string> Found()
     {
         var types = HubModules.Types;
+        var own = types.ToHashSet();
+        var requests = types
+            .Where(static type =>
+                !type.IsAbstract
+                && type != typeof(Actor)
+                && type != typeof(ListReader)
+                // Its RequestId is the provider's.
+                && type != typeof(ProviderError)
+                && type.GetProperties().Any(static p => p.PropertyType == typeof(Actor) || p.Name == "RequestId")
+            )
+            .ToList();
         foreach (
             var method in types
                 .Where(static t =>
@@ -81,15 +92,11 @@ public sealed class RightsMatrixTests
                 yield return $"{method.DeclaringType.Name}.{method.Name}";
             }
 
-            var commands = types
+            var commands = requests
                 .Where(type =>
-                    !type.IsAbstract
-                    && type != typeof(Actor)
-                    && type != typeof(ListReader)
-                    // Its RequestId is the provider's.
-                    && type != typeof(ProviderError)
-                    && requested.Any(of => HubModules.Assemblies.Contains(of.Assembly) && type.IsAssignableTo(of))
-                    && type.GetProperties().Any(static p => p.PropertyType == typeof(Actor) || p.Name == "RequestId")
+                    requested.Any(of =>
+                        own.Contains(of.IsGenericType ? of.GetGenericTypeDefinition() : of) && type.IsAssignableTo(of)
+                    )
                 )
                 .ToList();
             foreach (var command in commands)
@@ -185,8 +192,8 @@ public sealed class RightsMatrixTests
         .. Of("Personnel", typeof(NameCentre)),
         .. Of(
             "Summon; for a 生活会, Lead; for kinds that vote, the secretary or a stand-in",
-            "Summoning.Ask",
-            "Summoning.AskPast"
+            "Summoning.Validate",
+            "Summoning.AuthorizePast"
         ),
         .. Of("a member of a node with a committee", typeof(OpenConsultation)),
         .. Of("the member who asked, else Desk", typeof(Say), typeof(Settle), typeof(MarkRead)),
@@ -235,7 +242,7 @@ public sealed class RightsMatrixTests
         .. Of("Personnel; to consent, the level above", typeof(DecideExclusion)),
         .. Of("Personnel at the approving committee", typeof(RecordReview), typeof(StateAuthority)),
         .. Of("Personnel at the root, where the approving committee is outside Hub", typeof(RecordApproval)),
-        .. Of("the root's secretary, and no unconfirmed account", "Safekeeping.AskForKey"),
+        .. Of("the root's secretary, and no unconfirmed account", "Safekeeping.AuthorizeForKey"),
         .. Of("the root's secretary", typeof(SetMeetingPolicy), typeof(SwitchPart)),
         .. Of("may call that kind, by another post than Operations", typeof(EnterLate)),
         .. Of("may chair the meeting", "IGatheringGrain.ChairDesk"),
@@ -270,6 +277,8 @@ public sealed class RightsMatrixTests
         .. Of("Personnel, never for oneself", typeof(RecordTalk), typeof(ReviewActivist), typeof(AnswerUnseen)),
         .. Of("one's own", typeof(DenyTalk), typeof(CorrectTalkNote), typeof(RequestContact)),
         .. Of("who may call or cancel each of the meetings", typeof(AcceptYearPlan), typeof(WithdrawYearPlan)),
+        .. Of("who may cancel each of the meetings", "YearMeetings.Cancel"),
+        .. Of("whatever the caller checks: it only runs the command", "OpinionService.Change"),
         .. Of("Policy", typeof(SetDutyPolicy)),
         .. Of("the branch's own secretary or deputy", typeof(SetSeenPolicy)),
         .. Of("anyone; a member whose relation is not registered here", typeof(Declare)),
@@ -295,7 +304,7 @@ public sealed class RightsMatrixTests
         .. Of("the contact's link, or whoever acts as secretary", typeof(RequestAttestation), typeof(AttestationStep)),
         .. Of("one's own", typeof(SetPrivacy), typeof(RequestConfirmation)),
         .. Of("another member of the branch or an officer above, never who issued the code", typeof(ConfirmOwner)),
-        .. Of("as Summoning.Ask", "IGatheringGrain.Summon"),
+        .. Of("as Summoning.Validate", "IGatheringGrain.Summon"),
         .. Of("Lead", "IGatheringGrain.Sign", "IGatheringGrain.Split"),
         .. Of(
             "Personnel of the node above, at the root of itself; of a move and a merge on both sides",
@@ -353,7 +362,7 @@ public sealed class RightsMatrixTests
             typeof(CallForLessons),
             typeof(OnPlatform),
             "LessonCalls.Cancel",
-            "StudyService.AskEdit"
+            "StudyService.AuthorizeEdit"
         ),
         .. Of("an officer who publishes there, never for oneself", typeof(ReviewLesson)),
         .. Of("the text's author, or an officer who publishes there", typeof(MarkScript)),
@@ -578,7 +587,11 @@ public sealed class RightsMatrixTests
         .. Of("one's own, or Superior of the post", typeof(ProposeGoal), typeof(StepGoal)),
         .. Of("one's own", typeof(WriteDebrief), typeof(ObjectToFile)),
         .. Of("one's own", typeof(SaveSelfReview), typeof(WithdrawSelfReview)),
-        .. Of("one's own, as a Party member of a branch", "SelfReviewService.AskHandIn", "SelfReviewService.Attach"),
+        .. Of(
+            "one's own, as a Party member of a branch",
+            "SelfReviewService.AuthorizeHandIn",
+            "SelfReviewService.Attach"
+        ),
         .. Of("keeps the branch's files; a debrief only its secretary", typeof(SaveYearText)),
         .. Of(
             "keeps the branch's files",

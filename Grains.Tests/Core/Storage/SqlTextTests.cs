@@ -56,7 +56,7 @@ public sealed partial class SqlTextTests
             .SelectMany(static type => type.GetMethods())
             .Where(static method => method.Name is "Must" or "May" or "Query" or "First" or "Stream" or "Execute")
             .ToArray();
-        Assert.Equal(6, methods.Length);
+        Assert.Equal(8, methods.Length);
         Assert.All(methods, static method =>
             Assert.Equal(
                 typeof(Platform.Storage.Sql),

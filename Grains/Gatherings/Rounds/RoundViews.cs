@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Grains.Gatherings;
 
 /// <summary>The names are stored; never rename one.</summary>
@@ -55,6 +57,7 @@ public sealed record OpinionReply(
     [Id(9)]
     public PromiseLapse? Lapse { get; init; }
 
+    [JsonIgnore]
     public bool IsPromise => Kind is ReplyKind.Adopted or ReplyKind.Later;
 }
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Modules.Meetings;
 
 /// <summary>A day of each month, such as its second Friday.</summary>
@@ -7,6 +9,7 @@ public sealed record WeekdayRule(int Week, int Weekday)
 {
     private const int DaysInWeek = 7;
 
+    [JsonIgnore]
     public bool IsValid => this is { Week: >= 1 and <= 5, Weekday: >= 1 and <= DaysInWeek };
 
     public DateOnly In(Period month)

@@ -18,9 +18,11 @@ public sealed record QuizQuestion(
 )
 {
     /// <summary>The right answer, as <see cref="ChosenOptions"/> stores one.</summary>
+    [JsonIgnore]
     public int Key => ChosenOptions.Code(RightOnes ?? [Right]);
 
     /// <summary>As views say it: true or absent.</summary>
+    [JsonIgnore]
     public bool? Multiple => RightOnes is null ? null : true;
 }
 

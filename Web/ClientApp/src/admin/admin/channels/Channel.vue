@@ -2,7 +2,7 @@
 import { computed, ref, shallowRef } from 'vue'
 import { canPush, subscribe } from '@/member/notifications/notices/push'
 import { get, post } from '@/shared/api/http'
-import type { ChannelFigures, Trial } from '@/shared/api/schema'
+import type { ChannelFigures, TestMessageResult } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Field from '@/shared/forms/Field.vue'
@@ -15,7 +15,7 @@ const { t, say, count, dayClock } = useFormat()
 const channel = computed(() => props.figures.channel)
 const typed = ref(props.address)
 const removes = computed(() => props.address !== '' && typed.value === '')
-const trial = shallowRef<Trial>()
+const trial = shallowRef<TestMessageResult>()
 const { busy, refusal, submit, attach } = useForm(async () => {
   trial.value = undefined
   if (channel.value === 'webPush') return tryHere()

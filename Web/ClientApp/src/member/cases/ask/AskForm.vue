@@ -107,7 +107,7 @@ const session = useSession()
     <Field
       v-model="subject"
       :label="t('ask.subject')"
-      limit="Ask.subject"
+      limit="OpenConsultation.subject"
       :placeholder="t('ask.subjectHint')"
       :readonly="asked"
       testid="ask-subject"
@@ -115,7 +115,7 @@ const session = useSession()
     <Field
       v-model="text"
       :label="t('ask.text')"
-      limit="Ask.text"
+      limit="OpenConsultation.text"
       optional
       :readonly="asked"
       testid="ask-text-field"

@@ -6,24 +6,24 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Field from '@/shared/forms/Field.vue'
 import { useCommand } from '@/shared/forms/useCommand'
-import { askCode, chooseWay, confirmCode, stopWay, type OwnPhone, type Way } from './api'
+import { askCode, chooseWay, confirmCode, stopWay, type OwnPhone, type DeliveryChannel } from './api'
 import { canPush, pushHere } from './push'
 
 /** Where messages reach me, in the order in which that is tried, and what I can add. */
 const props = defineProps<{ accounts: OwnPhone['accounts'] }>()
 const emit = defineEmits<{ change: [] }>()
 const { t } = useFormat()
-const MESSENGERS: Way[] = ['weCom', 'dingTalk', 'feishu']
+const MESSENGERS: DeliveryChannel[] = ['weCom', 'dingTalk', 'feishu']
 const OWN = ['webPush', 'mail', 'sms'] as const
 
-const channels = shallowRef<Way[]>([])
+const channels = shallowRef<DeliveryChannel[]>([])
 // Without them there is nothing to add; what is there already is shown all the same.
 onMounted(() =>
   readChannels()
     .then((read) => (channels.value = read))
     .catch(() => undefined),
 )
-const open = (way: Way) => channels.value.includes(way) && !props.accounts.some((it) => it.channel === way)
+const open = (way: DeliveryChannel) => channels.value.includes(way) && !props.accounts.some((it) => it.channel === way)
 const apps = computed(() =>
   MESSENGERS.filter(open)
     .map((way) => t(`notices.way.${way}`))

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import Unconfirmed from './Unconfirmed.vue'
 import { get } from '@/shared/api/http'
-import type { Ground, VisibilityView } from '@/shared/api/schema'
+import type { DisplayPurpose, VisibilityView } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -17,7 +17,7 @@ const { data, refusal, load } = useReader(async () => {
   return { sights, privacy }
 })
 
-const groupOf = (ground: Ground) => (ground === 'choice' || ground === 'private' ? ground : 'named')
+const groupOf = (ground: DisplayPurpose) => (ground === 'choice' || ground === 'private' ? ground : 'named')
 const groups = computed(() =>
   GROUPS.map((key) => ({ key, rows: data.value?.sights.filter((it) => groupOf(it.ground) === key) ?? [] })),
 )

@@ -8,7 +8,7 @@ import {
   WAYS,
   withdraw,
   type TransferPage,
-  type Way,
+  type OutreachMethod,
 } from './api'
 import { post } from '@/shared/api/http'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
@@ -22,7 +22,7 @@ const emit = defineEmits<{ changed: [page: TransferPage] }>()
 const { t } = useFormat()
 const it = computed(() => props.page.transfer)
 const open = ref<'advance' | 'return' | 'withdraw' | 'send' | 'reach' | 'undo'>()
-const way = ref<Way>('visit')
+const way = ref<OutreachMethod>('visit')
 const running = computed(() => isRunning(it.value.state))
 const own = computed(() => it.value.as === 'member')
 const pocket = computed(

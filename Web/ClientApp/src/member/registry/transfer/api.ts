@@ -2,7 +2,7 @@ import { get, post } from '@/shared/api/http'
 import type {
   AdvanceTransfer,
   AnswerInvitation,
-  AskCard,
+  RequestCard,
   BeginTransfer,
   BeginUnit,
   ContactField,
@@ -16,7 +16,7 @@ import type { Relation } from '@/shared/api/wire'
 export type {
   Card,
   CardPageView as CardPage,
-  OutreachMethod as Way,
+  OutreachMethod,
   OwnTransfersView as OwnTransfers,
   PaperSlot as Slot,
   PocketLetter,
@@ -74,6 +74,6 @@ export const beginUnit = (asked: BeginUnit) => post('/api/transfers/units', aske
 
 export const readCards = () => get('/api/cards')
 export const readCard = (id: string) => get('/api/cards/{id}', { id })
-export const askCard = (asked: AskCard) => post('/api/cards', asked)
+export const askCard = (asked: RequestCard) => post('/api/cards', asked)
 export const giveCard = (id: string) => post('/api/cards/{id}/give', {}, { id })
 export const endCard = (id: string, why: string) => post('/api/cards/{id}/end', { why }, { id })

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { noteOutreach, WAYS, type Way } from '@/member/registry/transfer/api'
+import { noteOutreach, WAYS, type OutreachMethod } from '@/member/registry/transfer/api'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Field from '@/shared/forms/Field.vue'
@@ -9,7 +9,7 @@ import Field from '@/shared/forms/Field.vue'
 const props = defineProps<{ member: string; name: string }>()
 const emit = defineEmits<{ close: []; done: [] }>()
 const { t } = useFormat()
-const way = ref<Way>('visit')
+const way = ref<OutreachMethod>('visit')
 const note = ref('')
 
 async function save() {
