@@ -133,7 +133,7 @@ public sealed class CardService(
     public JobInfo Info { get; } = new("activity-cards", "结束到期的活动证", "End expired activity cards");
 
     public Task<Refusal?> Request(Actor actor, RequestCard request) =>
-        commands.Run(actor.Member, request.RequestId, $"{request.Id}/{nameof(RequestCard)}", async now =>
+        commands.Run(actor.Member, request.RequestId, $"{request.Id}/AskCard", async now =>
         {
             if (
                 request.Id is not { Length: 24 } id
