@@ -3,8 +3,9 @@ using Platform.Organisation;
 namespace Grains.Branches;
 
 /// <summary>
-/// Counts who is online and tells the watchers, at most once a second; loses nothing by dying, for every node reports
-/// again.
+/// Counts the members of a Party branch who are online, and pushes that count and change notices to the web nodes that
+/// show the branch's page, at most once a second. It stores nothing: web nodes renew their reports and watches as
+/// leases, which refills a new activation. No method awaits, so interleaved calls never see a partial change.
 /// </summary>
 internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
 {
@@ -48,10 +49,11 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
             this,
             new GrainTimerCreationOptions(PushInterval, PushInterval) { KeepAlive = true }
         );
-        // Whoever looks at the page is told of its figures too.
+        // The page also shows membership figures, so have the counts grain report changes to them.
         GrainFactory.GetGrain<ICountsGrain>(ICountsGrain.Key).Watch(this.GetPrimaryKeyString()).Ignore();
         var live = Live();
-        // Of several, the others are still to hear what has changed; and who renews does not listen to the answer.
+        // Only a sole, new watcher is sure to get the count from this call. Otherwise the next tick must still push a
+        // change: the other watchers have not seen it, and a node that renews its lease ignores the result.
         _told = first ? live.Online : _told;
         return Task.FromResult(live);
     }
@@ -64,7 +66,7 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
 
     public Task Notice(Notice notice)
     {
-        // Who opens the page later reads it anew.
+        // Without watchers the notice is not needed, because a page that opens later loads the current data.
         if (_watchers.Count > 0)
         {
             _notices.Add(notice);
@@ -77,6 +79,7 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
 
     public Task<int> Count() => Task.FromResult(Counted());
 
+    /// <summary>Drops expired leases and pushes what has changed. It runs only while there are watchers.</summary>
     private Task PushToWatchers()
     {
         Expire(_reports, r => r.RenewedAt);
@@ -116,7 +119,7 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
 
     private int Counted() => _count ??= _reports.Count == 1 ? _reports.Values.First().Online.Count : Members().Count();
 
-    // A member with devices on two nodes counts once.
+    // A member with devices on two web nodes counts once.
     private IEnumerable<string> Members() => _reports.Values.SelectMany(r => r.Online).Distinct();
 
     private void Expire<T>(Dictionary<string, T> leases, Func<T, long> renewedAt)

@@ -5,8 +5,9 @@ using Platform.Storage;
 namespace Grains.Branches;
 
 /// <summary>
-/// Holds the tree's counts and brings them along the log of changes. Loses nothing by dying: it counts anew when it is
-/// called next. While the database is away it answers what it holds, with the time of which it is.
+/// Keeps the membership figures of every organisation (node) of the tree in memory, and updates them by applying the
+/// database's log of changes. There is one such grain. It stores nothing, and a new activation counts everything again.
+/// While the database is unavailable it returns the figures that it has, with the time at which they were current.
 /// </summary>
 [KeepAlive]
 internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock, ILogger<CountsGrain> log)
@@ -17,18 +18,21 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     private static readonly TimeSpan PushInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
 
-    /// <summary>Nodes that a recount names; more are counted.</summary>
+    /// <summary>How many nodes with wrong figures a recount lists. Any further differences are only counted.</summary>
     private const int MaxNamed = 20;
 
-    /// <summary>Nodes watched at once; a page beyond them is read, and not pushed.</summary>
+    /// <summary>How many nodes can be watched at once. Pages of further nodes load, but get no pushes.</summary>
     private const int MaxWatched = 10_000;
 
-    /// <summary>Bytes of one node: its figures, its row, its place in the dictionary.</summary>
+    /// <summary>The estimated memory of one node: its figures, its row and its dictionary entry.</summary>
     private static readonly int NodeBytes = (Cells.All * sizeof(int)) + 320;
 
+    /// <summary>The running update of the tree. Calls and ticks interleave, so they wait for this task.</summary>
     private Task _folding = Task.CompletedTask;
     private readonly Dictionary<string, DateTimeOffset> _watched = new(StringComparer.Ordinal);
     private CountsTree _tree = null!;
+
+    /// <summary>The sequence number of the last change that the tree includes.</summary>
     private long _position;
     private DateTimeOffset _asOf;
     private DateTimeOffset _toldAt;
@@ -101,7 +105,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         (_position, _asOf) = (basis.Position, now);
     }
 
-    // Whatever is watched may have changed by it.
+    // Any figure may differ in the new tree, so every watched node is marked as changed.
     private void Take(CountsTree tree)
     {
         _tree = tree;
@@ -115,7 +119,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         }
     }
 
-    // One at a time; whoever comes while it folds finds its change folded by the next beat.
+    // Skip the tick while an update is running. The next tick applies whatever that update misses.
     private Task OnTick(CancellationToken cancellation) =>
         _folding.IsCompleted ? Alone(() => Follow(cancellation)) : Task.CompletedTask;
 
@@ -132,7 +136,8 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         }
     }
 
-    // All of a grain's code runs in turn: between the check and the new task nobody else comes.
+    // An asynchronous lock. A grain is single-threaded, so no other call runs between the last check and the
+    // assignment.
     private async Task Alone(Func<Task> work)
     {
         while (!_folding.IsCompleted)
@@ -151,7 +156,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
                 or InvalidOperationException
                 or OperationCanceledException;
 
-    /// <summary>Folds all that there is, into the tree and those that go with it.</summary>
+    /// <summary>Applies the rest of the log to the tree, and to other trees at the same position.</summary>
     private async Task Follow(CountsTree[] beside, CancellationToken cancellation)
     {
         while (true)
@@ -175,11 +180,12 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         }
     }
 
+    /// <summary>Counts everything from the database, and replaces the tree if its figures differ.</summary>
     private async Task RunRecount(RecountState state)
     {
         try
         {
-            // Read while the beats go on; only the comparison holds them up.
+            // The ticks go on during this long read. Only the comparison blocks them.
             var basis = await store.Basis(CancellationToken.None);
             var fresh = new CountsTree(basis);
             _recount = state with { Progress = 0.7, Nodes = fresh.Count };
@@ -216,7 +222,8 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     }
 
     /// <summary>
-    /// Brings both to one position at the end of the log; false where something in bulk came and all is counted anew.
+    /// Brings the fresh tree and the current one to the end of the log. Returns false if a bulk change in the log
+    /// forced a full reload, which leaves nothing to compare.
     /// </summary>
     private async Task<bool> Level(CountsTree fresh, long position)
     {
@@ -234,6 +241,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         return ReferenceEquals(tree, _tree);
     }
 
+    /// <summary>Applies the changes between two positions. Returns false if one needs a full reload.</summary>
     private async Task<bool> Bring(CountsTree tree, long from, long to)
     {
         while (from < to)
@@ -250,7 +258,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         return true;
     }
 
-    // Not awaited: a page that misses it reads the next change or the next reading.
+    // The notices are not awaited. A page that misses one catches up at the next change, or when it next loads.
     private void PushToWatchers()
     {
         var now = clock.Now();

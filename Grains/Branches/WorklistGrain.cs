@@ -2,11 +2,16 @@ using Platform.Storage;
 
 namespace Grains.Branches;
 
+/// <summary>
+/// Notifies officers that their worklist (待办) has changed, so that their open pages reload it. It holds no state. It
+/// is a grain so that a command can start the lookup after its commit without waiting for it.
+/// </summary>
 [StatelessWorker(1)]
 public sealed class WorklistGrain(HubDatabase database) : Grain, IWorklistGrain
 {
     /// <summary>
-    /// Everybody with a post at the node, and above it up to the nearest organisation that has somebody to keep files.
+    /// Notifies everybody who holds an office in the organisation <paramref name="node"/> or above it, up to and
+    /// including the nearest higher organisation that has a secretary or a deputy.
     /// </summary>
     public async Task Changed(string node)
     {

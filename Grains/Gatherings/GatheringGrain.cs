@@ -5,7 +5,15 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>Sequences a <see cref="Room"/>, and tells web nodes, members and groups what it has committed.</summary>
+/// <summary>
+/// The grain of one gathering (a live meeting). It holds the meeting's state, a <see cref="Room"/>, whose parts contain
+/// the rules. Every change is a turn of <see cref="RoomTurn{TState, TDraft}"/>: it is decided in memory, noted in a
+/// <see cref="Draft"/>, committed, and only then published to the web nodes, members and breakout groups.
+/// </summary>
+/// <remarks>
+/// Turns never overlap. Only the calls that carry sound and video interleave with them, and those commit nothing to the
+/// room's log.
+/// </remarks>
 internal sealed class GatheringGrain(
     IGatheringStore store,
     IJournal journal,
@@ -17,7 +25,11 @@ internal sealed class GatheringGrain(
     private const int AwardsAtOnce = 500;
 
     private readonly RelaySet _relays = new();
+
+    /// <summary>The room's own clock. It is null unless the room is open.</summary>
     private RoomClock? _time;
+
+    /// <summary>When the last commit recorded that this activation is alive.</summary>
     private DateTimeOffset _aliveAt;
     private OpenMicrophones? _toldMicrophones;
 
@@ -105,7 +117,7 @@ internal sealed class GatheringGrain(
     public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id) =>
         Turn.Submit(node, commands, id, Prepare);
 
-    /// <summary>Votes run in the room's own turns, so attendance can't change between the gate and the opening.</summary>
+    /// <summary>This is one turn, so attendance cannot change between the quorum check and the opening.</summary>
     public async Task<VoteAnswer> Conduct(Actor actor, VoteOrder order)
     {
         if (KnownTo(actor) is not { } known)
@@ -175,12 +187,13 @@ internal sealed class GatheringGrain(
         await OnTick();
         if (Turn.State is not null)
         {
-            // Live awards are paid as they are committed; these are what a crash left behind.
+            // Awards are normally paid right after their commit. This pays those that a crash or a failed call left
+            // behind.
             Earnings.Pay(GrainFactory, await store.Due(Id, AwardsAtOnce, CancellationToken.None));
         }
     }
 
-    /// <summary>Sound passes through the grain, which decides who is heard. It passes no journal.</summary>
+    /// <summary>The grain relays sound because it knows whose microphone is open. It waits for no commit.</summary>
     public Task Sound(string member, byte[] packets)
     {
         var now = Now;
@@ -241,6 +254,10 @@ internal sealed class GatheringGrain(
     public async Task<ChairVoteView?> ChairDesk(Actor actor) =>
         KnownTo(actor) is { } room && room.VoteAccess.RunsVotes(actor) ? await Clerk.Desk(room, Now) : null;
 
+    /// <summary>
+    /// Loads the room at activation, and again after a fault. A reload keeps the connected devices, microphones and
+    /// video feeds. A new activation knows no devices, so everybody who was inside gets a short time to reconnect.
+    /// </summary>
     public async Task<Room?> Load(Room? discarded, bool takesFence, CancellationToken cancellation)
     {
         if (await (takesFence ? store.Take(Id, cancellation) : store.Read(Id, cancellation)) is not { } row)
@@ -278,12 +295,16 @@ internal sealed class GatheringGrain(
 
     public Draft Begin(Room state, string node) => state.Begin(Now, node);
 
+    /// <summary>
+    /// Returns what the turn must commit. An idle tick commits only every few seconds, to record that the room is
+    /// alive.
+    /// </summary>
     public WriteBatch? Seal(Room state, Draft draft)
     {
         state.Recording.CheckRecording(draft);
         state.Stage.Microphones.Check(draft.At);
         state.Feeds.Check(draft);
-        // Before the commit: nobody is seen for longer because the database is slow.
+        // Report before the commit, so that a slow database cannot keep a closed video feed visible.
         Traffic.Report(state);
         if (draft.IsEmpty && (!draft.IsTick || draft.At - _aliveAt < RoomLimits.AliveEvery))
         {
@@ -308,7 +329,7 @@ internal sealed class GatheringGrain(
         draft.NotifyMembers(GrainFactory);
         foreach (var group in draft.ChangedGroups ?? Enumerable.Empty<string>())
         {
-            // Not awaited: a group that misses it reads its row again within seconds.
+            // The call is not awaited. A group that misses it reads its row again within seconds.
             GrainFactory.Known<IBreakoutGrain>(group).Refresh().Ignore();
         }
 
@@ -328,11 +349,17 @@ internal sealed class GatheringGrain(
         }
     }
 
+    /// <summary>Returns the room, or null if it does not exist or the actor may not know of it.</summary>
     private Room? KnownTo(Actor actor) => Turn.State is { } room && room.Knows(actor) ? room : null;
 
+    /// <summary>
+    /// Like <see cref="KnownTo"/>, but also returns null if the actor lost their place on the roster during the
+    /// meeting.
+    /// </summary>
     private async ValueTask<Room?> ReadableBy(Actor actor) =>
         KnownTo(actor) is { } room && !await Reader.HadLapsedByTheEnd(room, actor) ? room : null;
 
+    /// <summary>Stores the gathering unless it exists. Opens it if it is due, or announces it as planned.</summary>
     private async Task<Refusal?> Found(Actor actor, GatheringInfo request, TimeSpan length, Proceedings plan)
     {
         if (Turn.State is null)
@@ -367,6 +394,7 @@ internal sealed class GatheringGrain(
             static refusal => refusal
         );
 
+    /// <summary>Reads what a batch needs, and returns the function that decides each of its commands.</summary>
     private async ValueTask<Func<RoomCommand, Draft, RoomAnswer>> Prepare(Room room, RoomCommand[] commands)
     {
         await Recorder.ReadBars(room, commands);
@@ -384,6 +412,7 @@ internal sealed class GatheringGrain(
         }
     }
 
+    /// <summary>Runs once a second while the room is open: expires leases and does whatever is due.</summary>
     private async Task OnTick()
     {
         if (Turn.State is not { IsOpen: true } open || _time is not { } time)
@@ -412,6 +441,7 @@ internal sealed class GatheringGrain(
         );
     }
 
+    /// <summary>Stops the clock and timer of a room that is not open, and saves the end of its recording.</summary>
     private Task Rest(Room room)
     {
         _time = null;
@@ -422,7 +452,7 @@ internal sealed class GatheringGrain(
     private void PushToRelays(Room room, Draft draft)
     {
         var microphones = room.Stage.Microphones.Book.State;
-        // Ballots and arrivals make no entry, but they move the figures of a vote.
+        // Ballots and arrivals add no log entry, but they change the figures of a vote.
         var isNews = draft.Entries.Count > 0 || (room.TakesVotes && !draft.IsEmpty) || microphones != _toldMicrophones;
         if (!_relays.IsEmpty && (isNews || draft.IsTick))
         {

@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors with which requests to summon, enter or run a gathering are refused. Each has a stable code, a Chinese
+/// and an English message, and optionally an HTTP status.
+/// </summary>
 public static class GatheringRefusals
 {
     public static readonly Refusal KindInformal = new(

@@ -3,26 +3,33 @@ using static Platform.Core.GatheringType;
 
 namespace Grains.Gatherings;
 
-/// <summary>What follows from the kind of a meeting.</summary>
+/// <summary>
+/// The rules that depend on the kind of a meeting: which organisations may hold it, who is invited, whether it votes or
+/// earns points, and its suggested agenda.
+/// </summary>
 public static class GatheringTypes
 {
     public const int SmallestCommittee = 3;
 
     public static bool Votes(this GatheringType type) => type is BranchMeeting or BranchCommittee or PartyCommittee;
 
-    /// <summary>The roster is the holders of the node's committee posts.</summary>
+    /// <summary>Whether the roster consists of the members of the organisation's committee.</summary>
     public static bool IsCommittee(this GatheringType type) =>
         type is BranchCommittee or PartyCommittee or DemocraticLife;
 
+    /// <summary>Whether it is a criticism and self-criticism meeting (生活会), whose log is confidential.</summary>
     public static bool IsLife(this GatheringType type) => type is OrganisationalLife or DemocraticLife;
 
-    /// <summary>The roster comes from the units attached on the territorial or the sector line.</summary>
+    /// <summary>Whether the roster comes from the units attached by territory or by sector.</summary>
     public static bool SpansUnits(this GatheringType type) => type is GatheringType.Secretaries or JointActivity;
 
-    /// <summary>The caller chooses whether the units below are included.</summary>
+    /// <summary>Whether the summoner chooses if the organisations below are included.</summary>
     public static bool HasScope(this GatheringType type) => type is Flash or Lesson or ThemeDay;
 
-    /// <summary>A 党员大会 can invite them because a candidate attends their own admission.</summary>
+    /// <summary>
+    /// Whether activists, who are not yet Party members, can be invited. A members' meeting (党员大会) can invite them,
+    /// because a candidate attends their own admission.
+    /// </summary>
     public static bool TakesActivists(this GatheringType type) => type.HasScope() || type == BranchMeeting;
 
     public static bool TakesGuests(this GatheringType type) => type.HasScope() || type == JointActivity;
@@ -32,7 +39,7 @@ public static class GatheringTypes
 
     public static bool EarnsPoints(this GatheringType type) => type.AttendanceRule() is not null;
 
-    /// <summary>The point rule for attending. Duties have none.</summary>
+    /// <summary>Returns the point rule for attending, or null for obligatory meetings, which earn none.</summary>
     public static string? AttendanceRule(this GatheringType type) =>
         type switch
         {
@@ -57,7 +64,7 @@ public static class GatheringTypes
             _ => [],
         };
 
-    /// <summary>Why an organisation can't hold this kind of meeting; null if it can.</summary>
+    /// <summary>Returns a refusal if such an organisation cannot hold this kind of meeting, or else null.</summary>
     /// <param name="committee">How many people hold its committee posts.</param>
     public static Refusal? ValidateOffered(this GatheringType type, NodeKind node, int committee)
     {
@@ -80,7 +87,10 @@ public static class GatheringTypes
         };
     }
 
-    /// <summary>How many have to be present before a meeting of this kind begins: two thirds for a 民主生活会.</summary>
+    /// <summary>
+    /// Returns how many must be present before the meeting begins: two thirds for a committee's criticism meeting
+    /// (民主生活会), and otherwise 0.
+    /// </summary>
     public static int NeededToBegin(this GatheringType type, int expected) =>
         type == DemocraticLife ? ((2 * expected) + 2) / 3 : 0;
 

@@ -1,115 +1,138 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// A room as web nodes know it: a gathering, or the chat of a branch or group. They bring it commands and relay its
-/// frames.
+/// What web nodes need from any live room: a gathering, a breakout group, or the chat of a branch or group. A web node
+/// submits its users' commands, and subscribes to the frames of new log entries, which it relays to their connections.
+/// The key is the room's id.
 /// </summary>
 [Alias("room")]
 public interface IRoomGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Decides commands in order and answers each. Sent by one web node, one batch in flight
-    /// (≤<see cref="RoomLimits.BatchCommands"/>). A batch that comes again under its id gets its first answers.
+    /// Decides the commands in order, commits them, and returns an answer for each. A sender has one batch in flight,
+    /// of at most <see cref="RoomLimits.BatchCommands"/> commands.
     /// </summary>
+    /// <param name="node">The name of the calling web node.</param>
+    /// <param name="id">
+    /// Makes a retry idempotent: the same activation returns the first answers for a repeated id.
+    /// </param>
     [Alias("submit")]
     Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id = default);
 
     /// <summary>
-    /// Takes or renews a node's lease on the frames (<see cref="RoomLimits.RelayLease"/>); null where no such room is
-    /// live.
+    /// Subscribes a web node to the room's frames for <see cref="RoomLimits.RelayLease"/>, or renews that lease.
+    /// Returns a snapshot of the room, or null if the room does not exist or is not open.
     /// </summary>
     [Alias("subscribe")]
     Task<RoomSnapshot?> Subscribe(string node, IRelayObserver relay);
 
-    /// <summary>Ends a node's lease; the node's devices count as lost.</summary>
+    /// <summary>Ends a web node's lease. The devices on that node count as disconnected.</summary>
     [Alias("unsubscribe")]
     Task Unsubscribe(string node);
 
-    /// <summary>Its organisation stands at this path of the tree now, and so has other officers above it.</summary>
+    /// <summary>
+    /// Reloads the room unless it already has this path for its organisation. Call it after the organisation has moved
+    /// in the tree, because other officers are then above it.
+    /// </summary>
     [Alias("moved")]
     Task Moved(string path);
 }
 
 /// <summary>
-/// A gathering: the sequencer of its log and the keeper of its roster. One activation owns it (fence); commands are
-/// decided in turn, committed in one batch, acknowledged, then published to the relays. It holds no socket and makes
-/// no call per recipient. Key: the gathering's id.
+/// The grain of a gathering (a live meeting), which orders its log and keeps its roster. Changes are decided one at a
+/// time, and are published and acknowledged only after their commit. It holds no sockets: it sends one frame to each
+/// subscribed web node, however many people are there. The key is the gathering's id.
 /// </summary>
+/// <remarks>
+/// Loading the room raises a fencing token in its database row, and every commit checks that token. So if two
+/// activations ever exist, only the one that loaded last can write.
+/// </remarks>
 [Alias("gathering")]
 public interface IGatheringGrain : IRoomGrain
 {
-    /// <summary>Plans or opens the gathering. Idempotent by id: the same charter again answers the same.</summary>
+    /// <summary>
+    /// Plans the gathering, and opens it if its time has come. It is idempotent: repeating the request returns the same
+    /// gathering.
+    /// </summary>
     [Alias("summon"), ResponseTimeout(LongCalls.Max)]
     Task<SummonAnswer> Summon(Actor actor, GatheringInfo info, TimeSpan length, Proceedings? plan = null);
 
-    /// <summary>Opens a planned meeting now. One that is open already stays as it is.</summary>
+    /// <summary>Opens a planned meeting now. It does nothing if the meeting is already open.</summary>
     [Alias("start"), ResponseTimeout(LongCalls.Max)]
     Task<Refusal?> Start(Actor actor);
 
-    /// <summary>Lets a meeting go on that has just ended. One that is open stays as it is.</summary>
+    /// <summary>Reopens a meeting that has just ended. It does nothing if the meeting is open.</summary>
     [Alias("reopen")]
     Task<Refusal?> Reopen(Actor actor);
 
-    /// <summary>It was voided or restored outside the room: reads itself again, tells its people and pays their points.</summary>
+    /// <summary>
+    /// Reloads the gathering, announces the change and pays any points that are due. Call it after changing a finished
+    /// gathering outside the grain, such as voiding it, restoring it or correcting its attendance.
+    /// </summary>
     [Alias("reread")]
     Task Reread();
 
     /// <summary>
-    /// A page of the roster as it stands, after its first <paramref name="after"/> lines; officers only.
+    /// Returns a page of the current roster, skipping the first <paramref name="after"/> lines. The caller must show it
+    /// to officers only.
     /// </summary>
     [Alias("roster"), ReadOnly]
     Task<RosterPage> Roster(int after, int count, Presence? only);
 
     /// <summary>
-    /// Signs the draft, or with a reason writes a new signed version (amendment). Idempotent by version.
+    /// Signs the draft of the minutes or, if a reason is given, signs an amended version. It is idempotent for a
+    /// version.
     /// </summary>
     [Alias("sign")]
     Task<SignAnswer> Sign(Actor actor, int version, string remarks, string? reason, MinutesRecord? record = null);
 
-    /// <summary>Takes one step in running a vote.</summary>
+    /// <summary>Runs one step of a vote, such as opening or closing it.</summary>
     [Alias("conduct")]
     Task<VoteAnswer> Conduct(Actor actor, VoteOrder order);
 
-    /// <summary>Null if the meeting is not for this person.</summary>
+    /// <summary>Returns the meeting's votes, or null if the actor has no access to the meeting.</summary>
     [Alias("votes")]
     Task<MeetingVotes?> Votes(Actor actor);
 
-    /// <summary>Null unless the person may see who voted how.</summary>
+    /// <summary>Returns who voted how, or null if the actor may not see that.</summary>
     [Alias("vote-names")]
     Task<VoteNames?> VoteNames(Actor actor, string vote);
 
-    /// <summary>Null for everyone but the chair.</summary>
+    /// <summary>Returns what the chair needs to open and close votes, or null for anybody else.</summary>
     [Alias("chair-desk")]
     Task<ChairVoteView?> ChairDesk(Actor actor);
 
     /// <summary>
-    /// Passes <see cref="SoundPackets"/> on to the web nodes if they are of this person's open microphone. It does not
-    /// wait for a turn that commits.
+    /// Relays <see cref="SoundPackets"/> to the web nodes if they come from this member's open microphone. The call
+    /// interleaves, so sound never waits for a commit.
     /// </summary>
     [Alias("sound"), AlwaysInterleave]
     Task Sound(string member, byte[] packets);
 
-    /// <summary>Splits those present into groups, or with <paramref name="preview"/> only says how it would.</summary>
+    /// <summary>
+    /// Splits those present into breakout groups. With <paramref name="preview"/> it only returns the groups that it
+    /// would form.
+    /// </summary>
     [Alias("split")]
     Task<SplitAnswer> Split(Actor actor, SplitRequest request, bool preview);
 
     /// <summary>
-    /// Does what is due (open, warn, close, end intervals, pay awards); woken by the clock, so that a restart forgets
-    /// nothing.
+    /// Does whatever is due: opens the gathering, warns of its end, closes it, records who has left, and pays awards. A
+    /// background job calls it, so this also happens when no activation has survived a restart.
     /// </summary>
     [Alias("tick")]
     Task Tick();
 }
 
-/// <summary>Answer to a summons.</summary>
+/// <summary>The result of summoning a gathering: a refusal or the gathering.</summary>
 [GenerateSerializer, Immutable, Alias("summon-answer")]
 public sealed record SummonAnswer([property: Id(0)] Refusal? Refusal, [property: Id(1)] GatheringBrief? Gathering);
 
-/// <summary>Answer to a signature.</summary>
+/// <summary>The result of signing the minutes: a refusal or the signed version.</summary>
 [GenerateSerializer, Immutable, Alias("sign-answer")]
 public sealed record SignAnswer([property: Id(0)] Refusal? Refusal, [property: Id(1)] MinutesVersion? Minutes);
 
-/// <summary>A gathering on a list: what a summons shows.</summary>
+/// <summary>A gathering as lists and summonses show it.</summary>
 [GenerateSerializer, Immutable, Alias("gathering-brief")]
 public sealed record GatheringBrief(
     [property: Id(0)] GatheringInfo Info,
@@ -117,7 +140,10 @@ public sealed record GatheringBrief(
     [property: Id(2)] Counts Counts
 );
 
-/// <summary>A page of the roster; <paramref name="Next"/> continues, null at the end. It is a place in the list, for a member id would tell who is withheld.</summary>
+/// <summary>
+/// A page of the roster. <paramref name="Next"/> is the offset of the next page, or null at the end. It is an offset
+/// because a member id could reveal a person whose identity is withheld from the reader.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("roster-page")]
 public sealed record RosterPage(
     [property: Id(0)] RosterStatus[] Lines,

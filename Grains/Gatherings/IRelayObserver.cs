@@ -1,8 +1,9 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// A web node's observer of one gathering. A lost frame is found by the next one (or the beat each second) and read
-/// again.
+/// The callback through which a room's grain sends frames and sound to a web node, which relays them to its
+/// connections. The calls are one-way and can be lost. The node sees a gap at the next frame, which an open room sends
+/// at least once a second, and then reads the missing entries.
 /// </summary>
 [Alias("relay-observer")]
 public interface IRelayObserver : IGrainObserver
@@ -10,20 +11,23 @@ public interface IRelayObserver : IGrainObserver
     [Alias("deliver"), OneWay]
     Task Deliver(RoomFrame frame);
 
-    /// <summary>Sound that is lost stays lost.</summary>
+    /// <summary>Delivers sound packets. Lost packets are not sent again.</summary>
     [Alias("play"), OneWay]
     Task Play(SoundRun run);
 }
 
-/// <summary>What changed since the last frame. Without entries it is a beat that tells the head.</summary>
+/// <summary>
+/// What has changed in a room since the last frame. A frame without entries is a heartbeat that reports the head.
+/// </summary>
+/// <param name="Epoch">Identifies the log. Sequence numbers from another epoch mean nothing.</param>
 /// <param name="Head">
-/// Seq of the last committed entry; <paramref name="Entries"/> end with it where there are any.
+/// The sequence number of the last committed entry, with which <paramref name="Entries"/> ends unless it is empty.
 /// </param>
 /// <param name="Incarnation">
-/// Raised by every new activation. A relay that sees another one than it subscribed to subscribes again and sends
-/// <see cref="Enter"/> for all its devices.
+/// The room's fencing token, which rises each time a grain loads the room. A relay that sees a different value than at
+/// its subscription subscribes again, and sends <see cref="Enter"/> for all its devices.
 /// </param>
-/// <param name="Roster">Lines that changed, for officers only; never relayed to the room.</param>
+/// <param name="Roster">The roster lines that changed. They are for officers, and never go to the whole room.</param>
 [GenerateSerializer, Immutable, Alias("room-frame")]
 public sealed record RoomFrame(
     [property: Id(0)] string Gathering,
@@ -36,16 +40,16 @@ public sealed record RoomFrame(
     [property: Id(7)] long Incarnation
 )
 {
-    /// <summary>Members who do not belong to the chat or group any more: from this frame on nothing is told to them.</summary>
+    /// <summary>The members who no longer belong to the chat or group. They get nothing from this frame on.</summary>
     [Id(8)]
     public string[] Gone { get; init; } = [];
 
-    /// <summary>Null where none was opened yet.</summary>
+    /// <summary>The open microphones, or null if none has been opened yet.</summary>
     [Id(9)]
     public OpenMicrophones? Microphones { get; init; }
 }
 
-/// <summary>The room as a late joiner needs it: state folded from the whole log, with the last messages.</summary>
+/// <summary>What somebody who joins late needs: the room's current state, with its latest messages.</summary>
 [GenerateSerializer, Immutable, Alias("room-snapshot")]
 public sealed record RoomSnapshot(
     [property: Id(0)] GatheringInfo Info,

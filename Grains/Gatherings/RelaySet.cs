@@ -1,8 +1,9 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The web nodes that relay this gathering, each with a lease. Publishing is one one-way message a node and never
-/// waits for one; a node that is gone lets its lease run out, and what it missed it reads again.
+/// The web nodes that have subscribed to a room's grain, each with a lease. Publishing sends one one-way message to
+/// each node and waits for none. The lease of a node that has died simply expires, and a node that misses a frame reads
+/// its entries later.
 /// </summary>
 internal sealed class RelaySet
 {
@@ -14,7 +15,7 @@ internal sealed class RelaySet
 
     public bool Remove(string node) => _relays.Remove(node);
 
-    /// <summary>Drops the nodes whose lease ran out and answers them.</summary>
+    /// <summary>Removes the web nodes whose lease has expired, and returns their names.</summary>
     public IReadOnlyList<string> Expire(DateTimeOffset now)
     {
         var gone = _relays.Where(r => r.Value.Until < now).Select(r => r.Key).ToList();

@@ -3,8 +3,9 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// A meeting: its charter, terms and roster, and the parts that decide its commands. A part changes its own state at
-/// once and notes in the <see cref="Draft"/> what is to be stored.
+/// The in-memory state of one meeting, which <see cref="GatheringGrain"/> holds: its description, its log, its roster,
+/// and one part for each feature. <see cref="Decide"/> checks a command and passes it to its part. The part changes its
+/// own state at once, and notes in the turn's <see cref="Draft"/> what must be stored.
 /// </summary>
 public sealed class Room : IConversationHost, ISteeredRoom
 {
@@ -47,6 +48,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     public GatheringInfo Info { get; set; }
 
+    /// <summary>Whether the meeting was held without Hub and recorded afterwards.</summary>
     public bool IsEnteredLate { get; }
     public GatheringTerms Terms { get; private set; }
     public RoomOptions Options { get; }
@@ -86,7 +88,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public bool TakesVotes => Info.Type.Votes() && (IsOpen || (Votes.Late && Terms.State == GatheringState.Closed));
     public DateTimeOffset HeldAt => Terms.OpenedAt ?? Info.OpensAt;
 
-    /// <summary>When it closes, in the room's own time.</summary>
+    /// <summary>When the meeting closes, by its own <see cref="RoomClock"/>.</summary>
     public DateTimeOffset EndsAt => Terms.ClosesAt - Terms.ClockSet;
     public IReadOnlyList<Entry> Decisions => Log.Fold.ToState().Decisions;
     public Counts Counts =>
@@ -94,7 +96,10 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     public GatheringBrief ToBrief() => new(Info, Terms, Terms.Voided ? Counts.None : Counts);
 
-    /// <summary>The end and the proceedings come from the terms, because a planned meeting changes without a log.</summary>
+    /// <summary>
+    /// Takes the closing time and the proceedings from the terms, because a planned meeting changes without log
+    /// entries.
+    /// </summary>
     public RoomSnapshot ToSnapshot()
     {
         var state = Log.Fold.ToState() with { ClosesAt = Terms.ClosesAt, Proceedings = Proceedings };
@@ -108,6 +113,10 @@ public sealed class Room : IConversationHost, ISteeredRoom
         return draft;
     }
 
+    /// <summary>
+    /// Checks the meeting's phase and the actor's rights, and then runs the command. An actor who may not know of the
+    /// meeting is refused with "not found", whatever the real reason.
+    /// </summary>
     public RoomAnswer Decide(RoomCommand command, Draft draft)
     {
         var phase =
@@ -131,19 +140,20 @@ public sealed class Room : IConversationHost, ISteeredRoom
         return answer;
     }
 
-    /// <summary>
-    /// Whether this person may know of the gathering at all; to others it is not there, whatever they ask.
-    /// </summary>
+    /// <summary>Whether the actor may know that the gathering exists. Others always get "not found".</summary>
     public bool Knows(Actor actor) =>
         NeedsNoLine(actor)
         || (Attendance.Find(actor.Member)?.Line is not null && !(IsOpen && HasLapsed(actor)))
         || (!Terms.HasRoster() && (RosterScope.Covers(Info, actor) is not null || RosterScope.Prepares(Info, actor)));
 
-    /// <summary>Whether somebody may come whom the roster does not name.</summary>
+    /// <summary>Whether the actor needs no roster line: an officer, an instructor or the minute-taker.</summary>
     public bool NeedsNoLine(Actor actor) =>
         IsOfficer(actor) || Rights.Instructs(actor, Info.NodePath) || actor.Member == Proceedings.Recorder?.Member;
 
-    /// <summary>Whether only a line lets the actor in, and the office or membership behind it has ended.</summary>
+    /// <summary>
+    /// Whether the actor's only right to enter is a roster line, and the office or membership behind that line has
+    /// ended.
+    /// </summary>
     public bool HasLapsed(Actor actor) =>
         Attendance.Find(actor.Member)?.Line is { Invited: false } line
         && RosterScope.HasLapsed(Info, actor, line.Expected)
@@ -151,6 +161,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Info, actor);
 
+    /// <summary>Whether the member is the chair or the lecturer.</summary>
     public bool Leads(string member) =>
         member == (Proceedings.Chair?.Member ?? Info.Summoner) || member == Proceedings.Lecturer?.Member;
 
@@ -161,7 +172,9 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public RoomAnswer RefuseOrder(Actor actor) =>
         Refuse(Knows(actor) ? RightRefusals.OfficerOnly : CommonRefusals.NotFound);
 
-    /// <exception cref="InvalidOperationException">It would change what readers of an open room know from its log.</exception>
+    /// <summary>Replaces the terms, and has the draft store them.</summary>
+    /// <exception cref="InvalidOperationException">The room is open, and the change is one that clients learn only from
+    /// a log entry.</exception>
     public void Change(Draft draft, GatheringTerms terms)
     {
         var isLogged =
@@ -174,6 +187,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         draft.Terms = Terms = terms;
     }
 
+    /// <summary>Replaces the proceedings (agenda, roles, stage, groups), by a log entry if it is open.</summary>
     public void Proceed(Draft draft, Proceedings next)
     {
         if (IsOpen)
@@ -213,7 +227,8 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     (string Rule, string Source)? IConversationHost.EarnedBy(long seq) => Earnings.EarnedBy(seq);
 
-    // A reset account can still answer the invitation to a 生活会, ask for leave and go.
+    // An account that was reset and whose owner is not yet confirmed cannot vote or take part in a criticism meeting
+    // (生活会). It can still reply to the invitation, ask to be excused, and leave.
     private Refusal? CheckOwner(RoomCommand command) =>
         command switch
         {
@@ -223,6 +238,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
             _ => null,
         };
 
+    /// <summary>Copies what a new log entry has changed to the terms, so that the row matches the log.</summary>
     private void FollowLog(Draft draft, Entry entry)
     {
         var changed = entry.Kind switch

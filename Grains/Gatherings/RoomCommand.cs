@@ -1,26 +1,31 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// What a member or officer asks of a room. The web node has authenticated <see cref="Actor"/> and read its standing;
-/// the grain decides. A batch that is sent again is recognised by its <see cref="BatchId"/>. Only the activation
-/// remembers that, so a command should also do no harm when it is decided twice.
+/// A request that a member or officer sends to a room's grain, such as posting a message. The web node has
+/// authenticated <see cref="Actor"/> and read their rights, and the grain decides. A batch of commands that is sent
+/// again is recognised by its <see cref="BatchId"/>, but only by the same activation, so a command should also be safe
+/// to run twice.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("room-command")]
 public abstract record RoomCommand([property: Id(0)] Actor Actor)
 {
-    /// <summary>When in a gathering's life it may be given.</summary>
+    /// <summary>The phases of a gathering in which the command is allowed.</summary>
     internal virtual Phase During => Phase.Open;
 
-    /// <summary>Hands it to its part of a meeting. The phase fits, and an order is an officer's.</summary>
+    /// <summary>
+    /// Passes the command to the part of the meeting that handles it. The room has already checked the phase, and that
+    /// an <see cref="IOrder"/> comes from an officer.
+    /// </summary>
     internal abstract RoomAnswer DecideIn(Room room, Draft draft);
 }
 
 /// <summary>Marks a command that only officers may give.</summary>
 public interface IOrder;
 
-/// <summary>Marks a ballot, which no reset account casts.</summary>
+/// <summary>Marks a ballot. An account that was reset cannot cast one until its owner is confirmed.</summary>
 internal interface IBallot;
 
+/// <summary>The phases of a gathering.</summary>
 [Flags]
 internal enum Phase
 {
@@ -29,11 +34,11 @@ internal enum Phase
     Over = 4,
 }
 
-/// <summary>
-/// The answer to one command: a refusal, or done, with the sequence number where an entry came of it.
-/// </summary>
-/// <param name="Seq">Seq of the entry; for a retried post, of the entry that the first try made.</param>
-/// <param name="Worth">Of a reflection: whether it earns a point.</param>
+/// <summary>A room's answer to one command: a refusal, or success with whatever that kind of command returns.</summary>
+/// <param name="Seq">
+/// The sequence number of the log entry that the command added, if any. A retried post gets that of its first attempt.
+/// </param>
+/// <param name="Worth">For a reflection (心得) on a study item: whether it earns a point.</param>
 [GenerateSerializer, Immutable, Alias("room-answer")]
 public sealed record RoomAnswer(
     [property: Id(0)] Refusal? Refusal,
@@ -48,19 +53,22 @@ public sealed record RoomAnswer(
     [Id(6)]
     public string? Group { get; init; }
 
-    /// <summary>Set where the command's client id was known.</summary>
+    /// <summary>Set if the command's client id was used before: whether the content was the same.</summary>
     [Id(7)]
     public Repeat? Repeat { get; init; }
 
-    /// <summary>For a <see cref="RoundMove"/>.</summary>
+    /// <summary>For a <see cref="RoundMove"/>: the actor's own view of the round of opinions.</summary>
     [Id(8)]
     public RoundHand? Hand { get; init; }
 
-    /// <summary>Whether another activation took over before any of the batch was done. The sender then sends it again.</summary>
+    /// <summary>Whether another activation took over before any command was done. The sender retries.</summary>
     public static bool AreOvertaken(RoomAnswer[] answers) =>
         answers.Length > 0 && Array.TrueForAll(answers, static it => it.Refusal?.Rule == CommonRefusals.Overtaken.Rule);
 
-    /// <summary>For an HTTP route, whose answer is then marked as any other repeat.</summary>
+    /// <summary>
+    /// Records <see cref="Repeat"/> for the current HTTP request, so that its response is marked like that of any other
+    /// retry.
+    /// </summary>
     public RoomAnswer Noted()
     {
         SentContent.Note(Repeat);
@@ -68,7 +76,7 @@ public sealed record RoomAnswer(
     }
 }
 
-/// <summary>What a member who came in may do here.</summary>
+/// <summary>What a member learns on entering a room: what they may do there, and what they have already done.</summary>
 [GenerateSerializer, Immutable, Alias("entrance-view")]
 public sealed record EntranceView(
     [property: Id(0)] bool Officer,
@@ -81,7 +89,7 @@ public sealed record EntranceView(
     [Id(8)]
     public OwnVote[] Voted { get; init; } = [];
 
-    /// <summary>What the member has put under messages and questions, as far as the room remembers them.</summary>
+    /// <summary>The member's reactions to messages and questions, as far as the room remembers them.</summary>
     [Id(5)]
     public Reacted[] Reacted { get; init; } = [];
 
@@ -89,11 +97,11 @@ public sealed record EntranceView(
     [Id(6)]
     public long[] Appealed { get; init; } = [];
 
-    /// <summary>The member has accepted the posting rules that hold here, or there are none.</summary>
+    /// <summary>Whether the member has accepted the room's posting rules. It is true if there are none.</summary>
     [Id(7)]
     public bool Accepted { get; init; } = true;
 
-    /// <summary>The last entry before the member came to a chat: that one and all before are not told.</summary>
+    /// <summary>The last entry before the member joined a chat. They get only the entries after it.</summary>
     [Id(10)]
     public long From { get; init; }
 
@@ -101,11 +109,11 @@ public sealed record EntranceView(
     [Id(9)]
     public string? WhyMuted { get; init; }
 
-    /// <summary>现场: the member hears the hall's screen.</summary>
+    /// <summary>Whether the member is on site (现场), and so hears the sound from the hall's screen.</summary>
     [Id(11)]
     public bool OnSite { get; init; }
 
-    /// <summary>The latest messages of a meeting that answer or mention the member.</summary>
+    /// <summary>The latest messages of a meeting that reply to the member or mention them.</summary>
     [Id(12)]
     public long[]? Called { get; init; }
 
@@ -114,6 +122,6 @@ public sealed record EntranceView(
     public long[]? Denied { get; init; }
 }
 
-/// <summary>A reaction of the member who is told of it.</summary>
+/// <summary>One of the member's own reactions: an emoji under the entry with this sequence number.</summary>
 [GenerateSerializer, Immutable, Alias("reacted")]
 public sealed record Reacted([property: Id(0)] long Seq, [property: Id(1)] string Emoji);

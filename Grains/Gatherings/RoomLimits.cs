@@ -1,7 +1,8 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Limits of a room (features.md "Limits", design §5). Those a tenant may change are in <see cref="RoomOptions"/>.
+/// The fixed limits and time spans of live rooms (meetings, breakout groups and chats). Those that an operator can
+/// change are in <see cref="RoomOptions"/>.
 /// </summary>
 public static class RoomLimits
 {
@@ -13,34 +14,34 @@ public static class RoomLimits
     public const int MaxSlowSeconds = 60;
     public const int BatchCommands = 256;
 
-    /// <summary>Messages that a snapshot carries.</summary>
+    /// <summary>How many of the latest messages a snapshot carries.</summary>
     public const int SnapshotMessages = 50;
     public const int SnapshotQuestions = 100;
 
-    /// <summary>UTF-16 units that a reply carries of what it answers, and that the minutes quote of a post.</summary>
+    /// <summary>How many UTF-16 units of a message are quoted in a reply to it, and in the minutes.</summary>
     public const int QuoteLength = 120;
     public const int RosterPage = 200;
 
-    /// <summary>Polls of one gathering, prepared ones included.</summary>
+    /// <summary>How many polls a gathering can have, including prepared ones.</summary>
     public const int MaxPolls = 50;
     public const int PollTitleCodePoints = 100;
     public const int MaxPollOptions = 20;
     public const int PollOptionCodePoints = 60;
 
     /// <summary>
-    /// Ballots below which an anonymous poll tells no result; also by how many members two polls under one title must
-    /// differ, if at all.
+    /// An anonymous poll with fewer ballots shows no result. Two polls with the same title must also have the same
+    /// voters or differ by this many, so that comparing them reveals nobody's choice.
     /// </summary>
     public const int MinBallots = 5;
 
-    /// <summary>Flags of one member that wait for an officer of the room.</summary>
+    /// <summary>How many of one member's flags (reports of a message) can wait for an officer of the room.</summary>
     public const int MaxFlags = 20;
     public const int RulesCodePoints = 1_000;
     public const int AppealCodePoints = 500;
     public const int MaxHands = 200;
     public const int MaxFloorSeconds = 900;
 
-    /// <summary>Questions that wait for an answer. Merged, hidden and recalled ones do not count.</summary>
+    /// <summary>How many questions can wait for an answer. Merged, hidden and recalled ones do not count.</summary>
     public const int MaxQuestions = 10_000;
     public const int QuestionCodePoints = 200;
     public const int AnswerCodePoints = 500;
@@ -48,12 +49,12 @@ public static class RoomLimits
     /// <summary>The emoji a member may react with; a closed set keeps counters small.</summary>
     public static readonly string[] Emoji = ["👍", "❤️", "👏", "🙏", "😄", "❓"];
 
-    /// <summary>「收到」 under a notice of a chat.</summary>
+    /// <summary>The reaction "received", with which members acknowledge a notice in a chat.</summary>
     public const string Received = "收到";
     public static readonly TimeSpan DefaultLength = TimeSpan.FromMinutes(30);
     public static readonly TimeSpan LongestLength = TimeSpan.FromHours(4);
 
-    /// <summary>The longest 主题党日, and the longest that an election keeps its meeting open.</summary>
+    /// <summary>The longest theme day (主题党日), and the longest that an election keeps its meeting open.</summary>
     public static readonly TimeSpan WholeDay = TimeSpan.FromHours(24);
 
     /// <summary>How long a meeting waits for a vote that follows from the last one.</summary>
@@ -64,27 +65,30 @@ public static class RoomLimits
     /// <summary>Coming or leaving within this time of the start or the end is neither late nor early.</summary>
     public static readonly TimeSpan OnTimeWithin = TimeSpan.FromMinutes(5);
 
-    /// <summary>A member whose device was lost and comes back within this never left. A policy may change it.</summary>
+    /// <summary>
+    /// A member who loses the connection and returns within this time counts as never having left. A policy may change
+    /// it.
+    /// </summary>
     public static readonly TimeSpan Grace = TimeSpan.FromMinutes(3);
 
     /// <summary>How long a dead connection can go unnoticed.</summary>
     public static readonly TimeSpan DeadUnnoticed = TimeSpan.FromSeconds(35);
 
-    /// <summary>In place of <see cref="Grace"/> in chats and discussion groups.</summary>
+    /// <summary>Replaces <see cref="Grace"/> in chats and breakout groups.</summary>
     public static readonly TimeSpan Linger = TimeSpan.FromSeconds(15);
 
-    /// <summary>
-    /// After a restart of the room's host, devices have this long to come back as if they had never left.
-    /// </summary>
+    /// <summary>After the grain restarts, a device that reconnects within this time counts as never gone.</summary>
     public static readonly TimeSpan ReturnAfterCrash = TimeSpan.FromSeconds(30);
 
     /// <summary>How long the chair has to be gone before somebody else can take over.</summary>
     public static readonly TimeSpan ChairAway = TimeSpan.FromMinutes(3);
+
+    /// <summary>How long a web node's subscription to a room lasts unless it is renewed.</summary>
     public static readonly TimeSpan RelayLease = TimeSpan.FromSeconds(30);
     public static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// How often a live room stores that it is alive: the most by which a crash shortens an interval.
+    /// How often an open room stores that it is alive. A crash shortens anybody's attendance by at most this much.
     /// </summary>
     public static readonly TimeSpan AliveEvery = TimeSpan.FromSeconds(5);
 
@@ -95,11 +99,14 @@ public static class RoomLimits
     public const int AppealDays = 30;
     public static readonly TimeSpan SummonAgainEvery = TimeSpan.FromMinutes(1);
 
-    /// <summary>A clock on the wall that is off by less is not worth telling the room a new closing time.</summary>
+    /// <summary>If the system clock is set by less than this, the room does not announce a new closing time.</summary>
     public static readonly TimeSpan ClockSlack = TimeSpan.FromSeconds(5);
 }
 
-/// <summary>Settings of a room; a benchmark may lift them and says so.</summary>
+/// <summary>
+/// The operator's settings for live rooms: rate limits on messages, and what counts as attendance. A benchmark may lift
+/// the limits, and says so when it does.
+/// </summary>
 [Section("Room", Applies.AtOnce)]
 public sealed class RoomOptions
 {

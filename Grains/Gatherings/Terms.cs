@@ -3,12 +3,20 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>What a gathering is: fixed when it is summoned, but for its time, place and topic while it is planned.</summary>
+/// <summary>
+/// Describes a gathering (a meeting): who summoned it, for which organisation, and about what. It is fixed at the
+/// summons, except that the time, place and topic can change while it is planned. <see cref="GatheringTerms"/> has the
+/// changing state.
+/// </summary>
 /// <param name="Id">
-/// Chosen by the summoner's device (<c>g-</c> + 22 base64url characters), so that a retry opens it once.
+/// Chosen by the summoner's device (<c>g-</c> and 22 base64url characters), so that a retry creates no second
+/// gathering.
 /// </param>
-/// <param name="Subtree">True: members of the node and of everything below; false: of the node alone.</param>
-/// <param name="Activists">True: activists and applicants are invited too; they never count in 应到.</param>
+/// <param name="Node">The id of the organisation that meets.</param>
+/// <param name="Subtree">Whether the members of the organisations below it are invited too.</param>
+/// <param name="Activists">
+/// Whether activists and applicants are invited too. They never count as expected attendees (应到).
+/// </param>
 [GenerateSerializer, Immutable, Alias("gathering-charter")]
 public sealed record GatheringInfo(
     [property: Id(0)] string Id,
@@ -25,37 +33,42 @@ public sealed record GatheringInfo(
     [property: Id(11)] DateTimeOffset SummonedAt
 )
 {
-    /// <summary>Three minutes after the first message an SMS follows, for who has not come.</summary>
+    /// <summary>Whether those who have not come get an SMS three minutes after the first notification.</summary>
     [Id(12)]
     public bool Sms { get; init; }
 
-    /// <summary>Why phones ring at night, too; null: they do not.</summary>
+    /// <summary>The emergency that justifies ringing phones even at night, or null if there is none.</summary>
     [Id(13)]
     public Emergency? Emergency { get; init; }
 
     [Id(14)]
     public string Place { get; init; } = "";
 
-    /// <summary>People without an account may enter with their name.</summary>
+    /// <summary>Whether people without an account may enter by giving their name.</summary>
     [Id(15)]
     public bool Guests { get; init; }
 
-    /// <summary>The activity whose live part it is. Its roster is then who has a place there.</summary>
+    /// <summary>
+    /// The id of the activity whose live part this is, if any. The roster then lists those who have a place in the
+    /// activity.
+    /// </summary>
     [Id(16)]
     public string? Activity { get; init; }
 
-    /// <summary>试开: see <see cref="Trials"/>.</summary>
+    /// <summary>Whether it is a practice run (试开) that leaves no records. See <see cref="Trials"/>.</summary>
     [Id(17)]
     public bool Trial { get; init; }
 
-    /// <summary>The year that a yearly meeting is for; null for that of its date. See <see cref="CountedYear"/>.</summary>
+    /// <summary>
+    /// The year that a yearly meeting counts for, or null for the year of its date. See <see cref="CountedYear"/>.
+    /// </summary>
     [Id(18)]
     public int? ForYear { get; init; }
 
-    /// <summary>Only the database knows who is invited: see <see cref="GatheringQueries.Invited"/>.</summary>
+    /// <summary>Whether it takes a query to know who is invited. See <see cref="GatheringQueries.Invited"/>.</summary>
     public bool InvitesByList() => Type.SpansUnits() || Activity is not null;
 
-    /// <summary>Without the choices that its kind doesn't leave to the caller.</summary>
+    /// <summary>Returns a copy with fixed values for the options that this kind of meeting lacks.</summary>
     public GatheringInfo ByKind() =>
         this with
         {
@@ -65,23 +78,26 @@ public sealed record GatheringInfo(
         };
 }
 
-/// <summary>Reasons to wake people. The names are stored; never rename one.</summary>
+/// <summary>The reasons for which a summons may wake people. The names are stored, so never rename one.</summary>
 public enum Emergency
 {
-    /// <summary>抢险救灾</summary>
+    /// <summary>Rescue and disaster relief (抢险救灾).</summary>
     Disaster,
 
-    /// <summary>安全事故</summary>
+    /// <summary>A safety accident (安全事故).</summary>
     Accident,
 
-    /// <summary>公共卫生事件</summary>
+    /// <summary>A public health event (公共卫生事件).</summary>
     Health,
 
-    /// <summary>上级紧急部署</summary>
+    /// <summary>An urgent order from a higher level (上级紧急部署).</summary>
     Order,
 }
 
-/// <summary>What may change while it lives. Stored in the gathering's row with <c>head</c> and <c>fence</c>.</summary>
+/// <summary>
+/// The part of a gathering's database row that changes during its life: its state, its times and its proceedings.
+/// <see cref="GatheringInfo"/> has the fixed part. Adding the terms to a turn's <see cref="Draft"/> updates the row.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("gathering-terms")]
 public sealed record GatheringTerms(
     [property: Id(0)] GatheringState State,
@@ -92,8 +108,9 @@ public sealed record GatheringTerms(
 ) : IRoomWrite
 {
     /// <summary>
-    /// By how much the clock on the wall was set since the opening. The room goes by its own time (<see cref="RoomClock"/>);
-    /// <see cref="ClosesAt"/> alone follows the wall, where people read it.
+    /// How far the system clock has been set forward since the opening. The room keeps its own time
+    /// (<see cref="RoomClock"/>). Only <see cref="ClosesAt"/> follows the system clock, because people compare it with
+    /// their own clocks.
     /// </summary>
     [Id(5)]
     public TimeSpan ClockSet { get; init; }
@@ -101,15 +118,18 @@ public sealed record GatheringTerms(
     [Id(6)]
     public Proceedings Proceedings { get; init; } = Proceedings.None;
 
-    /// <summary>Somebody who may chair has come.</summary>
+    /// <summary>Whether somebody who may chair the meeting has come.</summary>
     [Id(7)]
     public bool Chaired { get; init; }
 
-    /// <summary>作废: it was held, and is stored as not held. Only <c>MeetingVoids</c> changes this.</summary>
+    /// <summary>
+    /// Whether the meeting was voided (作废): it took place, but is stored as not held. Only <c>MeetingVoids</c>
+    /// changes this.
+    /// </summary>
     [Id(8)]
     public bool Voided { get; init; }
 
-    /// <summary>Its roster was frozen. Otherwise it is for whomever it would invite today.</summary>
+    /// <summary>Whether the roster is frozen. Until then, everybody who would be invited today counts.</summary>
     public bool HasRoster() => OpenedAt is not null || Voided;
 
     RowWrite IRoomWrite.Row(string gathering) =>
@@ -125,7 +145,7 @@ public sealed record GatheringTerms(
         );
 }
 
-/// <summary>A gathering's life. The names are stored; never rename one.</summary>
+/// <summary>The states of a gathering. The names are stored, so never rename one.</summary>
 public enum GatheringState
 {
     Planned,
@@ -136,9 +156,13 @@ public enum GatheringState
     NotHeld,
 }
 
-/// <summary>A gathering as its row stands: what the activation that has just taken the fence starts from.</summary>
+/// <summary>A gathering's database row, from which its grain loads the <see cref="Room"/>.</summary>
+/// <param name="Epoch">Identifies the log. Sequence numbers from another epoch mean nothing.</param>
+/// <param name="Head">The sequence number of the last log entry.</param>
+/// <param name="Fence">The fencing token. Each load raises it, and a commit with an older value is rejected.</param>
 /// <param name="AliveAt">
-/// The last moment at which an activation is known to have lived; open intervals of a dead one end here.
+/// The last time at which an activation is known to have run. After a crash, those who do not return count as having
+/// left then.
 /// </param>
 public sealed record GatheringRow(
     GatheringInfo Info,

@@ -4,8 +4,9 @@ using Platform.Storage;
 namespace Grains.Members;
 
 /// <summary>
-/// One member's ledger in memory: the head and the days that awards touch. Enters awards in one batch; whoever's
-/// batch is not done throws the ledger away and starts from the database again.
+/// The part of a member's points ledger that <see cref="MemberGrain"/> keeps in memory: the last sequence number (the
+/// head) and the entries of a few days. It turns awards into entries before they are committed, so after a failed
+/// commit the grain discards it and reads the database again.
 /// </summary>
 internal sealed class Ledger(
     string member,
@@ -20,8 +21,8 @@ internal sealed class Ledger(
     private DateOnly? _today;
 
     /// <summary>
-    /// Takes today's entries, among which sources that name today are then looked up. Should one stand under another day, the
-    /// database refuses it a second time.
+    /// Caches today's entries. An award whose source contains today's date is then checked for duplicates in this cache
+    /// alone. If a duplicate is stored under another day, the database's unique key rejects the new entry.
     /// </summary>
     public Ledger WithToday(LedgerDay today)
     {
@@ -29,7 +30,7 @@ internal sealed class Ledger(
         return this;
     }
 
-    /// <summary>The entries under an award's rule and source.</summary>
+    /// <summary>Returns the existing entries that have the award's rule and source, including reversals.</summary>
     public async Task<IReadOnlyList<LedgerEntry>> FindDuplicates(Award award) =>
         [
             .. !award.Reverses
@@ -43,9 +44,7 @@ internal sealed class Ledger(
                 .Where(e => e.Seq > 0 && e.Rule == award.Rule && e.Source == award.Source),
         ];
 
-    /// <summary>
-    /// Decides the awards in order; what comes of them is in the facts, and the pushes follow their commit.
-    /// </summary>
+    /// <summary>Turns the awards into entries. Returns the batch to commit and the pushes that follow it.</summary>
     public async Task<(LedgerWrites Facts, PointsPush[] Pushes)> Enter(IReadOnlyList<Award> awards)
     {
         var facts = new List<LedgerEntry>();
@@ -66,12 +65,13 @@ internal sealed class Ledger(
         return (new LedgerWrites(member, start) { Entries = facts }, [.. pushes]);
     }
 
-    /// <summary>The push for an entry that is in the ledger: with the figures of its day as they are now.</summary>
+    /// <summary>Builds the push for a stored entry with its day's current totals, if its rule is known.</summary>
     public async Task<PointsPush?> Push(LedgerEntry entry) =>
         rules.FirstOrDefault(r => r.Id == entry.Rule && r.Version == entry.RuleVersion) is { } rule
             ? await ToPush(entry, rule, entry.LocalDate)
             : null;
 
+    /// <summary>Returns the entry for an award, or null if it is a duplicate or has nothing to reverse.</summary>
     private async Task<LedgerEntry?> Decide(Award award, PointRule rule, DateOnly date)
     {
         var day = await Day(date);
@@ -94,7 +94,8 @@ internal sealed class Ledger(
     private LedgerEntry Make(Award award, int version, int points, DateOnly date) =>
         new(member, _head + 1, award.Rule, version, award.Source, points, date, award.At, award.Reverses);
 
-    // The database knows what is committed; what this batch adds is counted on top.
+    // Counts what the rule has awarded for one group of sources, such as one gathering: the stored entries plus those
+    // of this batch.
     private async Task<int> InGroup(Award award)
     {
         var group = Caps.GroupOf(award.Source);
@@ -108,7 +109,7 @@ internal sealed class Ledger(
 
     private long _committed = head;
 
-    /// <summary>The last batch is in the database.</summary>
+    /// <summary>Notes that all entries so far are in the database.</summary>
     public void Committed() => _committed = _head;
 
     private async Task<PointsPush> ToPush(LedgerEntry entry, PointRule rule, DateOnly date)
@@ -121,7 +122,7 @@ internal sealed class Ledger(
     {
         if (!_days.TryGetValue(date, out var day))
         {
-            // Only the days around now are ever asked for again.
+            // Only recent days are needed again, so the cache stays small.
             if (_days.Count > 3)
             {
                 _days.Clear();

@@ -5,14 +5,13 @@ using Platform.Storage.Queries;
 namespace Grains.Members;
 
 /// <summary>
-/// Reads ledgers; the journal writes them. Throws <see cref="System.Data.Common.DbException"/> while the database is
-/// away.
+/// Reads the members' points ledgers and the point rules for <see cref="MemberGrain"/>. <see cref="LedgerWrites"/>
+/// writes the ledgers. The methods throw <see cref="System.Data.Common.DbException"/> while the database is
+/// unavailable.
 /// </summary>
 public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
 {
-    /// <summary>
-    /// How long rules are believed: they change with a new version of the hub, hardly ever otherwise.
-    /// </summary>
+    /// <summary>How long the rules are cached. They rarely change except with a new version of Hub.</summary>
     private static readonly TimeSpan RulesTrust = TimeSpan.FromMinutes(1);
 
     private readonly DailyReads<LedgerDay> _days = new((members, day) => Open(database, members, day));
@@ -21,6 +20,7 @@ public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
     internal static Sql Entries =>
         $"select member, seq, rule, rule_version, source, points, local_date, at, reversal from ledger";
 
+    /// <summary>Reads a member's last sequence number and a day's entries. Concurrent calls share queries.</summary>
     public Task<LedgerDay> Open(string member, DateOnly localDate) => _days.OfAsync(member, localDate);
 
     public Task<long> Head(string member, CancellationToken cancellation) =>
@@ -43,8 +43,8 @@ public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
             cancellation
         );
 
-    // An award over a cap gave nothing and so takes no place; its reversal takes nothing off either.
-    // '0' follows '/': everything that begins with the group and a slash lies between.
+    // An award over a cap is stored with 0 points. It does not count, and neither does its reversal.
+    // '0' is the character after '/', so the range matches every source that starts with the group and a slash.
     public async Task<int> CountInGroup(string member, string rule, string group, CancellationToken cancellation) =>
         (int)
             await database.First<long>(
@@ -63,9 +63,7 @@ public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
             cancellation
         );
 
-    /// <summary>
-    /// Read once for all members of a minute, who share the list: each of thousands who come in asks for it.
-    /// </summary>
+    /// <summary>Returns the point rules, cached because thousands of members can connect at once.</summary>
     public async Task<IReadOnlyList<PointRule>> Rules(CancellationToken cancellation)
     {
         if (_rules is { } held && TimeProvider.System.GetElapsedTime(held.At) < RulesTrust)

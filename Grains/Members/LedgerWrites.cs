@@ -5,8 +5,9 @@ using Platform.Storage.Journal;
 namespace Grains.Members;
 
 /// <summary>
-/// Entries of one member's ledger, numbered densely from <see cref="Head"/> + 1, and the day's participation.
-/// A second activation collides on (member, seq) or on the idempotency key and gets <see cref="Commit.Fenced"/>.
+/// What <see cref="MemberGrain"/> commits through the journal: new entries of one member's points ledger, numbered from
+/// <see cref="Head"/> + 1 without gaps, and participation events. If a second activation wrote first, the batch
+/// violates a unique key (the sequence number, or the rule and source) and gets <see cref="Commit.Fenced"/>.
 /// </summary>
 public sealed record LedgerWrites(string Member, long Head) : WriteBatch
 {
@@ -58,7 +59,8 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
     public override int Growth => Entries.Count;
 
     /// <summary>
-    /// Notes awards that a gathering gives; they stay due until the ledger of their member holds them.
+    /// Adds a gathering's awards to the outbox table <c>award_due</c>. The commit that enters an award in the member's
+    /// ledger deletes its row, so a crash between the two commits loses no points.
     /// </summary>
     public static void WriteDue(RowWriter writer, string gathering, IReadOnlyList<Award> awards)
     {
@@ -75,7 +77,7 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
         }
     }
 
-    /// <summary>The same for awards that a statement selects: member, rule, source, reverses and at.</summary>
+    /// <summary>Like <see cref="WriteDue"/>, for a query that selects member, rule, source, reverses and at.</summary>
     public static Sql MakeDue(string gathering, Sql awards) =>
         $"""
             insert into award_due (member, rule, source, reverses, gathering, at)
@@ -122,6 +124,7 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
 }
 
 /// <summary>
-/// One raw participation event, kept as it happened (rules §5). <paramref name="Key"/> makes a retry harmless.
+/// One event of participation, such as a sign-in, stored as it happened. <paramref name="Key"/> makes the write
+/// idempotent.
 /// </summary>
 public sealed record ParticipationWrite(string Member, string Kind, string Key, DateTimeOffset At);

@@ -4,8 +4,9 @@ using Platform.Storage.Journal;
 namespace Grains.Members;
 
 /// <summary>
-/// Serialises a member's awards, so that caps are exact, and tells the member's devices after the commit. A commit that is
-/// not done leaves the award due: the gathering's next tick brings it again.
+/// Grants the study points of one member. It handles one call at a time, so the caps on points are exact, and it
+/// notifies the member's devices after the commit. If a commit fails, a gathering's award stays in the table
+/// <c>award_due</c>, and the gathering sends it again when its job next calls it.
 /// </summary>
 internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProvider clock, HubCalendar calendar)
     : Grain,
@@ -25,7 +26,7 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
             await Enter([award], [new ParticipationWrite(Id, "login", visit, now)]);
         }
 
-        // Thousands come in at once, and most of them earn nothing more for a while.
+        // Free the memory: thousands of members connect at once, and most of them earn nothing more for a while.
         DeactivateOnIdle();
     }
 
@@ -48,7 +49,7 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
 
     private async Task<PointsPush[]> Enter(Award[] awards, ParticipationWrite[] participation)
     {
-        // Fenced: another activation wrote in between. Once more, from what it left.
+        // Commit.Fenced means that another activation wrote to the ledger meanwhile. Reload it and try once more.
         for (var attempt = 0; attempt < 2; attempt++)
         {
             var ledger = attempt == 0 ? await Open() : await OpenAt(await store.Head(Id, CancellationToken.None));

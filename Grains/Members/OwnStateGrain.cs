@@ -3,8 +3,9 @@ using Platform.Organisation;
 namespace Grains.Members;
 
 /// <summary>
-/// Keeps its state by its runtime: nobody queries it, and it hangs together with no fact. Beside <see cref="MemberGrain"/>,
-/// which thousands wake at once without asking for any of this.
+/// Holds what a member's devices share: unsent drafts, muted rooms, read positions in chats and the points already
+/// seen. It uses Orleans persistence, because no query reads this state and no other data must be committed with it. It
+/// is separate from <see cref="MemberGrain"/>, which thousands activate at once without needing any of this.
 /// </summary>
 [CollectionAgeLimit(Minutes = 5)]
 internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<OwnState> held, TimeProvider clock)
@@ -15,6 +16,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
 
     public Task<OwnState> Read() => Task.FromResult(held.State with { Drafts = [.. Fresh(held.State.Drafts)] });
 
+    /// <summary>Saves the draft for the room with the id <paramref name="place"/>. An empty text deletes it.</summary>
     public Task<Refusal?> Draft(string place, string text)
     {
         var refusal =
@@ -62,6 +64,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
     public async Task<Refusal?> Mark(string chat, long seq) =>
         await Follow(chat, seq) ?? (_hasUnstoredMarks ? await Keep(held.State, "read") : null);
 
+    /// <summary>Advances the read position in memory only. The next write or the deactivation stores it.</summary>
     public Task<Refusal?> Follow(string chat, long seq)
     {
         if (!RoomId.IsChat(chat))
@@ -91,6 +94,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             ? Task.FromResult<Refusal?>(null)
             : Keep(held.State with { Points = points }, "seen");
 
+    /// <summary>Stores the state, and notifies the member's devices which part of it has changed.</summary>
     private async Task<Refusal?> Keep(OwnState next, string key)
     {
         try
@@ -101,7 +105,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         }
         catch (Exception fault) when (fault is not OperationCanceledException)
         {
-            // What the database holds now is read by the next call.
+            // The write may or may not have happened. Deactivate, so that the next call reads what is stored.
             DeactivateOnIdle();
             return Platform.Storage.DiskSpace.IsExhausted(fault) ? CommonRefusals.DiskFull : CommonRefusals.Unavailable;
         }

@@ -2,33 +2,40 @@ using Dapper;
 
 namespace Grains.VirtualBranches;
 
-/// <summary>Where a virtual branch or life group stands. The names are stored; never rename one.</summary>
+/// <summary>The state of a virtual branch or life group. The names are stored, so never rename one.</summary>
 public enum VirtualState
 {
     Active,
 
-    /// <summary>
-    /// Suspended by the officers in charge: nobody joins, nothing is summoned; leaving stays possible.
-    /// </summary>
+    /// <summary>Suspended by the officers in charge. Nobody can join or summon, but members can leave.</summary>
     Suspended,
 
-    /// <summary>Closed by itself: the last member left.</summary>
+    /// <summary>Closed automatically when the last member left.</summary>
     Closed,
 
     /// <summary>Dissolved by the officers in charge.</summary>
     Dissolved,
 }
 
-/// <summary>A virtual branch or life group as decisions need it: its row, never its roster.</summary>
-/// <param name="County">The committee of the tree in charge of it; null: the central queue, and so its root.</param>
-/// <param name="CountyPath">That committee's path while it stands.</param>
-/// <param name="Members">Running memberships: changed only together with them.</param>
+/// <summary>
+/// The stored state of a virtual branch or life group, which members found themselves outside the formal organisation
+/// tree. It has all that the rules need to decide a command, and never the roster.
+/// </summary>
+/// <param name="Node">Its id.</param>
+/// <param name="County">
+/// The committee that supervises it. Null if it is in the central queue, which the root organisation supervises.
+/// </param>
+/// <param name="CountyPath">That committee's path in the tree, or null if there is none or it was dissolved.</param>
+/// <param name="MemberSummons">Whether ordinary members may summon gatherings.</param>
+/// <param name="Members">The number of current members. It changes in the same commit as the memberships.</param>
 /// <param name="Secretary">Null while the post is vacant.</param>
-/// <param name="Heir">To whom the secretary has offered the post.</param>
-/// <param name="SeenAt">Last sign that the secretary takes part, as written down.</param>
-/// <param name="DueAt">When the clock has to look at it.</param>
-/// <param name="Version">Grows with each change; a change is made against the version it was decided on.</param>
-/// <param name="ElectionId">Of the election that was running when the row was read.</param>
+/// <param name="Heir">The member to whom the secretary has offered the post.</param>
+/// <param name="SeenAt">The last recorded activity of the secretary.</param>
+/// <param name="DueAt">When the background job must next check the secretary's activity or the election.</param>
+/// <param name="Version">
+/// Rises with each change. A change is committed only if this version is still the stored one.
+/// </param>
+/// <param name="ElectionId">The election that was running when the row was read.</param>
 [method: ExplicitConstructor]
 public sealed record VirtualBranchRow(
     string Node,
@@ -63,17 +70,19 @@ public sealed record VirtualBranchRow(
     public Role Post => Kind == NodeKind.LifeGroup ? Role.GroupLeader : Role.Secretary;
 
     /// <summary>
-    /// Whether the actor is in charge: an officer of its county or above, or of the root while it is in the central
-    /// queue.
+    /// Whether the actor supervises it: as an officer of its county or above or, without a county, as an officer of the
+    /// root.
     /// </summary>
     public bool IsUnder(Actor actor) =>
         (CountyPath is { } county ? Rights.AuthorizeOfficer(actor, county) : Rights.AuthorizeOperator(actor)) is null;
 }
 
-/// <summary>A running election of a secretary: self-nomination, one secret vote a member, plurality.</summary>
-/// <param name="Cause"><c>silent</c> or <c>vacant</c>.</param>
-/// <param name="Candidates">In the order in which they stood; at a tie the earlier one wins.</param>
-/// <param name="Places">Which count of the tally is whose, including candidates who have left.</param>
+/// <summary>
+/// A running election of a secretary. Members nominate themselves, each has one secret vote, and the most votes win.
+/// </summary>
+/// <param name="Cause"><c>silent</c> if the secretary was inactive, or <c>vacant</c>.</param>
+/// <param name="Candidates">In the order of their nomination. In a tie the earlier one wins.</param>
+/// <param name="Places">Each candidate's index in the tally, including candidates who have left.</param>
 public sealed record VirtualElection(
     string Id,
     string Cause,
@@ -87,17 +96,19 @@ public sealed record VirtualElection(
     internal SecretTally EmptyTally() => new(Id, VirtualBranchLimits.MaxCandidates);
 }
 
-/// <summary>How far a running election has got.</summary>
-/// <param name="Tally">Null if it was lost with its key (ADR 9), so that all vote again.</param>
-/// <param name="Waiting">Electors who have not voted: all of them, or at least two.</param>
+/// <summary>The progress of a running election.</summary>
+/// <param name="Tally">Null if it was lost with its encryption key (ADR 9). Everybody then votes again.</param>
+/// <param name="Waiting">Electors who have not voted. The list may be incomplete, but then it has at least two.</param>
 internal sealed record VirtualTurnout(SecretTally? Tally, string[] Waiting);
 
-/// <summary>How a member stands to a virtual branch or life group.</summary>
-/// <param name="Memberships">Running ones of the same kind, anywhere.</param>
-/// <param name="Rules">
-/// Latest version of the rules that the member has signed; 0: none. <paramref name="Pledge"/> likewise.
+/// <summary>One member's relation to a virtual branch or life group.</summary>
+/// <param name="Requested">Whether the member has applied to join.</param>
+/// <param name="Memberships">How many virtual branches, or how many life groups, the member is in.</param>
+/// <param name="Rules">The latest version of the rules that the member has signed, or 0.</param>
+/// <param name="Pledge">The same for the secretary's pledge.</param>
+/// <param name="Elector">
+/// Whether the member may vote: only those who had joined when the running election began.
 /// </param>
-/// <param name="Elector">Belonged to it when the running election began: who joins later has no part in it.</param>
 [method: ExplicitConstructor]
 public sealed record VirtualPlace(bool Member, bool Requested, int Memberships, long Rules, long Pledge, bool Elector);
 
@@ -109,28 +120,30 @@ public static class VirtualBranchLimits
     public const int AboutCodePoints = 500;
     public const int MaxCandidates = 50;
 
-    /// <summary>How rarely a sign of life of the secretary is written down.</summary>
+    /// <summary>The shortest time between two writes of the secretary's last activity.</summary>
     public static readonly TimeSpan SeenEvery = TimeSpan.FromHours(12);
 }
 
-/// <summary>A tenant's policy on virtual branches and life groups (S2-18).</summary>
+/// <summary>The operator's settings for virtual branches and life groups.</summary>
 [Section("VirtualBranch", Applies.AtOnce)]
 public sealed class VirtualBranchOptions
 {
-    /// <summary>Virtual branches that one member may be in at once, and as many life groups. Default 10.</summary>
+    /// <summary>
+    /// How many virtual branches one member may be in at once. The same limit applies to life groups. Default 10.
+    /// </summary>
     public int Most { get; set; } = 10;
 
     /// <summary>
-    /// True: only mobile members, whose formal relation is not where they take part, may found and join virtual
-    /// branches. Default false: every member of the Party may.
+    /// If true, only mobile members (流动党员), who are registered elsewhere than where they take part, may found and
+    /// join virtual branches. Default false: every Party member may.
     /// </summary>
     public bool OnlyMobile { get; set; }
 
-    /// <summary>After how long without a sign of the secretary the members elect. Default 30 days.</summary>
+    /// <summary>How long the secretary may be inactive before an election opens. Default 30 days.</summary>
     [Between(60, 366 * 86_400)]
     public TimeSpan SilentAfter { get; set; } = TimeSpan.FromDays(30);
 
-    /// <summary>How long an election runs where not all have voted before. Default 7 days.</summary>
+    /// <summary>How long an election runs, unless everybody votes sooner. Default 7 days.</summary>
     [Between(60, 366 * 86_400)]
     public TimeSpan ElectionLength { get; set; } = TimeSpan.FromDays(7);
 }

@@ -1,5 +1,9 @@
 namespace Grains.VirtualBranches;
 
+/// <summary>
+/// Adds to a member's export of their personal data what virtual branches store about them: the texts that they signed,
+/// their applications to join, and their candidacies.
+/// </summary>
 public sealed class VirtualBranchData : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts => [Signatures, JoinRequests, Elections];

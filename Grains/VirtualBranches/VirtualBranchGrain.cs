@@ -5,8 +5,10 @@ using Platform.Organisation;
 namespace Grains.VirtualBranches;
 
 /// <summary>
-/// Decides one command after the other on its <see cref="VirtualBranchState"/>, and tells members and applicants what has
-/// changed. The state follows a command only after its commit, so a failure leaves nothing behind.
+/// Runs one virtual branch or life group, which members found themselves outside the formal organisation tree. It
+/// handles one command at a time: <see cref="VirtualRules"/> decides it, <see cref="CommandRunner"/> commits it, and
+/// members and applicants are notified. The cached <see cref="VirtualBranchState"/> changes only after the commit, so a
+/// failure needs no rollback.
 /// </summary>
 [PreferLocalPlacement]
 internal sealed class VirtualBranchGrain(
@@ -71,12 +73,13 @@ internal sealed class VirtualBranchGrain(
         var changes = row.Election is { } election
             ? rules.Tick(await queries.Turnout(Id, election))
             : rules.Tick(row.Secretary is { } secretary ? await history.LastAttended(Id, secretary, row.SeenAt) : null);
-        // What is not committed stays due and comes again.
+        // If the commit fails, the deadline stays in the database and the job calls again.
         await commands.Run(Followed(changes));
     }
 
     /// <summary>
-    /// A retry is recognised by its receipt: in the seal while the election runs, and for a day after it.
+    /// Casts a secret ballot. No command row is stored for it, so a retry is recognised by its receipt, which is kept
+    /// in the encrypted tally while the election runs, and for a day afterwards.
     /// </summary>
     private async Task<Refusal?> Vote(Actor actor, CastVote vote)
     {
@@ -117,7 +120,7 @@ internal sealed class VirtualBranchGrain(
             return CommonRefusals.NotFound;
         }
 
-        // Some commands turn on how another member stands here.
+        // Two commands depend on the status of another member instead of the actor's.
         var about = command switch
         {
             AnswerRequest answer => answer.Member ?? "",
@@ -136,10 +139,11 @@ internal sealed class VirtualBranchGrain(
         DateTimeOffset now
     ) => new(row, _state.Applicants, place, texts, options.Value, now);
 
+    /// <summary>Has the notifications sent and the cached state updated once the changes are committed.</summary>
     private Changes Followed(Changes changes) =>
         changes.AfterCommit(grains =>
         {
-            // First, because the applications end with the branch.
+            // Notify first, because Apply forgets the applicants of a branch that has ended.
             foreach (var saved in changes.Writes.OfType<BranchSaved>())
             {
                 VirtualNews.Notify(grains, saved.Before, saved.After, _state.Applicants);
@@ -148,6 +152,7 @@ internal sealed class VirtualBranchGrain(
             _state.Apply(changes.Writes);
         });
 
+    /// <summary>Names what a command is about, so that a request id reused for something else is refused.</summary>
     private static string SubjectOf(string id, VirtualCommand command) =>
         command switch
         {

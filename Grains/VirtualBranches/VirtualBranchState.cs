@@ -3,7 +3,8 @@ using Dapper;
 namespace Grains.VirtualBranches;
 
 /// <summary>
-/// What tells that a virtual branch has changed: its version, and what offices and the tree change without raising it.
+/// The values that reveal whether a virtual branch has changed: its version, and the three that a change of offices or
+/// of the organisation tree can alter without raising the version.
 /// </summary>
 [method: ExplicitConstructor]
 internal sealed record VirtualStamp(long Version, string Name, string? CountyPath, string? Secretary)
@@ -13,24 +14,25 @@ internal sealed record VirtualStamp(long Version, string Name, string? CountyPat
 }
 
 /// <summary>
-/// The settings, applications and election that a <see cref="VirtualBranchGrain"/> holds. Each turn compares one
-/// <see cref="VirtualStamp"/> with the database, so nobody who changes the branch elsewhere has to tell the grain, and
-/// a commit whose outcome was unknown is found too. The tally stays sealed (ADR 9).
+/// The <see cref="VirtualBranchGrain"/>'s cache of its branch's settings, applicants and election. Each use compares a
+/// <see cref="VirtualStamp"/> with the database. So code that changes the branch elsewhere need not notify the grain,
+/// and a commit with an unknown outcome is detected too. The secret tally is never cached: it stays encrypted (ADR 9).
 /// </summary>
 internal sealed class VirtualBranchState(string node, VirtualQueries queries)
 {
     private VirtualBranchRow? _row;
     private HashSet<string> _applicants = [];
 
-    /// <summary>As of the last <see cref="Current"/>.</summary>
+    /// <summary>The members who have applied to join, as of the last call of <see cref="Current"/>.</summary>
     public IReadOnlySet<string> Applicants => _applicants;
 
-    /// <summary>Null where it was never founded.</summary>
+    /// <summary>Returns the branch, reloading it if it has changed. Returns null if it was never founded.</summary>
     public async Task<VirtualBranchRow?> Current()
     {
         if (await queries.Stamp(node) != VirtualStamp.From(_row))
         {
-            // In this order: a change between the two leaves an old version, on which nothing can be committed.
+            // Read the row first. A change between the two reads then leaves an outdated version, against which no
+            // commit succeeds.
             var row = await queries.Row(node);
             _applicants = [.. await queries.Applicants(node)];
             _row = row;
@@ -43,7 +45,7 @@ internal sealed class VirtualBranchState(string node, VirtualQueries queries)
         return _row;
     }
 
-    /// <summary>Follows what was decided on this state and is committed.</summary>
+    /// <summary>Updates the cache with committed writes that were decided on this state.</summary>
     public void Apply(IEnumerable<RelationWrite> writes)
     {
         foreach (var write in writes)
@@ -51,7 +53,8 @@ internal sealed class VirtualBranchState(string node, VirtualQueries queries)
             switch (write)
             {
                 case BranchSaved(var before, var after):
-                    // Candidates and ballots have statements of their own, so a running election is read back.
+                    // Candidates and ballots are written by separate statements, so a running election is read again at
+                    // the next use.
                     _row = after with
                     {
                         Version = before.Version + 1,

@@ -3,10 +3,13 @@ using Platform.Organisation;
 
 namespace Grains.VirtualBranches;
 
-/// <summary>Founds it; the founder is its secretary at once. Life groups have no texts to sign.</summary>
-/// <param name="County">Id of the committee in charge; null: the central queue.</param>
-/// <param name="Rules">Version of the rules signed with it; <paramref name="Pledge"/> of the secretary's pledge.</param>
-/// <param name="Id">Chosen by the client.</param>
+/// <summary>
+/// Founds a virtual branch or life group, with the founder as its secretary. A life group has no texts to sign.
+/// </summary>
+/// <param name="County">The id of the supervising committee, or null for the central queue.</param>
+/// <param name="Rules">The version of the rules that the founder signs.</param>
+/// <param name="Pledge">The version of the secretary's pledge that the founder signs.</param>
+/// <param name="Id">The new id, which the client chooses.</param>
 [GenerateSerializer, Immutable, Alias("found-virtual")]
 public sealed record FoundVirtual(
     string? RequestId,
@@ -20,23 +23,25 @@ public sealed record FoundVirtual(
     [property: Id(7)] string? Id
 ) : VirtualCommand(RequestId);
 
-/// <summary>Asks to join, or joins where joining is open, and signs the rules.</summary>
+/// <summary>Signs the rules and applies to join. If joining is open, the member joins at once.</summary>
 [GenerateSerializer, Immutable, Alias("join-virtual")]
 public sealed record JoinVirtual(string? RequestId, [property: Id(0)] long Rules) : VirtualCommand(RequestId);
 
+/// <summary>Withdraws the actor's application to join.</summary>
 [GenerateSerializer, Immutable, Alias("take-back-request")]
 public sealed record TakeBackRequest(string? RequestId) : VirtualCommand(RequestId);
 
-/// <summary>The secretary's answer: agreed makes a member at once.</summary>
+/// <summary>The secretary accepts or declines an application. An accepted applicant is a member at once.</summary>
 [GenerateSerializer, Immutable, Alias("answer-request")]
 public sealed record AnswerRequest(string? RequestId, [property: Id(0)] string? Member, [property: Id(1)] bool Agree)
     : VirtualCommand(RequestId);
 
-/// <summary>Signs new versions; 0: not that one.</summary>
+/// <summary>Signs new versions of the rules and the pledge. A version of 0 skips that text.</summary>
 [GenerateSerializer, Immutable, Alias("sign-texts")]
 public sealed record SignTexts(string? RequestId, [property: Id(0)] long Rules, [property: Id(1)] long Pledge)
     : VirtualCommand(RequestId);
 
+/// <summary>The secretary edits the settings.</summary>
 [GenerateSerializer, Immutable, Alias("change-virtual")]
 public sealed record ChangeVirtual(
     string? RequestId,
@@ -48,23 +53,29 @@ public sealed record ChangeVirtual(
     [property: Id(5)] FieldValues? Was = null
 ) : VirtualCommand(RequestId), IEdit;
 
-/// <summary>The secretary offers the post to a member; null takes the offer back.</summary>
+/// <summary>The secretary offers the post to a member. Without a member, it withdraws the offer.</summary>
 [GenerateSerializer, Immutable, Alias("offer-post")]
 public sealed record OfferPost(string? RequestId, [Optional] [property: Id(0)] string? Member)
     : VirtualCommand(RequestId);
 
-/// <summary>The member to whom it was offered takes the post and signs the pledge.</summary>
+/// <summary>The member who was offered the secretary's post accepts it and signs the pledge.</summary>
 [GenerateSerializer, Immutable, Alias("accept-post")]
 public sealed record AcceptPost(string? RequestId, [property: Id(0)] long Pledge) : VirtualCommand(RequestId);
 
-/// <summary>Stands in the running election and signs the pledge, so that who wins is secretary at once.</summary>
+/// <summary>
+/// Stands as a candidate in the running election. The candidate signs the pledge now, so that the winner takes office
+/// at once.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("stand-for-post")]
 public sealed record StandForPost(string? RequestId, [property: Id(0)] long Pledge) : VirtualCommand(RequestId);
 
 [GenerateSerializer, Immutable, Alias("cast-vote")]
 public sealed record CastVote(string? RequestId, [property: Id(0)] string? Candidate) : VirtualCommand(RequestId);
 
-/// <summary>Puts it under another county (null: the central queue): by its secretary, or by the officers in charge with a reason.</summary>
+/// <summary>
+/// Moves it to another supervising county committee, or with null to the central queue. Its secretary may do this, and
+/// so may the officers in charge if they give a reason.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("move-county")]
 public sealed record MoveCounty(
     string? RequestId,
@@ -72,7 +83,7 @@ public sealed record MoveCounty(
     [property: Id(1)] [Text(200)] string? Reason
 ) : VirtualCommand(RequestId);
 
-/// <summary>The officers in charge suspend it, let it go on, or dissolve it; each with a reason.</summary>
+/// <summary>The officers in charge suspend, resume or dissolve it, and must give a reason.</summary>
 [GenerateSerializer, Immutable, Alias("supervise-virtual")]
 public sealed record SuperviseVirtual(
     string? RequestId,

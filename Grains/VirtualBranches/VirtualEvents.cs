@@ -3,8 +3,13 @@ using Platform.Storage.Journal;
 
 namespace Grains.VirtualBranches;
 
-// The journal stores these, and VirtualBranchState follows them.
+// These writes have types of their own, so that VirtualBranchState can apply them to its cache after the journal
+// commits them.
 
+/// <summary>
+/// Updates the row of a virtual branch or life group. The commit fails if the branch has ended or no longer has the
+/// version of <paramref name="Before"/>.
+/// </summary>
 internal sealed record BranchSaved(VirtualBranchRow Before, VirtualBranchRow After) : RelationWrite
 {
     public override IEnumerable<RowWrite> Rows() =>
@@ -23,12 +28,14 @@ internal sealed record BranchSaved(VirtualBranchRow Before, VirtualBranchRow Aft
         ];
 }
 
+/// <summary>A member has applied to join.</summary>
 internal sealed record ApplicationMade(string Node, string Member, DateTimeOffset At) : RelationWrite
 {
     public override IEnumerable<RowWrite> Rows() =>
         [Sql.Must($"insert into join_request (node, member, at) values ({Node}, {Member}, {At})")];
 }
 
+/// <summary>An application was accepted, declined or withdrawn.</summary>
 internal sealed record ApplicationEnded(string Node, string Member) : RelationWrite
 {
     public override IEnumerable<RowWrite> Rows() =>

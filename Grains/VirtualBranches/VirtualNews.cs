@@ -3,8 +3,9 @@ using Platform.Organisation;
 namespace Grains.VirtualBranches;
 
 /// <summary>
-/// Tells all members or applicants of a change that they can see, whichever page they have open. Joins and ballots come by
-/// the thousand, so only the branch's page hears of them. Clients reload when they reconnect.
+/// Notifies the online members and the applicants of a virtual branch about a change that they can see, whichever page
+/// they have open. Joins and ballots come by the thousand, so they are left out: only the branch's own page is notified
+/// of those. Offline clients need no notice, because they reload when they reconnect.
 /// </summary>
 internal static class VirtualNews
 {

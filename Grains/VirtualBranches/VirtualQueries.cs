@@ -7,8 +7,10 @@ using Platform.Storage.Queries;
 
 namespace Grains.VirtualBranches;
 
-/// <summary>A text that members sign, in one version. The names of documents are stored; never rename one.</summary>
-/// <param name="Signed">The member who asks has signed this version, or a later one.</param>
+/// <summary>
+/// One version of a text that members of virtual branches sign. Document names are stored, so never change one.
+/// </summary>
+/// <param name="Signed">Whether the requesting member has signed this version or a later one.</param>
 [method: ExplicitConstructor]
 public sealed record SignedText(
     string Document,
@@ -22,20 +24,24 @@ public sealed record SignedText(
     bool Signed
 )
 {
-    /// <summary>虚拟党支部成立规则: signed by every member of a virtual branch.</summary>
+    /// <summary>The rules (虚拟党支部成立规则), which every member of a virtual branch signs.</summary>
     public const string Rules = "virtual-rules";
 
-    /// <summary>虚拟党支部书记公约: signed by its secretary.</summary>
+    /// <summary>The pledge (虚拟党支部书记公约), which its secretary signs.</summary>
     public const string Pledge = "virtual-pledge";
 
     /// <summary>
-    /// What a signature is of: the UTF-8 text in Chinese, a line feed, and in English; lower-case hex.
+    /// Returns the hash that a signature records: SHA-256 of the Chinese text, a line feed and the English text in
+    /// UTF-8, as lower-case hex.
     /// </summary>
     public static string Hash(string zh, string en) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{zh}\n{en}")));
 }
 
-/// <summary>A virtual branch or life group on a list. <paramref name="County"/> and its name are null in the central queue.</summary>
+/// <summary>
+/// A virtual branch or life group in a list. <paramref name="County"/> and its name are null if it is in the central
+/// queue.
+/// </summary>
 [method: ExplicitConstructor]
 public sealed record VirtualSummary(
     string Id,
@@ -50,8 +56,10 @@ public sealed record VirtualSummary(
     long SeenAt
 );
 
-/// <summary>One of the member's own. <paramref name="Leads"/>: holds its post; <paramref name="Requested"/>: has asked to join.</summary>
-/// <param name="Requests">How many wait for an answer, for its leader alone.</param>
+/// <summary>A virtual branch or life group that the member is in or has applied to.</summary>
+/// <param name="Leads">Whether the member is its secretary or leader.</param>
+/// <param name="Requested">Whether the member has only applied to join.</param>
+/// <param name="Requests">The number of open applications. It is 0 for everybody but the leader.</param>
 [method: ExplicitConstructor]
 public sealed record OwnVirtual(
     string Id,
@@ -66,11 +74,14 @@ public sealed record OwnVirtual(
     bool Electing
 );
 
-/// <summary>Who has asked to join.</summary>
+/// <summary>An application to join.</summary>
 [method: ExplicitConstructor]
 public sealed record JoinRequest(string Member, string Name, Category Category, long At);
 
-/// <summary>A member of a virtual branch or life group, for its leader and the officers in charge: no number, no phone.</summary>
+/// <summary>
+/// A member of a virtual branch or life group, as its leader and the officers in charge see them. It has no
+/// registration number and no phone number.
+/// </summary>
 [method: ExplicitConstructor]
 public sealed record VirtualMember(
     string Member,
@@ -80,21 +91,22 @@ public sealed record VirtualMember(
     long Since
 );
 
-/// <summary>A committee that may be in charge.</summary>
+/// <summary>A committee that can supervise virtual branches.</summary>
 [method: ExplicitConstructor]
 public sealed record County(string Node, string Name, string? Above);
 
-/// <summary>How many are in a virtual branch, and how many lead one.</summary>
+/// <summary>How many people are members of a virtual branch, and how many are secretaries of one.</summary>
 [method: ExplicitConstructor]
 public sealed record Signers(long Members, long Secretaries);
 
 /// <summary>
-/// Reads virtual branches and life groups. Nothing here reads a roster but page by page, so a large one costs what a
-/// small one does.
+/// The queries about virtual branches and life groups, which members found themselves outside the formal organisation
+/// tree. Their grain and their routes use them. Rosters are read only in pages, so a large branch costs no more than a
+/// small one.
 /// </summary>
 public sealed class VirtualQueries(HubDatabase database) : IFeature
 {
-    /// <summary>Unix milliseconds at the end of the year 9999: later ones are no moments.</summary>
+    /// <summary>The end of the year 9999 in Unix milliseconds. A larger value is not a valid time.</summary>
     public const long MaxMoment = 253_402_300_799_000;
 
     private static readonly Sql Select = $"""
@@ -166,7 +178,8 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
     internal async Task<VirtualTurnout> Turnout(string node, VirtualElection election)
     {
         var tally = await Tally(node, election);
-        // Among two electors more than there are ballots, two have not voted.
+        // Callers only need to know whether two or more have yet to vote, and any (ballots + 2) electors include two
+        // who have not.
         var electors = await database.Query<string>($"{Electors(node)} limit {(tally?.Ballots ?? 0) + 2}");
         return new VirtualTurnout(tally, [.. electors.Where(member => tally?.HasVoted(member) != true)]);
     }
@@ -184,7 +197,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
                 and (select p.category from member p where p.id = x.member) in ('Full', 'Probationary', 'Disciplined')
             """;
 
-    /// <summary>How the member stands to it.</summary>
+    /// <summary>Returns the member's relation to the virtual branch or life group.</summary>
     public async Task<VirtualPlace> Place(string node, string member, CancellationToken cancellation = default) =>
         (
             await database.First<VirtualPlace>(
@@ -207,7 +220,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             )
         )!;
 
-    /// <summary>Texts in force at <paramref name="now"/>: the latest version of each.</summary>
+    /// <summary>Returns the latest version of each text that is in force at <paramref name="now"/>.</summary>
     public Task<IReadOnlyList<SignedText>> Texts(
         DateTimeOffset now,
         string member = "",
@@ -222,13 +235,13 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
         return Texts(latest, member, cancellation);
     }
 
-    /// <summary>Every version of each text, the newest first, those to come as well.</summary>
+    /// <summary>Returns every version of each text, the newest first, including future ones.</summary>
     public Task<IReadOnlyList<SignedText>> Versions(string member, CancellationToken cancellation) =>
         Texts($"", member, cancellation);
 
     /// <summary>
-    /// Whom a new version concerns: how many are in a virtual branch, and how many lead one. Counts every running
-    /// membership, so ask rarely.
+    /// Counts the people who would have to sign a new version of a text. It scans all current memberships, so call it
+    /// rarely.
     /// </summary>
     public async Task<Signers> Signers(CancellationToken cancellation) =>
         (
@@ -243,14 +256,14 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             )
         )!;
 
-    /// <summary>Those that the clock has to wake, the longest due first.</summary>
+    /// <summary>Returns the ids of the branches whose deadline has passed, the most overdue first.</summary>
     public Task<IReadOnlyList<string>> Due(DateTimeOffset now, int count, CancellationToken cancellation = default) =>
         database.Query<string>(
             $"select node from virtual_branch where due_at <= {now} order by due_at limit {count}",
             cancellation
         );
 
-    /// <summary>What may be shown to anyone: active ones of the kind whose name or topic contains the word.</summary>
+    /// <summary>Returns a page of the public directory: the active ones whose name or topic matches.</summary>
     public Task<IReadOnlyList<VirtualSummary>> Register(
         NodeKind kind,
         string search,
@@ -267,7 +280,10 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             cancellation
         );
 
-    /// <summary>Those under the committees at <paramref name="path"/> or below that have not ended.</summary>
+    /// <summary>
+    /// Returns a page of the active and suspended virtual branches that the committees at or below
+    /// <paramref name="path"/> supervise.
+    /// </summary>
     public Task<IReadOnlyList<VirtualSummary>> OfCounty(
         string path,
         string search,
@@ -287,7 +303,10 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             cancellation
         );
 
-    /// <summary>The central queue: no county, or one that is no more; life groups are there as well.</summary>
+    /// <summary>
+    /// Returns a page of the central queue: those without a county or whose county was dissolved, including life
+    /// groups.
+    /// </summary>
     public Task<IReadOnlyList<VirtualSummary>> Queue(
         string search,
         VirtualSummary? after,
@@ -295,14 +314,14 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
         CancellationToken cancellation = default
     ) => Page($"v.state in ('Active', 'Suspended') and c.id is null", search, after, count, cancellation);
 
-    /// <summary>One as a list shows it; null where there is none or it has ended.</summary>
+    /// <summary>Returns the summary, or null if the branch does not exist or has ended.</summary>
     public Task<VirtualSummary?> One(string? id, CancellationToken cancellation = default) =>
         database.First<VirtualSummary>(
             $"{Select} where v.node = {id ?? ""} and v.state in ('Active', 'Suspended')",
             cancellation
         );
 
-    /// <summary>Those the member is in or has asked to join, at most <see cref="Paging.Max"/>.</summary>
+    /// <summary>Returns those that the member is in or has applied to, at most <see cref="Paging.Max"/>.</summary>
     public Task<IReadOnlyList<OwnVirtual>> OfMember(string member, CancellationToken cancellation = default) =>
         database.Query<OwnVirtual>(
             $"""
@@ -324,7 +343,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             cancellation
         );
 
-    /// <summary>Requests, the oldest first, after the moment given; at most <see cref="Paging.Default"/>.</summary>
+    /// <summary>Returns a page of the applications made after the given time, the oldest first.</summary>
     public Task<IReadOnlyList<JoinRequest>> Requests(
         string node,
         long after,
@@ -342,7 +361,8 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
         (int)await database.First<long>($"select count(*) from join_request where node = {node}", cancellation);
 
     /// <summary>
-    /// A page of the roster in the order of joining, after the row given; with a word, those whose name contains it.
+    /// Returns a page of the roster in the order of joining, optionally filtered by name. <paramref name="since"/> and
+    /// <paramref name="member"/> identify the last row of the previous page.
     /// </summary>
     public Task<IReadOnlyList<VirtualMember>> Roster(
         string node,
@@ -367,7 +387,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
         );
     }
 
-    /// <summary>Names by member id.</summary>
+    /// <summary>Returns the members' names by id.</summary>
     public async Task<IReadOnlyDictionary<string, string>> Names(
         string[] members,
         CancellationToken cancellation = default
@@ -378,14 +398,14 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
                 await database.Query<NameRow>($"select id, name from member where id in {members}", cancellation)
             ).ToDictionary(static row => row.Id, static row => row.Name, StringComparer.Ordinal);
 
-    /// <summary>Committees whose name contains the word, the higher first.</summary>
+    /// <summary>Returns the committees whose name contains the search text, higher levels first.</summary>
     public Task<IReadOnlyList<County>> Counties(string search, int count, CancellationToken cancellation = default) =>
         Counties(
             $"n.name like {Like.Word(search)} escape '!' order by length(n.path), n.name, n.id limit {count}",
             cancellation
         );
 
-    /// <summary>The committee that a lookup names by id, region or name; null where there is none.</summary>
+    /// <summary>Returns the committee with this id, region or name, or null if there is none.</summary>
     public async Task<County?> CountyOf(string key, CancellationToken cancellation = default) =>
         await Counties(
             $"(n.id = {key} or n.region = {key} or n.name = {key}) order by length(n.path), n.id limit 1",
@@ -418,7 +438,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             cancellation
         );
 
-    // The youngest first; (founding, id) continues a page.
+    // The newest come first. The next page continues after the founding time and id of the last row.
     private Task<IReadOnlyList<VirtualSummary>> Page(
         Sql which,
         string search,

@@ -1,5 +1,9 @@
 namespace Grains.VirtualBranches;
 
+/// <summary>
+/// The errors with which commands on virtual branches and life groups are refused. Each has a stable code, a Chinese
+/// and an English message, and optionally an HTTP status.
+/// </summary>
 public static class VirtualRefusals
 {
     public static readonly Refusal Id = new("virtual.id", "编号格式有误。", "The id is malformed.", 400);

@@ -1,9 +1,12 @@
 namespace Grains.VirtualBranches;
 
-/// <summary>The post: handing it over, standing, voting, and what time brings.</summary>
+/// <summary>
+/// The rules about the secretary's post in a virtual branch or life group: handing it over, and electing a new
+/// secretary when the post is vacant or its holder is inactive. Each method returns a refusal or the changes to commit.
+/// </summary>
 internal sealed partial class VirtualRules
 {
-    // Here the place is that of the member to whom it is offered.
+    // In this method, status describes the member who is offered the post and not the actor.
     private Changes Offer(Actor actor, string? heir) =>
         !Leads(actor) ? VirtualRefusals.LeaderOnly
         : row.Election is not null ? VirtualRefusals.Electing
@@ -45,7 +48,8 @@ internal sealed partial class VirtualRules
     }
 
     /// <summary>
-    /// An elector's ballot. It is neither audited nor recorded as a command, because that would say who voted and when.
+    /// Adds an elector's secret ballot, and ends the election if it was the last. A ballot is neither audited nor
+    /// stored as a command, because that would reveal who voted and when.
     /// </summary>
     public Changes Vote(Actor actor, string request, string candidate, VirtualTurnout turnout)
     {
@@ -86,10 +90,8 @@ internal sealed partial class VirtualRules
             ? Settle(row.Election, turnout.Tally ?? row.Election.EmptyTally())
             : new Changes().Save(row, row with { DueAt = row.Election.ClosesAt });
 
-    /// <summary>
-    /// Opens an election unless the secretary has shown up. <paramref name="attended"/>: when they last took part in a
-    /// gathering.
-    /// </summary>
+    /// <summary>Opens an election if the post is vacant or the secretary has been inactive for too long.</summary>
+    /// <param name="attended">When the secretary last took part in a gathering.</param>
     public Changes Tick(DateTimeOffset? attended)
     {
         var seen = attended > row.SeenAt ? attended.Value : row.SeenAt;
@@ -102,7 +104,10 @@ internal sealed partial class VirtualRules
             );
     }
 
-    /// <summary>A sign of life that is worth writing down; null: it is too soon.</summary>
+    /// <summary>
+    /// Returns the change that records the secretary's activity, or null if the actor is not the secretary or it was
+    /// recorded recently.
+    /// </summary>
     public Changes? SeeSecretary(Actor actor) =>
         Leads(actor) && now - row.SeenAt >= VirtualBranchLimits.SeenEvery ? new Changes().Save(row, Seen(row)) : null;
 
@@ -127,7 +132,8 @@ internal sealed partial class VirtualRules
             );
     }
 
-    // Plurality; at a tie who stood first. Where no vote counts, because nobody stood or voted or the one chosen has left, it begins anew.
+    // The most votes win, and in a tie the earlier candidate. The election restarts if no remaining candidate has a
+    // vote: nobody stood, nobody voted, or those who got votes have left.
     private Changes Settle(VirtualElection election, SecretTally tally)
     {
         var changes = Done(null, "settled", VirtualActions.Elected, election.Id, election.Candidates)

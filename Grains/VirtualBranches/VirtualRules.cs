@@ -3,9 +3,12 @@ using Platform.Organisation;
 namespace Grains.VirtualBranches;
 
 /// <summary>
-/// Decides commands on one virtual branch or life group: who may, and what comes of it. Pure: the same state, place, texts,
-/// options and moment give the same answer.
+/// The business rules of a virtual branch or life group, which members found themselves outside the formal organisation
+/// tree. For each command of <see cref="VirtualBranchGrain"/> it returns a refusal or the <see cref="Changes"/> to
+/// commit. It does no I/O, so the same arguments always give the same result.
 /// </summary>
+/// <param name="place">The actor's relation to the branch, unless a method says that it is another member's.</param>
+/// <param name="texts">The current versions of the rules and the pledge that members sign.</param>
 internal sealed partial class VirtualRules(
     VirtualBranchRow row,
     IReadOnlySet<string> applicants,
@@ -70,7 +73,7 @@ internal sealed partial class VirtualRules(
             ).Sign(row, actor.Member, SignedText.Rules, join.Rules, now);
     }
 
-    // Here the place is that of the one who asked.
+    // In this method, status describes the applicant and not the actor.
     private Changes Answer(Actor actor, AnswerRequest answer)
     {
         var member = answer.Member ?? "";
@@ -112,7 +115,7 @@ internal sealed partial class VirtualRules(
             return row.Election is null ? OpenElection(left, vacant, "vacant") : left.Save(row, vacant);
         }
 
-        // At its next turn, the clock looks whether everyone who is left has voted.
+        // During an election, have the job check at once whether all remaining electors have voted.
         return left.Save(row, after with { DueAt = row.Election is not null ? now : row.DueAt });
     }
 
@@ -191,6 +194,7 @@ internal sealed partial class VirtualRules(
         };
     }
 
+    /// <summary>Returns a refusal unless the actor may be a member of this kind of organisation.</summary>
     public static Refusal? AuthorizeBelonging(NodeKind kind, Actor actor, VirtualBranchOptions options) =>
         kind == NodeKind.LifeGroup && (Rights.IsInDevelopment(actor.Category) || actor.Category == Category.SeatHolder)
             ? null
@@ -200,8 +204,8 @@ internal sealed partial class VirtualRules(
         : null;
 
     /// <summary>
-    /// A secretary has the right to be chosen: a full member, wherever the formal relation is. A life group is led by
-    /// any member.
+    /// Returns a refusal unless the actor may lead. A secretary must be eligible for election, that is, a full Party
+    /// member, wherever they are registered. Any member may lead a life group.
     /// </summary>
     public static Refusal? AuthorizeLeader(NodeKind kind, Actor actor) =>
         kind == NodeKind.Virtual && actor.Category != Category.Full ? VirtualRefusals.Leader : null;
@@ -222,7 +226,8 @@ internal sealed partial class VirtualRules(
     }
 
     /// <summary>
-    /// What was done, on record, and told to who did it, to the secretary, and to <paramref name="others"/>.
+    /// Starts the changes of an accepted command: its result, its audit entry, and notices to the actor, the secretary
+    /// and <paramref name="others"/>.
     /// </summary>
     private Changes Done(
         Actor? actor,
@@ -243,6 +248,7 @@ internal sealed partial class VirtualRules(
         return changes;
     }
 
+    /// <summary>Records that the secretary is active now, which postpones an election for inactivity.</summary>
     private VirtualBranchRow Seen(VirtualBranchRow after) =>
         after with
         {
@@ -255,7 +261,7 @@ internal sealed partial class VirtualRules(
     private bool Signs(string document, long version) => texts.Any(t => t.Document == document && t.Version == version);
 }
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>The audit actions of virtual branches and life groups. The names are stored, so never change one.</summary>
 public static class VirtualActions
 {
     public const string Agree = "virtual.agree";
@@ -282,6 +288,6 @@ public static class VirtualActions
     public const string Suspended = "virtual.suspended";
     public const string TakeBack = "virtual.take-back";
 
-    /// <summary>Only in old entries: a ballot is not audited.</summary>
+    /// <summary>Occurs only in old audit entries, because ballots are not audited.</summary>
     public const string Vote = "virtual.vote";
 }

@@ -3,7 +3,9 @@ using Platform.Organisation;
 
 namespace Grains.VirtualBranches;
 
-/// <summary>A new version of a text that members sign. Without <paramref name="EffectiveAt"/> it is in force at once.</summary>
+/// <summary>
+/// Publishes a new version of a text that members sign. Without <paramref name="EffectiveAt"/> it is in force at once.
+/// </summary>
 public sealed record PublishText(
     string? Document,
     long Version,
@@ -15,8 +17,8 @@ public sealed record PublishText(
 );
 
 /// <summary>
-/// Founds and wakes virtual branches (<c>v-…</c>) and groups for organisational life (<c>l-…</c>), and publishes the texts
-/// that their members sign. Each one is run by its <see cref="VirtualBranchGrain"/>.
+/// Founds virtual branches (id <c>v-…</c>) and life groups (id <c>l-…</c>), and publishes the texts that their members
+/// sign. It is also the background job that calls each <see cref="VirtualBranchGrain"/> whose deadline has passed.
 /// </summary>
 public sealed class VirtualService(
     VirtualQueries queries,
@@ -28,13 +30,13 @@ public sealed class VirtualService(
 {
     public const string NoticeKind = "virtual-branch";
 
-    /// <summary>Woken at one turn of the clock; the others wait for the next.</summary>
+    /// <summary>How many grains one run of the job calls. The others wait for the next run.</summary>
     private const int MaxWoken = 200;
 
     public JobInfo Info { get; } =
         new("virtual-branches", "处理虚拟党支部的到期事项", "Act on deadlines of virtual branches");
 
-    /// <summary>Wakes those whose secretary may be silent or whose election is over.</summary>
+    /// <summary>Calls the branches whose secretary may be inactive or whose election is over.</summary>
     public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         foreach (var node in await queries.Due(now, MaxWoken, cancellation))
@@ -43,7 +45,10 @@ public sealed class VirtualService(
         }
     }
 
-    /// <summary>Puts a new version of a text in force: officers of the root. Its number makes it happen once.</summary>
+    /// <summary>
+    /// Publishes a new version of a text. Only officers of the root may. The version number must be the next one, so a
+    /// retry cannot publish twice.
+    /// </summary>
     public async Task<Refusal?> Publish(Actor actor, PublishText request)
     {
         if (Rights.AuthorizeOperator(actor) is not null)
@@ -83,7 +88,8 @@ public sealed class VirtualService(
     }
 
     /// <summary>
-    /// A new one with its first members, the first of whom leads it. They have signed the texts of these versions.
+    /// Returns the writes that create a branch with its first members, who sign the given versions of the texts. The
+    /// first member leads it.
     /// </summary>
     public static IEnumerable<RelationWrite> Founded(
         VirtualBranchRow row,
@@ -121,6 +127,7 @@ public sealed class VirtualService(
             .Writes;
     }
 
+    /// <summary>Validates a request to found a branch, and returns a refusal or the changes to commit.</summary>
     internal async Task<Changes> Found(string id, Actor actor, FoundVirtual found, DateTimeOffset now)
     {
         var (kind, me, max) = (OutsideTree.KindOf(id), actor.Member, options.Value.Most);
@@ -142,7 +149,7 @@ public sealed class VirtualService(
             return refusal;
         }
 
-        // Any member of either summons, until its leader decides otherwise (flash gathering, as the sources name it).
+        // Any member may summon a gathering until the leader switches that off.
         var row = new VirtualBranchRow(
             id,
             kind,

@@ -1,8 +1,9 @@
 namespace Grains.VirtualBranches;
 
 /// <summary>
-/// Statements that change virtual branches and life groups. A change of one begins with <see cref="Save"/>, which compares
-/// the version it was decided on, so what comes with it is of one mind.
+/// Extension methods that add the SQL for changing a virtual branch or life group to a command's <see cref="Changes"/>.
+/// A change includes <see cref="Save"/>, which fails the whole commit if the branch's version has changed since the
+/// decision.
 /// </summary>
 internal static class VirtualWrites
 {
@@ -16,8 +17,8 @@ internal static class VirtualWrites
         changes.Write(new ApplicationEnded(node, member));
 
     /// <summary>
-    /// A membership begins, unless the member is in <paramref name="max"/> of the kind already. A request is settled
-    /// by it.
+    /// Starts a membership and removes the member's application. The commit fails if the member is already in
+    /// <paramref name="max"/> of this kind.
     /// </summary>
     public static Changes Join(
         this Changes changes,
@@ -38,7 +39,7 @@ internal static class VirtualWrites
             )
             .DropRequest(node, member);
 
-    /// <summary>A membership ends, and with it any office and candidacy there.</summary>
+    /// <summary>Ends a membership, together with the member's office and candidacy there.</summary>
     public static Changes Leave(this Changes changes, string node, string member, DateTimeOffset at) =>
         changes
             .Must(
@@ -52,7 +53,8 @@ internal static class VirtualWrites
             );
 
     /// <summary>
-    /// The member's signature of a version; signing again changes nothing. Life groups have nothing to sign.
+    /// Records that the member signed this version of a text. Signing again changes nothing, and life groups have
+    /// nothing to sign.
     /// </summary>
     public static Changes Sign(
         this Changes changes,
@@ -80,7 +82,7 @@ internal static class VirtualWrites
             )
             .Must($"insert into office (member, node, role, since) values ({to}, {row.Node}, {row.Post}, {at})");
 
-    /// <summary>Restarts the count. The caller replaces the tally.</summary>
+    /// <summary>Restarts the election with no ballots. The caller must replace the tally.</summary>
     public static Changes Prolong(this Changes changes, VirtualElection election) =>
         changes
             .Must(
@@ -88,9 +90,7 @@ internal static class VirtualWrites
             )
             .May($"delete from virtual_candidate where election = {election.Id} and withdrawn = 1");
 
-    /// <summary>
-    /// Closed or dissolved: every membership, office and request ends with it, and an election if one runs.
-    /// </summary>
+    /// <summary>Closes or dissolves the branch, and ends its memberships, offices, applications and election.</summary>
     public static Changes End(this Changes changes, VirtualBranchRow row, VirtualBranchRow after, DateTimeOffset at)
     {
         changes

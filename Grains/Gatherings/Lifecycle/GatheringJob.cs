@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>Wakes the gatherings that have to open, close or pay out points.</summary>
+/// <summary>
+/// The background job that calls the grain of every gathering that is due to open, is open, or has unpaid points. The
+/// call activates the grain, so meetings open and close on time even after a restart.
+/// </summary>
 public sealed class GatheringJob(IGatheringStore store) : IFeature, IJob
 {
     public JobInfo Info { get; } =

@@ -4,14 +4,20 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>A meeting opens, runs out of time or is extended, closes and is signed.</summary>
+/// <summary>
+/// The part of a <see cref="Room"/> that opens, extends and closes the meeting, and stores its signed minutes. Each
+/// method changes the room in memory, and adds what must be stored to the turn's <see cref="Draft"/>.
+/// </summary>
 public sealed class Lifecycle(Room room)
 {
     private bool _warned;
 
     public MinutesVersion? Minutes { get; set; }
 
-    /// <summary>Opens: the roster is frozen, the first entry written.</summary>
+    /// <summary>
+    /// Opens the meeting for its planned length, writes the first log entry, and notifies the roster, which the caller
+    /// has already frozen.
+    /// </summary>
     public void Open(Draft draft)
     {
         var (end, length) = (room.Terms.ClosesAt, room.Terms.ClosesAt - room.Info.OpensAt);
@@ -27,7 +33,7 @@ public sealed class Lifecycle(Room room)
         room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Opened, draft.At));
         room.Conversation.Rules.Notify(draft);
         room.Agenda.ShowMaterial(draft);
-        // Nobody is called to a gathering whose time is over.
+        // Notify nobody if the planned end has already passed.
         if (draft.At < end)
         {
             draft.Add(new Call(draft.At));
@@ -51,13 +57,16 @@ public sealed class Lifecycle(Room room)
         draft.News.Add(("opened", null));
     }
 
-    /// <summary>What time alone brings: the end of lingering intervals, counters, the warning, the close.</summary>
-    /// <param name="clockSet">By how much the clock on the wall is ahead of the room's own time now.</param>
+    /// <summary>
+    /// Runs once a second. It records who has not reconnected in time, publishes counters, warns that the end is near,
+    /// and closes the meeting when its time is over.
+    /// </summary>
+    /// <param name="clockSet">How far the system clock is now ahead of the room's own clock.</param>
     public void OnTick(Draft draft, TimeSpan clockSet)
     {
         if ((clockSet - room.Terms.ClockSet).Duration() >= RoomLimits.ClockSlack)
         {
-            // The room lasts as long as before: who reads a clock is told when that is by it.
+            // The system clock was set. The meeting keeps its length, so announce its end by the new system time.
             var until = room.EndsAt + clockSet;
             room.Change(draft, room.Terms with { ClockSet = clockSet });
             room.Log.Write(
@@ -103,7 +112,7 @@ public sealed class Lifecycle(Room room)
 
     public RoomAnswer DecideExtend(Extend extend, Draft draft)
     {
-        // In overtime the minutes count from now.
+        // If the meeting is already past its end, the extension counts from now.
         var from = draft.At > room.EndsAt ? draft.At + room.Terms.ClockSet : room.Terms.ClosesAt;
         var longest = room.Overtime.RunningElection is null ? room.Info.Type.LongestLength() : RoomLimits.WholeDay;
         var until = from + TimeSpan.FromMinutes(Math.Clamp(extend.Minutes, 0, 60));
@@ -127,7 +136,7 @@ public sealed class Lifecycle(Room room)
 
     public RoomAnswer DecideClose(Close close, Draft draft)
     {
-        // Closing rules out every vote still to come, so an observer can't do it over the chair's head.
+        // Closing prevents all further votes, so an officer who only observes must not overrule the chair.
         if (room.Info.Type.Votes() && !room.Chairing.MayChair(close.Actor) && !room.Chairing.ChairIsGone(draft.At))
         {
             return Refuse(AgendaRefusals.ChairOnly);
@@ -144,9 +153,7 @@ public sealed class Lifecycle(Room room)
         return Done with { Seq = seq, At = draft.At };
     }
 
-    /// <summary>
-    /// Puts a new version of the minutes on record; a first signature also ends the gathering's life.
-    /// </summary>
+    /// <summary>Stores a signed version of the minutes. The first one sets the state to Signed.</summary>
     public void Sign(Draft draft, MinutesVersion signed)
     {
         draft.Add(Minutes = signed);
@@ -171,6 +178,7 @@ public sealed class Lifecycle(Room room)
         draft.News.Add(("signed", null));
     }
 
+    /// <summary>Stops all that runs in the room, writes the closing entry, and marks everybody as gone.</summary>
     public void EndLog(Draft draft, Actor? actor, DateTimeOffset? ended = null)
     {
         room.Splitting.CallGroupsBack(draft);
@@ -218,14 +226,15 @@ public sealed class Lifecycle(Room room)
         draft.News.Add(("closed", null));
     }
 
-    // The database itself queues the calls of webhooks when the state changes, so the state is written before they are taken back.
+    // The database queues webhook calls when the gathering's state changes. So write the state first, and then cancel
+    // those calls.
     private void KeepFromWebhooks(Draft draft)
     {
         draft.Add(room.Terms);
         draft.Add(SqlWrite.May(Webhooks.Cancel(room.Id)));
     }
 
-    // It ends as a meeting that was not held, in the one commit that takes its records away.
+    // A trial (a practice run) ends as a meeting that was not held, and the same commit erases its records.
     private void EndTrial(Draft draft)
     {
         Array.ForEach(Trials.Forget(room.Id), write => draft.Add(write));

@@ -1,15 +1,22 @@
 namespace Grains.Gatherings;
 
-/// <summary>A meeting to which nobody could come, because the hub was down, is not held. So nobody is absent.</summary>
+/// <summary>
+/// The part of a <see cref="Room"/> that decides what happens to a meeting after Hub was down. If nobody could come, it
+/// counts as not held, so that nobody is marked absent. If only its end fell into the outage, it is closed as of an
+/// earlier time.
+/// </summary>
 public sealed class Outage(Room room)
 {
     private static readonly TimeSpan TimeToCome = TimeSpan.FromMinutes(1);
 
     private DateTimeOffset? _endedInOutage;
 
+    /// <summary>
+    /// Whether Hub went down just after the opening, before anything happened, and stayed down past the end.
+    /// </summary>
     public bool LostTheMeeting { get; private set; }
 
-    /// <summary>Its whole time has passed before it could open.</summary>
+    /// <summary>Marks a planned meeting as not held, because its whole time passed before it could open.</summary>
     public void Miss(Draft draft)
     {
         room.Planning.CallOff(draft, GatheringState.NotHeld, reason: null);
@@ -17,13 +24,14 @@ public sealed class Outage(Room room)
     }
 
     /// <summary>
-    /// An open room is loaded again. If the hub went down as it opened and its time is over, the next beat calls it
-    /// off.
+    /// Call this when an open room is loaded after an outage. It works out whether the meeting was lost or has ended
+    /// meanwhile, and the next tick acts on that.
     /// </summary>
     public void NoteOutage(DateTimeOffset from, DateTimeOffset until)
     {
         room.Rounds.NoteOutage(until - from);
-        // People on site can continue without the hub. If anybody was online, end at the outage so that they are not marked as leaving.
+        // People on site can continue without Hub, so their meeting ends as planned. If anybody was online, it ends
+        // when the outage began, so that they are not marked as leaving early.
         var isCutOff = room.Attendance.People.Any(static who => who is { Inside: true, OnSite: false });
         var lastAlive = room.Attendance.People.Select(static who => who.LastMarkAt).Append(from).Max();
         _endedInOutage =
@@ -42,8 +50,9 @@ public sealed class Outage(Room room)
     }
 
     /// <summary>
-    /// A room whose time ran out during an outage has ended then, unless somebody has come or gone since. A round that
-    /// still runs keeps the room open, so the answer waits for its end.
+    /// Returns, once, the time at which the meeting ended during an outage. Returns null if it did not, or if somebody
+    /// has come or gone since. A running round of opinions keeps the room open, so the value is kept until that round
+    /// ends.
     /// </summary>
     public DateTimeOffset? TakeEndInOutage()
     {

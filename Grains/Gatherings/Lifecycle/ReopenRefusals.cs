@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors about reopening a meeting that has just ended. Each has a stable code, and a Chinese and an English
+/// message.
+/// </summary>
 public static class ReopenRefusals
 {
     public static readonly Refusal TooLate = new(

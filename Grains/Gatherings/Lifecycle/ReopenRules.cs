@@ -1,10 +1,12 @@
 namespace Grains.Gatherings;
 
-/// <summary>Who may reopen a meeting, and until when.</summary>
+/// <summary>Decides who may reopen a meeting that has ended, and until when.</summary>
 public static class ReopenRules
 {
     public static readonly TimeSpan Within = TimeSpan.FromMinutes(30);
 
+    /// <summary>Returns null if the actor may reopen the meeting now, or else the refusal.</summary>
+    /// <param name="isEnteredLate">Whether the meeting was held without Hub and recorded afterwards.</param>
     public static Refusal? Validate(
         Actor actor,
         GatheringInfo info,
@@ -21,6 +23,9 @@ public static class ReopenRules
             _ => now > Until(terms) ? ReopenRefusals.TooLate : null,
         };
 
-    /// <summary>By the clock on the wall.</summary>
+    /// <summary>
+    /// Returns the deadline for reopening by the system clock. ClosedAt is in the room's own time, so the offset is
+    /// added.
+    /// </summary>
     public static DateTimeOffset? Until(GatheringTerms terms) => terms.ClosedAt + terms.ClockSet + Within;
 }

@@ -2,21 +2,27 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>A meeting that ended too soon goes on in the same log, with the same roster.</summary>
+/// <summary>
+/// The part of a <see cref="Room"/> that reopens a meeting which ended too soon. The meeting continues in the same log
+/// and with the same roster. <see cref="ReopenRules"/> decides who may do that.
+/// </summary>
 public sealed class Reopening(Room room)
 {
-    /// <summary>What it has left at least, so that one which ran out of time does not close again at once.</summary>
+    /// <summary>The least time left after a reopening, so that the meeting does not close again at once.</summary>
     private static readonly TimeSpan ShortestRest = TimeSpan.FromMinutes(15);
 
     private DateTimeOffset? _closedAt;
 
-    /// <summary>For how long it was closed in between.</summary>
+    /// <summary>The total time for which the meeting was closed before it was reopened.</summary>
     public TimeSpan Breaks { get; private set; }
 
-    /// <summary>It is written as an opening, which every reader of a log knows. Only the first opening has no author.</summary>
+    /// <summary>
+    /// Whether the entry records a reopening. That uses the kind Opened, which every reader of a log knows, but unlike
+    /// the first opening it has an author.
+    /// </summary>
     public static bool Marks(Entry entry) => entry is { Kind: EntryKind.Opened, Author: not null };
 
-    /// <summary>Points that the first end gave stay: people may have left because of it.</summary>
+    /// <summary>Points awarded at the first close are kept, because people may have left when it closed.</summary>
     public void Reopen(Actor actor, Draft draft)
     {
         var closesAt = room.Terms.ClosesAt > draft.At + ShortestRest ? room.Terms.ClosesAt : draft.At + ShortestRest;
@@ -34,7 +40,7 @@ public sealed class Reopening(Room room)
         room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Extended, draft.At, Value: closesAt.Ms()));
         foreach (var who in room.Attendance.People.Where(static who => who.OnSite).ToList())
         {
-            // The record may have been corrected to say that they were never there.
+            // The attendance may have been corrected since the close to say that this person was never there.
             var wasThere = who.Presence == Presence.Present;
             if (room.Attendance.SetOnSite(who, wasThere, draft.At) is { } mark)
             {
@@ -47,7 +53,7 @@ public sealed class Reopening(Room room)
             }
         }
 
-        // The next end writes these again.
+        // The next close writes the draft minutes and these roster flags again.
         room.Lifecycle.Minutes = null;
         draft.Add(SqlWrite.May($"delete from minutes where gathering = {room.Id} and signed_at is null"));
         draft.Add(SqlWrite.May($"update roster_line set not_joined = 0, lapsed = 0 where gathering = {room.Id}"));

@@ -3,8 +3,9 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Writes a gathering at times that are told and not read from a clock, by the rules of any room: what a hub that is
-/// shown has behind it. No activation may hold the gathering meanwhile.
+/// Stores a gathering whose events happen at times that the caller gives, to create the past meetings of a demo. It
+/// applies the rules of a real <see cref="Room"/> but bypasses the grain, so the gathering's grain must not be active
+/// meanwhile.
 /// </summary>
 public sealed class ScriptedGathering
 {
@@ -29,7 +30,7 @@ public sealed class ScriptedGathering
         return new ScriptedGathering(journal, new Room((await store.Take(info.Id, default))!, new RoomOptions()));
     }
 
-    /// <summary>Opens it at its time; answers who is called.</summary>
+    /// <summary>Opens the gathering at its planned time, and returns its roster.</summary>
     public async Task<IReadOnlyList<RosterLine>> OpenAsync(IGatheringStore store)
     {
         var roster = await store.Freeze(_room.Info, default);
@@ -38,7 +39,7 @@ public sealed class ScriptedGathering
         return roster;
     }
 
-    /// <summary>Lets the room decide as if it were <paramref name="at"/>; answers the last entry's seq.</summary>
+    /// <summary>Runs the commands as of the given time, and returns the last sequence number of the log.</summary>
     public async Task<long> TellAsync(DateTimeOffset at, params IEnumerable<RoomCommand> commands)
     {
         await WriteAsync(at, draft =>
@@ -54,6 +55,7 @@ public sealed class ScriptedGathering
         return _room.Log.Head;
     }
 
+    /// <summary>Stores the summaries of agenda items for the minutes.</summary>
     public Task WriteGistsAsync(DateTimeOffset at, ItemGist[] gists) =>
         WriteAsync(at, draft => Array.ForEach(gists, draft.Add));
 

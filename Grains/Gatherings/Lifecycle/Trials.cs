@@ -3,12 +3,16 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>试开: a real gathering that counts for nothing while it runs, and whose records go with its end.</summary>
+/// <summary>
+/// The rules of a trial (试开), a practice gathering. It works like a real one but counts for nothing, and its records
+/// are erased when it ends.
+/// </summary>
 public static class Trials
 {
     /// <summary>
-    /// Only a flash gathering that begins now can be a trial, because nothing may outlast it: a vote changes standings, and an SMS,
-    /// a call at night and the calls of what members founded are each counted against a limit or put on record.
+    /// Refuses a trial unless it is a plain flash gathering that starts now, because nothing may outlast a trial. A
+    /// vote changes members' status. An SMS, an emergency call at night, and a summons of a virtual branch or life
+    /// group are each counted against a limit or recorded.
     /// </summary>
     public static Refusal? Validate(GatheringInfo info) =>
         !info.Trial ? null
@@ -20,7 +24,8 @@ public static class Trials
     private static Sql SummonerOf(string id) => $"select summoner from gathering where id = {id}";
 
     /// <summary>
-    /// Takes away all that a room stores. The rows of the log stay without their content, because a log has no gaps.
+    /// Returns the statements that erase everything the room has stored. The rows of its log are blanked instead of
+    /// deleted, because a log must have no gaps.
     /// </summary>
     internal static SqlWrite[] Forget(string id) =>
         [

@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors about voiding (作废) a meeting that was held, so that it no longer counts, and about restoring it. Each
+/// has a stable code, a Chinese and an English message, and optionally an HTTP status.
+/// </summary>
 public static class VoidRefusals
 {
     public static readonly Refusal Reason = new("void.reason", "请填写作废原因。", "Please say why it is void.", 400);

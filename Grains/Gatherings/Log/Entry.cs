@@ -3,35 +3,41 @@ using Dapper;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// One entry of a gathering's log. Entries are dense from 1, never change and never go: what alters an earlier one
-/// (hide, reactions, mute) is an entry of its own, so that whoever replays the log ends in the same room.
-/// Only erasure rewrites a stored entry.
+/// One entry of a room's append-only log, such as a message or the opening of a poll. Hiding, editing or reacting to a
+/// message adds an entry of its own, so everybody who replays the log reaches the same state. Only erasure rewrites a
+/// stored entry. Which fields are set depends on <see cref="Kind"/>.
 /// </summary>
-/// <param name="Seq">Position in the gathering, dense from 1.</param>
-/// <param name="Author">Member id of the one who caused it; null where the hub itself did.</param>
+/// <param name="Seq">The sequence number in the room's log. It starts at 1 and has no gaps.</param>
+/// <param name="Author">The id of the member who caused the entry, or null if Hub itself did.</param>
 /// <param name="ClientId">
-/// The sender's own id of the message (≤64 ASCII characters), unique per author and gathering.
+/// The sender's own id for the message, of at most 64 ASCII characters. It is unique for an author in a room.
 /// </param>
-/// <param name="Target">The entry it refers to: replied to, hidden, reacted to.</param>
-/// <param name="Subject">The member it concerns: muted, unmuted.</param>
+/// <param name="Target">
+/// The sequence number of the entry that this one replies to, hides or otherwise refers to.
+/// </param>
+/// <param name="Subject">The member whom it concerns, such as the one who is muted.</param>
 /// <param name="Value">
-/// Until when a message of a chat stays on top, in Unix milliseconds; slow mode in seconds; closing time in Unix
-/// milliseconds for <see cref="EntryKind.Extended"/>.
+/// A number that depends on the kind: until when a chat's notice stays pinned, or the new closing time for
+/// <see cref="EntryKind.Extended"/> (both in Unix milliseconds), or the seconds of slow mode.
 /// </param>
 /// <param name="Counters">
-/// For <see cref="EntryKind.Reactions"/>: absolute counts, so that applying twice changes nothing.
+/// For <see cref="EntryKind.Reactions"/>: absolute counts, so that applying them twice changes nothing.
 /// </param>
-/// <param name="Quote">What a reply answers, as it stood then: shown also where the answered message is far up.</param>
+/// <param name="Quote">
+/// The start of the message that a reply refers to, as it was then, so that it shows even if that message is far back.
+/// </param>
 /// <param name="Clip">A recording.</param>
-/// <param name="EditedAt">When the text was last changed; folded in, never stored with the message.</param>
-/// <param name="Poll">
-/// For <see cref="EntryKind.PollOpened"/>: what is asked. <paramref name="Value"/> is then how many may answer.
+/// <param name="EditedAt">
+/// When the text was last edited. It comes from the later edit entry, and is never stored with the message.
 /// </param>
-/// <param name="GoodDeed">A message of a chat that tells of one (好人好事).</param>
-/// <param name="Why">Why the subject was muted: told to nobody else.</param>
+/// <param name="Poll">
+/// For <see cref="EntryKind.PollOpened"/>: the question. <paramref name="Value"/> is then how many people may answer.
+/// </param>
+/// <param name="GoodDeed">Whether a chat message reports a good deed (好人好事).</param>
+/// <param name="Why">Why the subject was muted. Other members are not sent the reason.</param>
 /// <param name="Tally">
-/// Ballots for each option of the poll <paramref name="Target"/>, absolute; null while they are sealed.
-/// <paramref name="Value"/> is the turnout.
+/// The total ballots for each option of the poll <paramref name="Target"/>, or null while they are secret.
+/// <paramref name="Value"/> is then the turnout.
 /// </param>
 [GenerateSerializer, Immutable, Alias("entry")]
 public sealed record Entry(
@@ -64,50 +70,65 @@ public sealed record Entry(
     [Id(30)]
     public VoteRecord? Vote { get; init; }
 
-    /// <summary>On a message that its author removed, and on the <see cref="EntryKind.Hidden"/> entry that did it.</summary>
+    /// <summary>Set on a message that its author removed, and on the Hidden entry that removed it.</summary>
     [Id(31)]
     public TakenBack? TakenBack { get; init; }
 
-    /// <summary>On a message with an @所有人.</summary>
+    /// <summary>Set on a message that mentions everybody (@所有人).</summary>
     [Id(32)]
     public ToAll? ToAll { get; init; }
 
-    /// <summary><see cref="Post.Meant"/>, kept to compare a repeated post with. Readers are not sent it.</summary>
+    /// <summary>
+    /// The ids from <see cref="Post.Meant"/>, kept to compare a retried post with the original. They are not sent to
+    /// readers.
+    /// </summary>
     [Id(33)]
     public string[]? Meant { get; init; }
 
-    /// <summary>On a message of a meeting, where there is anything to say beside the author's name.</summary>
+    /// <summary>The author's role or branch, if a meeting shows one beside their name.</summary>
     [Id(34)]
     public Byline? Byline { get; init; }
 
-    /// <summary>The members whom a message of a meeting answers or mentions. Each is told only of themselves.</summary>
+    /// <summary>
+    /// The members whom a meeting's message replies to or mentions. A reader learns only whether they are among them.
+    /// </summary>
     [Id(35)]
     public string[]? Called { get; init; }
 
     public bool Calls(string? member) => Called is not null && Array.IndexOf(Called, member) >= 0;
 
-    /// <summary>Who was muted is for that member and the officers.</summary>
+    /// <summary>Whether only the muted or unmuted member and the officers may see the entry.</summary>
     public bool IsDiscreet => Kind is EntryKind.Muted or EntryKind.Unmuted;
 
-    /// <summary>The name that goes with it: who was muted or has the floor is named in the text.</summary>
+    /// <summary>
+    /// The name to show. For entries about muting or giving the floor, that is the subject's name, which is stored in
+    /// the text.
+    /// </summary>
     public string? Named => IsNaming ? Text : AuthorName;
 
-    /// <summary>What it says, beside the name.</summary>
+    /// <summary>The text to show beside the name, or null if the text is the name.</summary>
     public string? Said => IsNaming ? null : Text;
 
     private bool IsNaming => IsDiscreet || Kind == EntryKind.FloorGiven;
 
-    /// <summary>A message of a chat that stays on top until its date.</summary>
+    /// <summary>Whether it is a chat's notice (公告): a message that stays pinned until a date.</summary>
     public bool IsNotice => Kind == EntryKind.Message && Value is not null;
 
-    /// <summary>The earlier entry whose words come with this one; 0: none do.</summary>
+    /// <summary>
+    /// The sequence number of the earlier message whose text this entry carries as a quote, an edit or a restoration,
+    /// or 0.
+    /// </summary>
     public long Repeats =>
         Target is { } target && (Quote is not null || Kind is EntryKind.Edited or EntryKind.Restored) ? target : 0;
 
     /// <summary>
-    /// The entry as one reader may know it, who of <paramref name="from"/> and before knows the notices alone. For whom it is not,
-    /// nothing happened in it, not even that somebody was muted.
+    /// Returns the entry as one reader may see it. An entry that is not for the reader becomes an empty Reactions
+    /// entry, which keeps the sequence without gaps and does not even reveal that somebody was muted.
     /// </summary>
+    /// <param name="from">
+    /// The last entry before the reader joined a chat. Up to there the reader sees only notices, and later entries do
+    /// not repeat the text of those messages.
+    /// </param>
     public Entry For(string? reader, bool officer, long from = 0) =>
         (IsDiscreet && !officer && reader != Subject) || (Seq <= from && !IsNotice)
             ? new Entry(Seq, EntryKind.Reactions, At)
@@ -115,16 +136,18 @@ public sealed record Entry(
         : Kind == EntryKind.Message ? this with { Quote = null }
         : new Entry(Seq, EntryKind.Reactions, At);
 
-    /// <summary>The message as it stands after an edit.</summary>
+    /// <summary>Returns this message with the edit applied.</summary>
     public Entry ChangedBy(Entry edit) => this with { Text = edit.Text, EditedAt = edit.At };
 }
 
-/// <summary>Kinds of entry. The names are stored and sent in camelCase; never rename one.</summary>
+/// <summary>
+/// The kinds of log entry. The names are stored, and are sent to clients in camelCase, so never rename one.
+/// </summary>
 public enum EntryKind
 {
     Opened,
 
-    /// <summary>A message: text, a picture or a recording; a reply where it has a target.</summary>
+    /// <summary>A text, a picture or a recording. It is a reply if it has a target.</summary>
     Message,
     Hidden,
     Muted,
@@ -132,23 +155,21 @@ public enum EntryKind
     SlowMode,
     Reactions,
 
-    /// <summary>Noted without a vote (未经表决), under the agenda item in the value.</summary>
+    /// <summary>A decision that was recorded without a vote (未经表决). The value is its agenda item.</summary>
     Decision,
     Extended,
 
     /// <summary>Five minutes are left.</summary>
     Closing,
 
-    /// <summary>An officer calls the absent once more.</summary>
+    /// <summary>An officer summons the absent members once more.</summary>
     SummonedAgain,
     Closed,
 
     /// <summary>A poll is put to the room.</summary>
     PollOpened,
 
-    /// <summary>
-    /// How a poll stands, at most once a second: the turnout, and the tally unless the poll is anonymous.
-    /// </summary>
+    /// <summary>A poll's turnout and, unless it is anonymous, its tally. Written at most once a second.</summary>
     PollTally,
 
     /// <summary>A poll is closed: its turnout and tally are final.</summary>
@@ -164,31 +185,32 @@ public enum EntryKind
     OrderRaised,
     HandLowered,
 
-    /// <summary>The subject has the floor, until the value where there is a limit.</summary>
+    /// <summary>The subject has the floor. If there is a time limit, the value is when it ends.</summary>
     FloorGiven,
     FloorEnded,
 
-    /// <summary>The speaker's time stands still; the value is what is left of it in milliseconds.</summary>
+    /// <summary>The speaker's time is paused. The value is the remaining time in milliseconds.</summary>
     FloorPaused,
     FloorResumed,
 
-    /// <summary>Time per person in seconds, and whether those who spoke least come first.</summary>
+    /// <summary>Sets the speaking time in seconds, and whether those who have spoken least come first.</summary>
     FloorRules,
     Question,
 
-    /// <summary>The question in the target is one with the question in the value.</summary>
+    /// <summary>The question in the target is merged with the question in the value.</summary>
     QuestionMerged,
     QuestionAnswered,
 
     /// <summary>
-    /// A hidden message stands again, on appeal: what it showed comes with it. It is never hidden again.
+    /// A hidden message is restored after an appeal. The entry carries the message's content, and it cannot be hidden
+    /// again.
     /// </summary>
     Restored,
 
     /// <summary>A hidden message stays hidden after its author's appeal; the text says why.</summary>
     AppealDenied,
 
-    /// <summary>The posting rules of the subject (a node) hold here, in the version of the value.</summary>
+    /// <summary>The posting rules of the organisation in the subject apply here. The value is their version.</summary>
     PostingRules,
 
     /// <summary>The author changed the text of the message in the target.</summary>
@@ -198,12 +220,12 @@ public enum EntryKind
     Proceedings,
 }
 
-/// <summary>The beginning of the message that a reply answers. Without text it was a picture or a recording.</summary>
+/// <summary>The start of the message that a reply refers to. A picture or a recording has no text.</summary>
 /// <param name="Text">At most <see cref="RoomLimits.QuoteLength"/> UTF-16 units and an ellipsis.</param>
 [GenerateSerializer, Immutable, Alias("quote")]
 public sealed record Quote([property: Id(0), NamesInText] string Name, [property: Id(1)] string Text);
 
-/// <summary>How often an emoji stands under an entry now.</summary>
+/// <summary>The current number of reactions with one emoji to one entry.</summary>
 [GenerateSerializer, Immutable, Alias("reaction-count")]
 public sealed record ReactionCount(
     [property: Id(0)] long Seq,
@@ -211,7 +233,10 @@ public sealed record ReactionCount(
     [property: Id(2)] int Count
 );
 
-/// <summary>A member put (<paramref name="On"/>) or withdrew a reaction: one row per (entry, member, emoji).</summary>
+/// <summary>
+/// A member added a reaction (<paramref name="On"/>) or withdrew it. One row is stored for each entry, member and
+/// emoji.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("reaction-fact")]
 [method: ExplicitConstructor]
 public sealed record ReactionWrite(

@@ -6,7 +6,8 @@ using System.Text.Unicode;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The fields of an entry that no query asks for, as one JSON text. Names are stored: never rename one.
+/// The fields of a room's log <see cref="Entry"/> that have no database column of their own. They are stored as JSON in
+/// <c>message.body</c>, so never rename a property.
 /// </summary>
 public sealed record EntryBody(
     string? AuthorName,
@@ -58,14 +59,17 @@ public sealed record EntryBody(
             StoredJson.Compact.EntryBody
         );
 
-    /// <summary>The quote as it stands in the body of a reply.</summary>
+    /// <summary>Returns the JSON fragment that stores the quote in a reply's body, with a leading comma.</summary>
     public static string Field(Quote quote) =>
         $",\"quote\":{JsonSerializer.Serialize(quote, StoredJson.Compact.Quote)}";
 
     public static EntryBody Read(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.EntryBody)!;
 }
 
-/// <summary>JSON as stored: camelCase, nothing written for null, Chinese as it is.</summary>
+/// <summary>
+/// The source-generated serializer for the JSON that rooms store in the database. It uses camelCase, omits nulls, and
+/// does not escape Chinese text.
+/// </summary>
 [JsonSerializable(typeof(EntryBody))]
 [JsonSerializable(typeof(MinutesBody))]
 [JsonSerializable(typeof(PollForm))]
@@ -93,7 +97,7 @@ public sealed partial class StoredJson : JsonSerializerContext
                     new JsonStringEnumConverter<Presence>(),
                     new JsonStringEnumConverter<Capacity>(),
                     new JsonStringEnumConverter<GatheringType>(),
-                    // Proceedings go to clients as they are stored.
+                    // These enums are in camelCase, because proceedings are sent to clients as they are stored.
                     new JsonStringEnumConverter<VoiceMode>(JsonNamingPolicy.CamelCase),
                     new JsonStringEnumConverter<SplitBy>(JsonNamingPolicy.CamelCase),
                     new JsonStringEnumConverter<RecordingState>(JsonNamingPolicy.CamelCase),
@@ -106,7 +110,7 @@ public sealed partial class StoredJson : JsonSerializerContext
         );
 }
 
-/// <summary>Poll forms and lists of numbers as stored.</summary>
+/// <summary>Converts a poll's form, and number lists such as a ballot's choices, to and from stored JSON.</summary>
 internal static class PollJson
 {
     public static string Write(PollForm form) => JsonSerializer.Serialize(form, StoredJson.Compact.PollForm);

@@ -3,18 +3,22 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>Who may read what was said in a meeting, as SQL conditions.</summary>
+/// <summary>
+/// SQL conditions that keep the log of a criticism and self-criticism meeting (生活会) confidential. Queries embed
+/// them, and must use the table aliases that each one names.
+/// </summary>
 public static class LogPrivacy
 {
     /// <summary>The body of an entry whose text was erased.</summary>
     public const string Blank = """{"authorName":"","text":""}""";
 
-    /// <summary>Whether the gathering <c>g</c> is a 生活会.</summary>
+    /// <summary>True if the gathering <c>g</c> is a criticism meeting.</summary>
     public static Sql IsLife => $"g.type in ({GatheringType.OrganisationalLife}, {GatheringType.DemocraticLife})";
 
     /// <summary>
-    /// A condition on the gathering <c>g</c>: the log of a 生活会 is only for the people who were inside, in the hands that their
-    /// account was in then. An account that was reset before the meeting closed reads it once its owner is confirmed.
+    /// True unless the gathering <c>g</c> is a criticism meeting that the member may not read. Only those who were in
+    /// the room may, and only if their account cannot have changed hands since. An account that was reset before the
+    /// meeting closed may read it once its owner is confirmed.
     /// </summary>
     public static Sql IsReadableBy(string member) =>
         $"""
@@ -25,8 +29,9 @@ public static class LogPrivacy
             """;
 
     /// <summary>
-    /// A condition on the flag <c>f</c> of the message <c>m</c>. In a 生活会 it is for the officers who were inside, and goes to the
-    /// others only if none but its author was.
+    /// True if the officer may see the flag <c>f</c>, a member's report of the message <c>m</c>. In a criticism meeting
+    /// it goes to the officers who were in the room. Other officers get it only if no officer but the message's author
+    /// was there.
     /// </summary>
     public static Sql FlagReaches(string officer) =>
         $"""
@@ -39,6 +44,10 @@ public static class LogPrivacy
                     and substr(g.node_path, 1, length(n.path)) = n.path)
             """;
 
+    /// <summary>
+    /// The time after which a reset of the account (<c>code</c>, a row of <see cref="IdentityLock"/>) denies access:
+    /// the member's attendance mark <c>a</c> or, for a reset with a witness, the close of the meeting.
+    /// </summary>
     private static Sql InsideSince =>
         $"case when code.witness is null then a.at else coalesce(g.closed_at, code.at) end";
 }

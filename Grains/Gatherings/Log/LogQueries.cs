@@ -4,7 +4,10 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>A flagged message as it stands, with the reasons given; who flagged is not told. <paramref name="Settled"/> is null while an officer has to decide.</summary>
+/// <summary>
+/// A message that members have flagged, with their reasons but not their names. <paramref name="Settled"/> is null
+/// until an officer has decided.
+/// </summary>
 public sealed record FlaggedMessage(
     long Seq,
     string? Name,
@@ -23,9 +26,9 @@ public sealed record FlaggedMessage(
     public string? Media { get; init; }
 }
 
-/// <summary>An appeal with the message as it stood and why it was hidden.</summary>
-/// <param name="Mine">The asking officer hid the message, so another has to decide.</param>
-/// <param name="Restored">Null while an officer has to decide.</param>
+/// <summary>An author's appeal against the hiding of a message, with the message and why it was hidden.</summary>
+/// <param name="Mine">Whether the requesting officer hid the message, so that another officer must decide.</param>
+/// <param name="Restored">Null until an officer has decided.</param>
 public sealed record AppealedMessage(
     long Seq,
     string Name,
@@ -38,7 +41,7 @@ public sealed record AppealedMessage(
     bool? Restored
 );
 
-/// <summary>A ballot with its member's place on the roster; without choices where the poll is anonymous.</summary>
+/// <summary>A ballot with its voter's details from the roster. It has no choices if the poll is anonymous.</summary>
 /// <param name="Chosen">The choices as stored.</param>
 [method: ExplicitConstructor]
 public sealed record NamedBallot(
@@ -53,10 +56,13 @@ public sealed record NamedBallot(
     public int[]? Choices => Chosen is null ? null : PollJson.Numbers(Chosen);
 }
 
-/// <summary>What stands in a gathering's log, and what officers and members did to it since.</summary>
+/// <summary>
+/// Reads a room's stored log and what belongs to it: edits, hidden messages, flags, appeals and polls. It queries the
+/// database directly, without the room's grain.
+/// </summary>
 public sealed class LogQueries(HubDatabase database) : IFeature
 {
-    /// <summary>A condition: the message is hidden or taken back.</summary>
+    /// <summary>An SQL condition that is true if the message was hidden or removed, and not restored.</summary>
     public static Sql IsGone(Sql room, Sql seq) =>
         $"""
             exists (select 1 from message h where h.gathering = {room} and h.kind = 'Hidden' and h.target = {seq}
@@ -64,14 +70,17 @@ public sealed class LogQueries(HubDatabase database) : IFeature
                     and b.kind = 'Restored'))
             """;
 
-    /// <summary>A condition: the author of the message <c>m</c> took it back, so it is no 发言.</summary>
+    /// <summary>
+    /// An SQL condition that is true if the author removed the message <c>m</c>. It then does not count as speaking
+    /// (发言).
+    /// </summary>
     public static Sql IsRecalled =>
         $"""
             exists (select 1 from message h where h.gathering = m.gathering and h.kind = 'Hidden' and h.target = m.seq
                 and h.author = m.author)
             """;
 
-    /// <summary>One entry; null where there is none.</summary>
+    /// <summary>Returns the entry, or null if there is none.</summary>
     public async Task<Entry?> One(string gathering, long seq, CancellationToken cancellation = default) =>
         (
             await database.First<EntryRow>(
@@ -80,14 +89,14 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             )
         )?.Entry;
 
-    /// <summary>These messages and whatever was done to them, in order.</summary>
+    /// <summary>Returns these entries, followed by the entries that hid, restored or edited them.</summary>
     public async Task<Entry[]> Whole(string gathering, long[] seqs, CancellationToken cancellation = default) =>
         [
             .. await Entries($"gathering = {gathering} and seq in {seqs} order by seq", cancellation),
             .. await Altering(gathering, seqs, cancellation),
         ];
 
-    /// <summary>Those of the messages that are not hidden, with their latest text.</summary>
+    /// <summary>Returns those of the messages that are not hidden, with their latest text.</summary>
     public async Task<Entry[]> Visible(string gathering, long[] seqs, bool orQuestions = false)
     {
         string[] kinds = orQuestions ? ["Message", "Question"] : ["Message"];
@@ -99,7 +108,8 @@ public sealed class LogQueries(HubDatabase database) : IFeature
     }
 
     /// <summary>
-    /// What a page of the log may not tell any more: read after the page, so that nothing slips through.
+    /// Reads which messages of a page were later hidden or edited. Call it after reading the page, so that no change
+    /// between the two reads is missed.
     /// </summary>
     public async Task<Retractions> About(
         string gathering,
@@ -122,7 +132,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
         return retractions;
     }
 
-    /// <summary>The edits of one message, oldest first, and whether it is hidden.</summary>
+    /// <summary>Returns whether a message is hidden, and its edits, the oldest first.</summary>
     public async Task<(bool Hidden, Entry[] Edits)> Edits(
         string gathering,
         long seq,
@@ -134,7 +144,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
         return (last?.Kind == EntryKind.Hidden, [.. about.Where(static e => e.Kind == EntryKind.Edited)]);
     }
 
-    /// <summary>Whether a message that shows the upload is hidden: then it is shown by no other either.</summary>
+    /// <summary>Whether any message with this upload is hidden. No other message may then show it.</summary>
     public async Task<bool> IsHidden(
         string gathering,
         string owner,
@@ -142,7 +152,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
         CancellationToken cancellation = default
     )
     {
-        // By its author, whose messages are few and indexed.
+        // Search by author, because one author's messages are few and indexed.
         var carriers = await database.Query<long>(
             $"""
             select seq from message
@@ -165,13 +175,13 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             ).Count > 0;
     }
 
-    /// <summary>Whether the member may not post now.</summary>
+    /// <summary>Whether the member is muted in the room now.</summary>
     public async Task<bool> IsMuted(string gathering, string member, CancellationToken cancellation = default) =>
         (await Entries($"gathering = {gathering} and kind in ('Muted', 'Unmuted') order by seq desc", cancellation))
             .FirstOrDefault(entry => entry.Subject == member)
             ?.Kind == EntryKind.Muted;
 
-    /// <summary>Flagged messages by seq, except the reader's own.</summary>
+    /// <summary>Returns the flagged messages in log order, except the reader's own.</summary>
     public async Task<FlaggedMessage[]> Flags(string gathering, string reader, CancellationToken cancellation = default)
     {
         var flags = await database.Query<FlagRow>(
@@ -213,7 +223,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
         ];
     }
 
-    /// <summary>Appeals by seq, as <paramref name="officer"/> sees them.</summary>
+    /// <summary>Returns the appeals in log order, as <paramref name="officer"/> sees them.</summary>
     public async Task<AppealedMessage[]> Appeals(
         string gathering,
         Actor officer,
@@ -251,7 +261,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
         ];
     }
 
-    /// <summary>Hidden messages for which the member has appealed.</summary>
+    /// <summary>Returns the sequence numbers of the hidden messages for which the member has appealed.</summary>
     public async Task<long[]> Appealed(string gathering, string member, CancellationToken cancellation = default) =>
         [
             .. await database.Query<long>(
@@ -260,7 +270,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             ),
         ];
 
-    /// <summary>How the member has voted in named polls. Nothing is kept of who answered an anonymous one.</summary>
+    /// <summary>Returns how the member voted in named polls. Anonymous polls leave no such record.</summary>
     public async Task<OwnVote[]> Voted(string gathering, string member, CancellationToken cancellation = default) =>
         [
             .. (
@@ -271,7 +281,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             ).Select(static row => new OwnVote(row.Poll, row.Choices is null ? null : PollJson.Numbers(row.Choices))),
         ];
 
-    /// <summary>Polls that were put to the room, in order, as their entries leave them.</summary>
+    /// <summary>Returns the current state of each poll that was opened in the room, in order.</summary>
     public async Task<IReadOnlyList<PollState>> Polls(string gathering, CancellationToken cancellation = default) =>
         (
             await Entries(
@@ -280,7 +290,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             )
         ).Aggregate((IReadOnlyList<PollState>)[], PollState.Apply);
 
-    /// <summary>Polls that are prepared and not yet opened.</summary>
+    /// <summary>Returns the polls that are prepared and not yet opened.</summary>
     public async Task<PollForm[]> Prepared(string gathering, CancellationToken cancellation = default) =>
         [
             .. (
@@ -291,7 +301,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             ).Select(PollJson.Form),
         ];
 
-    /// <summary>Who voted how, by member id; nobody in an anonymous poll.</summary>
+    /// <summary>Returns who voted how, ordered by member id. The list is empty for an anonymous poll.</summary>
     public Task<IReadOnlyList<NamedBallot>> Ballots(
         string gathering,
         PollState poll,
@@ -314,7 +324,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
                 cancellation
             );
 
-    // The latest text of each message that was flagged or appealed for and changed since.
+    // Returns the latest text of each edited message that has a flag or an appeal.
     private async Task<Dictionary<long, string?>> EditedTexts(string gathering, CancellationToken cancellation)
     {
         Sql judged =

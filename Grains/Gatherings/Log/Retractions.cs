@@ -1,9 +1,9 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// What later entries did to earlier ones, as far as it may not be told any more: the text of a hidden message and of
-/// every edit and quote of it, and what an edit wrote over. Whoever tells entries anew, from a ring or a page, tells them through this.
-/// Not thread-safe: its owner is its guard.
+/// Tracks which messages of a room's append-only log were later hidden or edited, so that their old text is not sent
+/// again. That covers a hidden message with its edits and quotes, and text that an edit replaced. Code that sends old
+/// entries, from a buffer or from the database, must pass each through <see cref="Told"/>. It is not thread-safe.
 /// </summary>
 public sealed class Retractions
 {
@@ -12,7 +12,7 @@ public sealed class Retractions
     private readonly Dictionary<long, Entry> _latest = [];
     private readonly Dictionary<long, List<long>> _about = [];
 
-    /// <summary>Takes note of an entry; answers the earlier ones that are told otherwise from now on.</summary>
+    /// <summary>Records an entry, and returns the numbers of earlier ones whose redacted form it changes.</summary>
     public IReadOnlyList<long> Note(Entry entry)
     {
         if (entry.Target is not { } target)
@@ -38,7 +38,7 @@ public sealed class Retractions
         }
     }
 
-    /// <summary>The entry as it may be told now.</summary>
+    /// <summary>Returns the entry as it may be sent now: without hidden content, and with its latest text.</summary>
     public Entry Told(Entry entry) =>
         entry.Kind switch
         {
@@ -62,7 +62,7 @@ public sealed class Retractions
             _ => entry,
         };
 
-    /// <summary>The entry that hid a message which has not been restored.</summary>
+    /// <summary>Returns the entry that hid the message, or null if the message is not hidden now.</summary>
     public Entry? HidingOf(long seq) => IsGone(seq) ? _hiddenBy[seq] : null;
 
     public void Clear()
@@ -90,10 +90,11 @@ public sealed class Retractions
         ];
     }
 
-    // What was restored is never hidden again.
+    // A restored message is never hidden again, so the order of the two entries does not matter.
     private bool IsGone(long seq) => _hiddenBy.ContainsKey(seq) && !_restoredBy.ContainsKey(seq);
 
-    // A quote goes with the hiding and stays away; one written after the restoring is a new one.
+    // Hiding a message removes the earlier quotes of it for good. A reply written after it was restored keeps its
+    // quote.
     private Entry Unquoted(Entry reply) =>
         reply.Target is { } target && _hiddenBy.TryGetValue(target, out var hidden) && reply.Seq < hidden.Seq
             ? reply with
@@ -105,5 +106,6 @@ public sealed class Retractions
     private Entry Latest(Entry entry, long message) =>
         _latest.TryGetValue(message, out var edit) ? entry.ChangedBy(edit) : entry;
 
+    /// <summary>Returns the mutable list of the replies to a message and its edits.</summary>
     private List<long> About(long target) => _about.TryGetValue(target, out var known) ? known : _about[target] = [];
 }

@@ -1,9 +1,10 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The mutable twin of <see cref="RoomState"/>: applies entries in constant time and gives out snapshots. It keeps the
-/// last <see cref="RoomLimits.SnapshotMessages"/> messages; what happens to an older one changes nothing here.
-/// Not thread-safe: its owner (a grain's turn, a relay's lock) is its guard.
+/// Builds a room's current state by applying (folding) its log entries in order. It is the mutable counterpart of
+/// <see cref="RoomState"/>, and applies an entry in constant time. It keeps only the last
+/// <see cref="RoomLimits.SnapshotMessages"/> messages and the pinned notices, and ignores changes to other messages. It
+/// is not thread-safe: a grain uses it within its turn, and a web node's relay under a lock.
 /// </summary>
 public sealed class RoomFold
 {
@@ -53,7 +54,7 @@ public sealed class RoomFold
 
     public MutedMember? Muted(string member) => _muted.GetValueOrDefault(member);
 
-    /// <summary>Applies one entry; one that was applied before is passed over.</summary>
+    /// <summary>Applies the next entry. An entry that was already applied is ignored.</summary>
     /// <exception cref="InvalidOperationException">The entry is not the next one.</exception>
     public void Apply(Entry entry)
     {
@@ -131,7 +132,7 @@ public sealed class RoomFold
         }
     }
 
-    /// <summary>The state as an immutable value.</summary>
+    /// <summary>Returns an immutable snapshot of the state.</summary>
     public RoomState ToState() =>
         new(
             Head,
@@ -168,7 +169,8 @@ public sealed class RoomFold
         }
     }
 
-    // What is hidden is not quoted any more either, not even where it is restored: those who follow live have dropped the quote.
+    // Removes the quotes of a hidden message. Restoring the message does not bring them back, because connected clients
+    // have dropped them.
     private void Unquote(long? hidden)
     {
         var replies = _messages.Concat(_notices).Where(it => it.Entry.Quote is not null && it.Entry.Target == hidden);

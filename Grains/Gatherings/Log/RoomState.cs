@@ -1,9 +1,11 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The room as the log makes it. A pure fold: the grain, every relay and every test apply the same entries and end in
-/// the same state, which is what makes snapshot + tail equal to a fresh snapshot. Holds no roster and no connection.
+/// An immutable snapshot of what a room's log results in. It depends on the entries alone, so the grain and every web
+/// node reach the same state, and a snapshot plus the later entries equals a fresh snapshot. It has no roster and no
+/// connections.
 /// </summary>
+/// <param name="Head">The sequence number of the last entry that it includes.</param>
 [GenerateSerializer, Immutable, Alias("room-state")]
 public sealed record RoomState(
     [property: Id(0)] long Head,
@@ -15,7 +17,7 @@ public sealed record RoomState(
     [property: Id(6)] RoomMessage[] Messages
 )
 {
-    /// <summary>All polls that were put to the room, in order (≤<see cref="RoomLimits.MaxPolls"/>).</summary>
+    /// <summary>The polls that were opened, in order: at most <see cref="RoomLimits.MaxPolls"/>.</summary>
     [Id(7)]
     public PollState[] Polls { get; init; } = [];
 
@@ -27,23 +29,24 @@ public sealed record RoomState(
     [Id(9)]
     public QuestionState[] Questions { get; init; } = [];
 
-    /// <summary>The posting rules that hold here; null: none.</summary>
+    /// <summary>The posting rules that apply here, or null if there are none.</summary>
     [Id(10)]
     public PostingRules? Rules { get; init; }
 
-    /// <summary>Messages of a chat that stay on top until their date (公告).</summary>
+    /// <summary>A chat's notices (公告): messages that stay pinned until a date.</summary>
     [Id(11)]
     public RoomMessage[] Notices { get; init; } = [];
 
     [Id(12)]
     public Proceedings Proceedings { get; init; } = Proceedings.None;
 
-    /// <summary>The room before its first entry.</summary>
+    /// <summary>Returns the state of a room before its first entry.</summary>
     public static RoomState Before(GatheringTerms terms) =>
         new(0, terms.State, terms.ClosesAt, terms.SlowSeconds, [], [], []) { Proceedings = terms.Proceedings };
 
     /// <summary>
-    /// Applies entries in order; those at or before the head are passed over, so applying twice changes nothing.
+    /// Returns the state after these entries. Entries at or before the head are ignored, so applying them twice changes
+    /// nothing.
     /// </summary>
     /// <exception cref="InvalidOperationException">An entry is missing: the caller must read the gap first.</exception>
     public RoomState Apply(IReadOnlyList<Entry> entries)
@@ -62,12 +65,12 @@ public sealed record RoomState(
 [GenerateSerializer, Immutable, Alias("muted-member")]
 public sealed record MutedMember([property: Id(0)] string Member, [property: Id(1)] string Name)
 {
-    /// <summary>Told to the member alone.</summary>
+    /// <summary>The reason, which other members are not sent.</summary>
     [Id(2)]
     public string? Why { get; init; }
 }
 
-/// <summary>A message as it stands now: the entry with what later entries did to it.</summary>
+/// <summary>A message in its current state, after the edits, reactions and moderation of later entries.</summary>
 [GenerateSerializer, Immutable, Alias("room-message")]
 public sealed record RoomMessage(
     [property: Id(0)] Entry Entry,

@@ -4,10 +4,13 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>What a room owes to the search index: it reports new text, and erases the keys of text that is taken back.</summary>
+/// <summary>
+/// Connects rooms to the full-text search index. It notes which rooms have committed new text, for the indexing job of
+/// this process, and builds the SQL that removes a message from the index.
+/// </summary>
 public static class SearchUpdates
 {
-    /// <summary>The id of a row in the index is its time in milliseconds, followed by this many bits for its room.</summary>
+    /// <summary>An index row's id is its time in milliseconds, followed by this many bits for its room.</summary>
     public const int PlaceBits = 16;
 
     private static readonly ConditionalWeakTable<HubDatabase, ConcurrentDictionary<string, bool>> Changed = [];
@@ -36,7 +39,7 @@ public static class SearchUpdates
         }
     }
 
-    /// <summary>Erases the keys of a message, from which its text could be pieced together.</summary>
+    /// <summary>Deletes a message's search keys, from which its text could be pieced together.</summary>
     public static Sql Erase(string room, long seq, DateTimeOffset at) =>
         $"""
             delete from search_text where place = {room} and seq = {seq}

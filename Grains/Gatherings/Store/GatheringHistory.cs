@@ -3,6 +3,10 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
+/// <summary>
+/// Implements the queries about past gatherings that lower projects need but cannot make themselves: how active a
+/// branch and its clubs (linked life groups) are, and which gathering a member's points came from.
+/// </summary>
 public sealed class GatheringHistory(HubDatabase database) : IFeature, IGatheringHistory, IPointOrigin
 {
     public Task<IReadOnlyList<LinkedClub>> Clubs(
@@ -37,7 +41,8 @@ public sealed class GatheringHistory(HubDatabase database) : IFeature, IGatherin
             """,
             cancellation
         );
-        // Links that have ended count for as long as they ran; a gathering counts once, however many links it fell in.
+        // A link that has ended counts for the time that it lasted. A gathering counts once, even if it falls within
+        // several links.
         var byClubs = await database.First<long>(
             $"""
             select count(distinct g.id) from club_link l join gathering g on g.node = l.club

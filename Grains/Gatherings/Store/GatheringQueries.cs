@@ -4,17 +4,17 @@ using Platform.Storage.Queries;
 
 namespace Grains.Gatherings;
 
-/// <summary>A gathering without its figures, which <c>FigureQueries</c> reads.</summary>
-/// <param name="Head">Seq of its last entry.</param>
+/// <summary>A gathering without its attendance figures, which <c>FigureQueries</c> reads.</summary>
+/// <param name="Head">The sequence number of its last log entry.</param>
 public sealed record GatheringSummary(GatheringInfo Info, GatheringTerms Terms, string Epoch, long Head)
 {
-    /// <summary>How many have asked for leave from a gathering that is planned, and so has no roster yet.</summary>
+    /// <summary>How many have asked to be excused from a planned gathering, which has no roster yet.</summary>
     public int ExcusedAhead { get; init; }
 
-    /// <summary>It was held without the hub: 事后录入 or 补录.</summary>
+    /// <summary>Whether it was held without Hub and recorded afterwards (事后录入 or 补录).</summary>
     public bool IsEnteredLate { get; init; }
 
-    /// <summary>Its figures come from a 台账 that does not name everybody.</summary>
+    /// <summary>Whether its figures come from a paper ledger (台账) that does not name everybody.</summary>
     public bool IsCounted { get; init; }
 }
 
@@ -32,14 +32,16 @@ public enum GatheringScope
 }
 
 /// <summary>
-/// Where one member stands in a gathering, and whether they are in the room on any device. <paramref name="Expected"/> is
-/// null where no frozen roster names the member.
+/// One member's attendance at a gathering. <paramref name="Inside"/> says whether they are in the room now, on any
+/// device. <paramref name="Expected"/> is null if no frozen roster lists the member.
 /// </summary>
 [method: ExplicitConstructor]
 public sealed record RosterPlace(string Gathering, bool? Expected, Presence Presence, bool Inside, bool MayLapse);
 
 /// <summary>
-/// Gatherings of a member (by the frozen roster, before that by the node's path) and of an officer's subtree.
+/// Reads gatherings for lists and pages directly from the database, without their grains. A member's gatherings are
+/// those whose roster lists them or, before the roster is frozen at the opening, those that would invite them. An
+/// officer's are those of their organisation and all below it.
 /// </summary>
 public sealed class GatheringQueries(HubDatabase database) : IFeature
 {
@@ -59,7 +61,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         CancellationToken cancellation = default
     )
     {
-        // What is over is frozen: the member's own lines lead straight to it. Only ids are sorted.
+        // A past gathering has a frozen roster, so the member's roster lines find it directly. Only ids are sorted.
         Sql own = $"""
             g.id in (select g.id from gathering g
                 where g.id in (select r.gathering from roster_line r where r.member = {member}
@@ -69,11 +71,17 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         return List(scope, scope == GatheringScope.Recent ? own : Covers(member), before, count, cancellation);
     }
 
-    /// <summary>With the later meetings of a year's plan, which the lists leave out.</summary>
+    /// <summary>
+    /// Returns the member's planned gatherings, including the later meetings of a year's plan, which the other lists
+    /// omit.
+    /// </summary>
     public Task<IReadOnlyList<GatheringSummary>> AllPlanned(string member, CancellationToken cancellation) =>
         Read($"g.state = 'Planned' and {Covers(member)} order by g.opens_at, g.id limit {Paging.Max}", cancellation);
 
-    /// <summary>The scopes in which the member, their node or their offices may have a gathering. The other lists are empty.</summary>
+    /// <summary>
+    /// Returns the scopes in which the actor, their branch or their offices may have a gathering. The lists of the
+    /// other scopes are empty, so the caller can skip their queries.
+    /// </summary>
     public async Task<GatheringScope[]> ScopesNear(Actor actor, CancellationToken cancellation)
     {
         var names = await database.Query<string>(
@@ -92,7 +100,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         return [.. names.Select(Enum.Parse<GatheringScope>)];
     }
 
-    /// <summary>Gatherings of the node at <paramref name="path"/> and of everything below it.</summary>
+    /// <summary>Returns the gatherings of the organisation at <paramref name="path"/> and of all below it.</summary>
     public Task<IReadOnlyList<GatheringSummary>> OfSubtree(
         string path,
         GatheringScope scope,
@@ -108,7 +116,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
             cancellation
         );
 
-    /// <summary>The member's place in each of the gatherings.</summary>
+    /// <summary>Returns the member's attendance at each of the gatherings.</summary>
     public async Task<IReadOnlyList<RosterPlace>> Places(
         string member,
         string[] gatherings,
@@ -134,7 +142,8 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
             );
 
     /// <summary>
-    /// Which of the members are invited to a gathering that spans units, and whether they are expected.
+    /// Returns those of the members who are invited to a gathering that spans several units, and whether each is
+    /// expected to attend.
     /// </summary>
     public async Task<Dictionary<string, bool>> Invited(
         string gathering,
@@ -155,7 +164,9 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
             )
         ).ToDictionary(static row => row.Member, static row => row.Expected == 1, StringComparer.Ordinal);
 
-    /// <param name="before">The last gathering of the page before, in a list with the latest first.</param>
+    /// <param name="before">
+    /// The id of the last gathering on the previous page, in a list that has the latest first.
+    /// </param>
     private Task<IReadOnlyList<GatheringSummary>> List(
         GatheringScope scope,
         Sql which,
@@ -175,8 +186,10 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
     }
 
     /// <summary>
-    /// A subtree with few meetings has them all sorted. One with many finds its latest sooner among the latest of the whole hub.
-    /// The statement chooses by itself, and a concatenation hides the index that each half must not use.
+    /// A condition that selects the latest past meetings of a subtree. If the subtree has few meetings, it is fastest
+    /// to sort them all. If it has many, it is faster to scan all meetings from the latest. The statement has one half
+    /// for each plan, and gives the other half a limit of 0. Appending <c>''</c> to the path keeps the second half from
+    /// using the path's index.
     /// </summary>
     private static Sql LatestBelow(string path, string? before, int? count) =>
         $"""
@@ -197,7 +210,10 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
 
     private static Sql IsBelow(Sql column, string path) => $"{column} >= {path} and {column} < {Paths.End(path)}";
 
-    /// <summary>Worded as the index <c>gathering_past</c> is. With <c>in</c>, SQLite would begin with all meetings that are over.</summary>
+    /// <summary>
+    /// This is worded exactly like the partial index <c>gathering_past</c>. With <c>in</c>, SQLite would start from all
+    /// past meetings.
+    /// </summary>
     private static Sql IsOver => $"g.state not in ('Planned', 'Open', 'Cancelled') and g.trial = 0";
 
     private static Sql After(string? before) =>
@@ -233,7 +249,10 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
             }),
         ];
 
-    // Once frozen the roster decides; before, the member's place in the tree and the categories that attend (rules §1).
+    /// <summary>
+    /// Returns an SQL condition that is true if the gathering <c>g</c> is for this member. A frozen roster decides
+    /// that. Before the freeze, the member's offices, memberships and category do.
+    /// </summary>
     public static Sql Covers(string member) =>
         $"""
             (
@@ -277,7 +296,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
 
     private static Sql OfCommittee => $"g.type in ('BranchCommittee', 'PartyCommittee', 'DemocraticLife')";
 
-    /// <summary>Holds wherever <see cref="Covers"/> does, and costs a fraction of it.</summary>
+    /// <summary>A cheap prefilter: it is true whenever <see cref="Covers"/> is, and costs a fraction of it.</summary>
     public static Sql MayCover(Actor actor) =>
         $"""
             (g.node in {NodePaths.LinesOf(actor)} or g.recorder = {actor.Member} or {ByList}

@@ -4,7 +4,10 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>A gathering's row; what a statement does not read keeps its default.</summary>
+/// <summary>
+/// The columns of the table <c>gathering</c>, as queries map them. A column that a query does not select keeps its
+/// default. <see cref="Info"/> and <see cref="Terms"/> convert the row to the records that other code uses.
+/// </summary>
 public class GatheringData
 {
     public const string Columns = """
@@ -71,6 +74,7 @@ public class GatheringData
         };
 }
 
+/// <summary>A log entry as a row of the table <c>message</c>. Most of its fields are in the JSON body.</summary>
 [method: ExplicitConstructor]
 public sealed record EntryRow(
     long Seq,
@@ -123,6 +127,7 @@ public sealed record EntryRow(
     }
 }
 
+/// <summary>A row of the table <c>minutes</c>: one version of a meeting's minutes.</summary>
 [method: ExplicitConstructor]
 public sealed record MinutesRow(
     int Version,

@@ -5,11 +5,16 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>What a room starts from. Throws <see cref="DbException"/> while the database is away.</summary>
+/// <summary>
+/// The SQL implementation of <see cref="IGatheringStore"/>. It creates gatherings, freezes their rosters, and reads
+/// what a gathering's grain needs to load its room. The methods throw <see cref="DbException"/> while the database is
+/// unavailable.
+/// </summary>
 public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFeature
 {
     /// <summary>
-    /// Awards older than this are looked after by the clock; younger ones their gathering is paying now.
+    /// The background job picks up unpaid awards that are older than this. Newer ones are still being paid by their
+    /// gathering.
     /// </summary>
     private static readonly TimeSpan DueGrace = TimeSpan.FromSeconds(10);
 
@@ -72,6 +77,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
     private static Sql Columns(string gathering) =>
         $"*, (select count(*) from late_entry l where l.gathering = {gathering}) as is_entered_late";
 
+    /// <summary>Raises the fencing token, so that activations which loaded earlier can no longer commit.</summary>
     private static Sql RaiseFence(string gathering) =>
         $"update gathering set fence = fence + 1 where id = {gathering} returning {Columns(gathering)}";
 
@@ -135,6 +141,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             cancellation
         );
 
+    /// <summary>For a gathering that spans several units, stores which organisations it covers now.</summary>
     private static async Task NoteUnits(DbTransaction transaction, GatheringInfo info)
     {
         if (info.Type.SpansUnits())
@@ -238,7 +245,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             )
         );
 
-    // What a message earned is in its author's ledger, or still due.
+    // The points that a message earned are either in its author's ledger or still in award_due.
     public Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation) =>
         database.Query<long>(
             $"""

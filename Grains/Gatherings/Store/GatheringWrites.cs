@@ -6,9 +6,14 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Facts of one gathering. Written only where the stored row still has <see cref="Fence"/> and <see cref="Head"/>;
-/// the head then advances by the number of entries.
+/// Everything that one turn of a room commits through the journal. The room is a gathering, a chat, a breakout group or
+/// the thread of a study item. The batch is written only if the room's row still has this fencing token
+/// (<see cref="Fence"/>) and this last sequence number (<see cref="Head"/>), so an outdated activation cannot write.
+/// The head then advances by the number of entries.
 /// </summary>
+/// <remarks>
+/// Each <see cref="RowStatement"/> has a form for one row on SQLite, and a form for arrays of rows on PostgreSQL.
+/// </remarks>
 public sealed record GatheringWrites(string Gathering, long Fence, long Head, DateTimeOffset At) : WriteBatch
 {
     private const int FewArrivals = 16;
@@ -62,7 +67,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
         "gathering, seq, kind, at, author, client_id, target, body"
     );
 
-    // The order of the rows gives the ids, and the ids the order of marks within one millisecond.
+    // Insert the rows in order, because their ids order the attendance marks within one millisecond.
     private static readonly RowStatement Mark = new(
         "insert into attendance_mark (gathering, member, inside, at) values ($1, $2, $3, $4)",
         """
@@ -88,7 +93,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
         """
     );
 
-    // A secret ballot never takes the place of another: the counts would keep both.
+    // A secret ballot, which has no stored choices, must never replace another, because the tally would count both.
     private static readonly RowStatement Vote = RowStatement.Insert(
         "ballot",
         "gathering, poll, member, id, choices",
@@ -99,23 +104,23 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
         must: true
     );
 
-    /// <summary>They are of the thread below a study item.</summary>
+    /// <summary>Whether the room is the comment thread of a study item.</summary>
     public bool BelowItem { get; init; }
     public IReadOnlyList<Entry> Entries { get; init; } = [];
     public IReadOnlyList<AttendanceMark> Marks { get; init; } = [];
     public IReadOnlyList<ReactionWrite> Reactions { get; init; } = [];
 
-    /// <summary>Awards that these facts earn; they stay due until the member's ledger holds them.</summary>
+    /// <summary>The awards earned. They stay in <c>award_due</c> until the member's ledger has them.</summary>
     public IReadOnlyList<Award> Awards { get; init; } = [];
     public IReadOnlyList<AuditWrite> Audit { get; init; } = [];
 
-    /// <summary>At most one per (poll, member). A secret one that exists already is a fault of the owner.</summary>
+    /// <summary>At most one per poll and member. A second secret ballot is a bug, and fails the commit.</summary>
     public IReadOnlyList<Ballot> Ballots { get; init; } = [];
 
-    /// <summary>Counts of anonymous polls, absolute; at most one a poll.</summary>
+    /// <summary>The total counts of anonymous polls, at most one for each poll.</summary>
     public IReadOnlyList<BallotCount> BallotCounts { get; init; } = [];
 
-    /// <summary>What happens now and then: terms, excuses, minutes, flags, posting rules ….</summary>
+    /// <summary>The infrequent writes, such as terms, excuses, minutes, flags and posting rules.</summary>
     public IReadOnlyList<IRoomWrite> Facts { get; init; } = [];
 
     /// <summary>What a vote changes outside the room.</summary>
@@ -213,7 +218,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
 
     public override void Committed(HubDatabase database)
     {
-        // What is said in a group stays there.
+        // What is said in a breakout group stays there, so it is not indexed for search.
         if (!RoomId.IsGroup(Gathering))
         {
             SearchUpdates.OnCommitted(database, Gathering, Entries);
@@ -232,7 +237,8 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
 
     private void WriteReactions(RowWriter writer)
     {
-        // Rows that are written together have no order. Where somebody withdraws one, each one's last word on it counts.
+        // Rows that are written together have no order. So if any reaction is withdrawn, write only the last change for
+        // each entry, member and emoji.
         var last = Reactions.All(static reaction => reaction.On)
             ? Reactions
             : Reactions.Reverse().DistinctBy(static reaction => (reaction.Seq, reaction.Member, reaction.Emoji));

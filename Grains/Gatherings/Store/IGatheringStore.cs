@@ -3,59 +3,67 @@ using Platform.Organisation;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Loads and founds gatherings; everything after that goes through the journal. Throws where the database is away.
+/// Creates gatherings, and reads what a gathering's grain needs to load its room. The grain commits all later changes
+/// through the journal instead. The methods throw while the database is unavailable.
 /// </summary>
 public interface IGatheringStore
 {
-    /// <summary>Writes a planned gathering's row (head 0, fence 0); false where the id exists already.</summary>
+    /// <summary>Inserts a planned gathering with an empty log. Returns false if the id already exists.</summary>
     Task<bool> Create(GatheringInfo info, GatheringTerms terms, string epoch, CancellationToken cancellation);
 
     /// <summary>
-    /// Raises the fence by one and reads the row: from now on no older activation can write. Null where there is none.
+    /// Raises the gathering's fencing token and returns its row, or null if there is none. From then on, no activation
+    /// that loaded the gathering earlier can commit.
     /// </summary>
     Task<GatheringRow?> Take(string gathering, CancellationToken cancellation);
 
-    /// <summary>Reads the row while the disk is full. A store without a disk is never asked.</summary>
+    /// <summary>Reads the row without raising the token. It is called only while the disk is full.</summary>
     Task<GatheringRow?> Read(string gathering, CancellationToken cancellation) => Take(gathering, cancellation);
 
-    /// <summary>
-    /// Freezes the roster from the members as they are now, once; a second call changes nothing. Answers the lines.
-    /// </summary>
+    /// <summary>Returns the roster. The first call stores it from the current memberships, for good.</summary>
     Task<IReadOnlyList<RosterLine>> Freeze(GatheringInfo info, CancellationToken cancellation);
 
-    /// <summary>Roster lines for those of the members who are invited to this 联合活动.</summary>
+    /// <summary>
+    /// Builds roster lines for those of the members who are invited, for a gathering that lists people as they arrive,
+    /// such as a joint activity (联合活动).
+    /// </summary>
     Task<IReadOnlyList<RosterLine>> Newcomers(string gathering, string[] members, CancellationToken cancellation);
 
     Task<IReadOnlyList<AttendanceMark>> Marks(string gathering, CancellationToken cancellation);
     Task<IReadOnlyList<Excuse>> Excuses(string gathering, CancellationToken cancellation);
 
-    /// <summary>Who was reminded alone, and when last.</summary>
+    /// <summary>Returns the members who were reminded individually, each with the time of the last reminder.</summary>
     Task<IReadOnlyList<Reminder>> Reminders(string gathering, CancellationToken cancellation);
 
-    /// <summary>Reactions that stand now (those withdrawn are left out).</summary>
+    /// <summary>Returns the reactions that have not been withdrawn.</summary>
     Task<IReadOnlyList<ReactionWrite>> Reactions(string gathering, CancellationToken cancellation);
 
-    /// <summary>Prepared polls, ballots, and the counts of anonymous polls.</summary>
+    /// <summary>Returns the prepared polls, the ballots, and the counts of anonymous polls.</summary>
     Task<PollRows> Polls(string gathering, CancellationToken cancellation);
 
     /// <summary>
-    /// Posting rules of the nearest node above the gathering that has any, and who has accepted rules on its path.
+    /// Returns the posting rules of the nearest organisation, at or above the gathering's, that has any, and who has
+    /// accepted the rules of those organisations.
     /// </summary>
     Task<RulesRows> PostingRules(GatheringInfo info, CancellationToken cancellation);
     Task<FlagRows> Flags(string gathering, CancellationToken cancellation);
 
-    /// <summary>Seqs of the messages that earned points, also where those were taken back.</summary>
+    /// <summary>Returns the sequence numbers of the messages that earned points, even if later reversed.</summary>
     Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation);
     Task<MinutesVersion?> LatestMinutes(string gathering, CancellationToken cancellation);
 
-    /// <summary>Entries after <paramref name="after"/>, in order, at most <paramref name="count"/>.</summary>
+    /// <summary>
+    /// Returns at most <paramref name="count"/> log entries after the sequence number <paramref name="after"/>, in
+    /// order.
+    /// </summary>
     Task<IReadOnlyList<Entry>> Entries(string gathering, long after, int count, CancellationToken cancellation);
 
-    /// <summary>Awards of this gathering that no ledger holds yet.</summary>
+    /// <summary>Returns the gathering's awards that are not yet in the members' ledgers.</summary>
     Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation);
 
     /// <summary>
-    /// Gatherings that need a tick: planned and due, open, or with awards due for more than ten seconds.
+    /// Returns the ids of the gatherings that need a tick: those that are due to open, are open, or have had unpaid
+    /// awards for more than ten seconds.
     /// </summary>
     Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation);
 }

@@ -5,12 +5,17 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>Reads a meeting from the database, and what its decisions need beside it. One for each activation.</summary>
+/// <summary>
+/// Does the database reads of one <see cref="GatheringGrain"/> activation. It loads the meeting's <see cref="Room"/>,
+/// and before each turn it reads into the room whatever else the commands need, because the room decides them without
+/// I/O.
+/// </summary>
 internal sealed class RoomReader(IGatheringStore store, IServiceProvider services)
 {
+    /// <summary>The last change to members' rights that the list of voters reflects.</summary>
     private long? _standingsSeen;
 
-    // Resolved on use: most gatherings neither vote nor split.
+    // These are resolved on use, because most gatherings neither vote nor split into groups.
     private IVoteStore VoteStore => services.GetRequiredService<IVoteStore>();
     private Breakouts Breakouts => services.GetRequiredService<Breakouts>();
     private RoundStore Rounds => new(services.GetRequiredService<HubDatabase>());
@@ -48,6 +53,10 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         return room;
     }
 
+    /// <summary>
+    /// Whether the actor lost their place on the roster before the meeting ended, because their office or membership
+    /// ended.
+    /// </summary>
     public async ValueTask<bool> HadLapsedByTheEnd(Room room, Actor actor) =>
         room.HasLapsed(actor)
         && (await services.GetRequiredService<LapsedPlaces>().Among(actor, [room.Id], CancellationToken.None)).Count
@@ -81,6 +90,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     public async Task<Dictionary<string, SplitUnit>> Units(Room room, SplitBy by) =>
         by == SplitBy.Random ? [] : await Breakouts.Units(room.Info, by);
 
+    /// <summary>Reads the voting policy, and who on the roster has lost the right to vote.</summary>
     public async Task ReadVoters(Room room)
     {
         if (room.TakesVotes)
@@ -90,7 +100,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         }
     }
 
-    /// <summary>Keeps the base on the screens up to date, and notices the end of an election.</summary>
+    /// <summary>At each tick, refreshes the number of eligible voters and detects the end of an election.</summary>
     public async Task FollowVoters(Room room)
     {
         try
@@ -108,11 +118,11 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         }
         catch (DbException)
         {
-            // The next beat tries again, and no vote opens without a fresh reading.
+            // The next tick tries again, and opening a vote always reads the voters afresh.
         }
     }
 
-    /// <summary>Notices what officers have hidden, merged or replied outside the room.</summary>
+    /// <summary>At each tick, reads which opinions officers hid, merged or replied to outside the grain.</summary>
     public async Task FollowRounds(Room room)
     {
         try
@@ -124,7 +134,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         }
         catch (DbException)
         {
-            // The next beat tries again.
+            // The next tick tries again.
         }
     }
 
@@ -175,6 +185,10 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         }
     }
 
+    /// <summary>
+    /// If somebody else wants to take the chair or close a meeting that votes, checks whether the chair still holds
+    /// office.
+    /// </summary>
     private async ValueTask ReadChair(Room room, RoomCommand[] commands)
     {
         var named = room.Chairing.Chair.Member;
@@ -202,6 +216,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         groups.UnitsOfLatecomers = latecomers.Length == 0 ? [] : await Breakouts.Units(room.Info, by, latecomers);
     }
 
+    /// <summary>Reads the hidden messages that the commands would restore after an appeal.</summary>
     private async Task ReadWithheld(Room room, RoomCommand[] commands)
     {
         room.Conversation.Moderation.Withheld.Clear();
@@ -222,7 +237,8 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
             (await store.Entries(room.Id, seq - 1, 1, CancellationToken.None)).SingleOrDefault();
     }
 
-    // A 联合活动 lists members as they come, and the live part of an activity those who got a place after it opened.
+    // A joint activity (联合活动) adds members to its roster as they arrive. The live part of an activity adds those
+    // who got a place after it opened.
     private async ValueTask<IReadOnlyList<RosterLine>> Newcomers(Room room, RoomCommand[] commands)
     {
         if (room is not { IsOpen: true, Info: { Type: GatheringType.JointActivity } or { Activity: not null } })

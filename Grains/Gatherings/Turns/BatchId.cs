@@ -1,8 +1,9 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Names a batch of commands that may be sent again. Its sender has one batch in flight, and numbers them from 1.
-/// The default names none: such a batch is decided each time it comes.
+/// The idempotency key of a batch of commands that a web node sends to a room's grain. A sender has one batch in
+/// flight, and numbers its batches from 1. A batch with the default value has no key, and is decided each time it
+/// arrives.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("batch-id")]
 public readonly record struct BatchId([property: Id(0)] Guid Sender, [property: Id(1)] long Number);

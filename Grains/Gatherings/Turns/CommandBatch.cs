@@ -1,20 +1,24 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The commands of one call until each has its answer. After a fault, those that did not cause it are tried again in their
-/// order. If it is not known which one did, half as many are tried at a time, until that one stands alone.
+/// Tracks the commands of one call to a room's grain until each has an answer, so that a command that throws fails
+/// alone. <see cref="RoomTurn{TState, TDraft}"/> tries them together. After an exception, the command that caused it is
+/// refused and the others are tried again in order. If the cause is unknown, each attempt takes half as many until it
+/// is isolated.
 /// </summary>
 internal sealed class CommandBatch(RoomCommand[] commands)
 {
-    /// <summary>Places of the commands that have no final answer yet. An attempt takes the first of them.</summary>
+    /// <summary>The indexes of the commands without a final answer. An attempt takes the first of them.</summary>
     private readonly List<int> _open = [.. Enumerable.Range(0, commands.Length)];
     private int _attemptSize = commands.Length;
+
+    /// <summary>The index of the command that is being decided. After an exception it identifies the cause.</summary>
     private int? _deciding;
 
     public RoomAnswer[] Answers { get; } = new RoomAnswer[commands.Length];
     public int Faults { get; private set; }
 
-    /// <summary>The commands of the next attempt; none if all are answered.</summary>
+    /// <summary>Returns the commands of the next attempt, or none if all have an answer.</summary>
     public RoomCommand[] Next()
     {
         _attemptSize = Math.Min(_attemptSize, _open.Count);
@@ -32,13 +36,13 @@ internal sealed class CommandBatch(RoomCommand[] commands)
         _deciding = null;
     }
 
-    /// <summary>The attempt's answers become final.</summary>
-    /// <param name="failure">Why it was not committed; null if it was.</param>
+    /// <summary>Makes the attempt's answers final.</summary>
+    /// <param name="failure">Why the commit failed, or null if it succeeded.</param>
     public void Settle(Refusal? failure)
     {
         if (failure is not null)
         {
-            // Also what was refused: "you have voted" may rest on a ballot that is lost.
+            // Replace the refusals too: "you have already voted" may depend on a ballot that was not stored.
             foreach (var at in _open.Take(_attemptSize))
             {
                 Answers[at] = new RoomAnswer(failure, ClientId: Answers[at].ClientId);
@@ -48,7 +52,10 @@ internal sealed class CommandBatch(RoomCommand[] commands)
         _open.RemoveRange(0, _attemptSize);
     }
 
-    /// <summary>The attempt threw, and nothing of it is stored.</summary>
+    /// <summary>
+    /// Handles an attempt that threw and stored nothing: refuses the command that caused it, or halves the next
+    /// attempt.
+    /// </summary>
     public void Blame(Refusal refusal)
     {
         Faults++;

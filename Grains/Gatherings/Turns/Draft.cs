@@ -4,16 +4,22 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>A rare fact of a gathering that stands beside its log: it knows the statement that stores it.</summary>
+/// <summary>
+/// An infrequent write that a room commits together with its log entries, such as an excuse or the minutes. It supplies
+/// its own SQL statement.
+/// </summary>
 public interface IRoomWrite
 {
     public RowWrite Row(string gathering);
 }
 
 /// <summary>
-/// What a turn is about to commit. Filled while commands are decided, handed to the journal once, then dropped.
+/// The unit of work of one turn of a room's grain: everything to store, and everybody to notify afterwards. The parts
+/// of the room fill it while they decide commands. It is committed once through the journal, and then discarded.
 /// </summary>
-/// <param name="node">The web node whose commands are decided.</param>
+/// <param name="fence">The fencing token that the room was loaded with.</param>
+/// <param name="head">The sequence number of the last log entry before this turn.</param>
+/// <param name="node">The web node that sent the commands.</param>
 public sealed class Draft(string gathering, long fence, long head, DateTimeOffset at, string node = "")
 {
     private readonly List<Entry> _entries = [];
@@ -30,30 +36,34 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
     public string Node => node;
 
     /// <summary>
-    /// In a trial nobody earns points, gets a notice that outlasts it, or stands in the audit for what was done in the room.
+    /// Whether the gathering is a practice run. In one, nobody earns points, gets a lasting notification, or is audited
+    /// for what they do in the room.
     /// </summary>
     public bool IsTrial { get; init; }
 
-    /// <summary>Relays are told of a beat even if it changes nothing.</summary>
+    /// <summary>Whether the timer started this turn. Web nodes then get a frame even without a change.</summary>
     public bool IsTick { get; set; }
     public IReadOnlyList<Entry> Entries => _entries;
 
-    /// <summary>The changed row (state, closing time, slow mode).</summary>
+    /// <summary>The gathering's new terms (state, closing time, slow mode), or null if they are unchanged.</summary>
     public GatheringTerms? Terms { get; set; }
 
-    /// <summary>To be announced once committed.</summary>
+    /// <summary>What to announce after the commit. See <see cref="GatheringNews"/>.</summary>
     public List<(string Kind, string[]? Only)> News { get; } = [];
 
-    /// <summary>Members whose own messages were judged.</summary>
+    /// <summary>The members whose message was hidden or whose appeal was decided. They are notified.</summary>
     public HashSet<string> Told { get; } = [];
 
-    /// <summary>Groups whose rows change, to be told once that is committed. Null in nearly every turn.</summary>
+    /// <summary>The breakout groups to refresh after the commit. It is null in nearly every turn.</summary>
     public HashSet<string>? ChangedGroups { get; set; }
 
-    /// <summary>Those who were put into another group. Null in nearly every turn.</summary>
+    /// <summary>The people who were moved to another breakout group. It is null in nearly every turn.</summary>
     public HashSet<string>? MovedPeople { get; set; }
 
-    /// <summary>Rows that lose their order once the turn's facts are written. Empty in nearly every turn.</summary>
+    /// <summary>
+    /// Rows to rewrite after the other writes, so that their physical order does not reveal when each was added. It is
+    /// empty in nearly every turn.
+    /// </summary>
     public (UnorderedTable Table, Sql Where)[] Rewrites { get; set; } = [];
 
     public bool IsEmpty =>
@@ -71,7 +81,10 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             == 0
         && Terms is null;
 
-    /// <summary>The state has changed, or a flag or an appeal is new or decided.</summary>
+    /// <summary>
+    /// Whether the officers' worklist may change: the gathering's state or minutes changed, or a flag or an appeal is
+    /// new or decided.
+    /// </summary>
     public bool ChangesDesk =>
         News.Count > 0 || _facts.Exists(static it => it is FlagWrite or FlagsSettled or AppealWrite or MinutesVersion);
 
@@ -89,20 +102,21 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
 
     public void Add(IRoomWrite write) => _facts.Add(write);
 
-    /// <summary>
-    /// Changes outside the room that must be committed with it, such as the standing that a vote decides.
-    /// </summary>
+    /// <summary>Adds changes outside the room to the same commit, such as an admission that was voted on.</summary>
     public void Add(Changes changes, string actorId) => _changes.Add((changes, actorId));
 
     public void Set(BallotCount count) => _counts[count.Poll] = () => count;
 
-    /// <summary>It is sealed as it stands at the end of the turn, once for all its ballots.</summary>
+    /// <summary>
+    /// Stores the tally of a secret vote. It is encrypted once, at the end of the turn, however many ballots the turn
+    /// adds.
+    /// </summary>
     public void Set(SecretTally tally) => _counts[tally.Poll] = tally.Seal;
 
     /// <inheritdoc cref="Set(SecretTally)"/>
     public void Set(string seal, Func<int[]> state) => _counts[seal] = () => new BallotCount(seal, state());
 
-    /// <summary>Destroys the seal, and with it the list of who voted.</summary>
+    /// <summary>Destroys the encrypted tally, and with it the list of who voted. Only the receipts are kept.</summary>
     public void End(SecretTally tally)
     {
         Set(new BallotCount(tally.Poll, Counts: null));
@@ -114,7 +128,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
 
     /// <summary>
     /// Call this after the commit. It pays the awards, and notifies the open pages of members who were moderated,
-    /// answered, mentioned or marked 现场.
+    /// replied to, mentioned, moved to another group or marked as on site (现场).
     /// </summary>
     public void NotifyMembers(IGrainFactory grains)
     {
@@ -124,7 +138,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             changes.Notify(grains);
         }
 
-        // Most messages concern nobody: they cost nothing here.
+        // Most turns have nobody to notify, so skip the loops below.
         if (Told.Count + _facts.Count == 0)
         {
             return;
@@ -159,14 +173,14 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
 
     public void Audit(string actor, string action, string subject, string detail = "")
     {
-        // Posting rules are the organisation's, and hold after a trial too.
+        // Posting rules belong to the organisation and outlast a trial, so changing them is always audited.
         if (!IsTrial || action == RoomActions.PostingRules)
         {
             _audit.Add(new AuditWrite(at, actor, action, subject, detail));
         }
     }
 
-    /// <summary>What an officer ordered is on record.</summary>
+    /// <summary>Audits the entry that an officer's command added, and returns the answer to that command.</summary>
     public RoomAnswer Ordered(Entry entry, string action)
     {
         Audit(entry.Author!, action, gathering, entry.Subject ?? $"{entry.Target ?? entry.Value ?? entry.Seq}");
@@ -184,7 +198,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             Rewrites = Rewrites,
             Relations =
                 _changes.Count == 0 ? [] : [.. _changes.Select(one => one.Changes.Facts(one.By, command: null, at))],
-            // By member, so that rows do not lie in the order in which people voted.
+            // Sort by member, so that the order of the rows does not reveal the order in which people voted.
             Ballots = [.. _ballots.Values.OrderBy(static b => b.Member, StringComparer.Ordinal)],
             BallotCounts = [.. _counts.Values.Select(static seal => seal())],
             Facts =

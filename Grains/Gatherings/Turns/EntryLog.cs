@@ -1,15 +1,21 @@
 namespace Grains.Gatherings;
 
-/// <summary>The log of a meeting, a chat or a group, which all its parts write to and follow.</summary>
+/// <summary>
+/// The in-memory side of the append-only log of a meeting, a chat or a breakout group. The parts of the room append
+/// entries to it and follow it through its events. It keeps no history, only the state that the entries result in
+/// (<see cref="Fold"/>).
+/// </summary>
+/// <param name="epoch">Identifies the log. Sequence numbers from another epoch mean nothing.</param>
+/// <param name="fence">The fencing token that each commit must match.</param>
 /// <param name="from">The state before the first entry that will be loaded.</param>
 public sealed class EntryLog(string id, string epoch, long fence, RoomState from)
 {
     private static readonly Counts Uncounted = new(0, 0, 0, 0, 0, 0);
 
-    /// <summary>An entry was loaded or written.</summary>
+    /// <summary>Raised for every entry, whether it is loaded from the database or new.</summary>
     public event Action<Entry>? Applied;
 
-    /// <summary>A new entry was written.</summary>
+    /// <summary>Raised for new entries only, after <see cref="Applied"/>.</summary>
     public event Action<Draft, Entry>? Written;
 
     public string Id => id;
@@ -28,6 +34,7 @@ public sealed class EntryLog(string id, string epoch, long fence, RoomState from
     public Draft Begin(DateTimeOffset now, string node, bool isTrial = false) =>
         new(id, fence, Head, now, node) { IsTrial = isTrial };
 
+    /// <summary>Adds a new entry to the turn's draft, and applies it at once, before it is committed.</summary>
     public void Write(Draft draft, Entry entry)
     {
         draft.Add(entry);
@@ -35,14 +42,15 @@ public sealed class EntryLog(string id, string epoch, long fence, RoomState from
         Written?.Invoke(draft, entry);
     }
 
-    /// <summary>Writes what an officer ordered, with its line in the audit.</summary>
+    /// <summary>Writes and audits the entry of an officer's command, and returns the answer to that command.</summary>
     public RoomAnswer Order(Draft draft, Entry entry, string action)
     {
         Write(draft, entry);
         return draft.Ordered(entry, action);
     }
 
-    /// <param name="counts">Only a meeting counts its people.</param>
+    /// <summary>Builds the frame that sends the draft's entries to the web nodes.</summary>
+    /// <param name="counts">The attendance figures, which only a meeting has.</param>
     public RoomFrame ToFrame(Draft draft, Counts? counts = null, RosterStatus[]? roster = null) =>
         new(id, epoch, Head, [.. draft.Entries], counts ?? Uncounted, roster ?? [], draft.At, fence);
 

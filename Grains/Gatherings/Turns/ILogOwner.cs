@@ -2,23 +2,37 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>What a grain tells its <see cref="RoomTurn{TState, TDraft}"/> about its kind of log.</summary>
+/// <summary>
+/// Implemented by a grain that owns an append-only log, such as a gathering or a chat. Its
+/// <see cref="RoomTurn{TState, TDraft}"/> calls these methods to load the state and, for each change, to begin a draft,
+/// build the writes and publish the result.
+/// </summary>
 public interface ILogOwner<TState, TDraft> : IGrainBase
     where TState : class
 {
-    /// <summary>Reads what is stored. Null if there is no such log.</summary>
+    /// <summary>Loads the state from the database. Returns null if the log does not exist.</summary>
     /// <param name="discarded">
-    /// The state before a reload. Only what is never stored, such as devices, may be taken from it.
+    /// The state before a reload, or null. Take from it only what is never stored, such as the connected devices.
     /// </param>
-    /// <param name="takesFence">False while the disk is full: it writes nothing, and nothing is committed from that state.</param>
+    /// <param name="takesFence">
+    /// Whether to raise the fencing token, which keeps older activations from writing. It is false while the disk is
+    /// full: the method must then write nothing, and nothing is committed from the state that it returns.
+    /// </param>
     Task<TState?> Load(TState? discarded, bool takesFence, CancellationToken cancellation);
 
-    /// <param name="node">The web node whose commands are decided, or empty.</param>
+    /// <summary>Creates the draft in which a turn collects its changes.</summary>
+    /// <param name="node">The web node that sent the commands, or an empty string.</param>
     TDraft Begin(TState state, string node);
 
-    /// <summary>Ends the deciding. Null if there is nothing to store.</summary>
+    /// <summary>
+    /// Completes the draft after the turn's decisions. Returns the batch to commit, or null if there is nothing to
+    /// store.
+    /// </summary>
     WriteBatch? Seal(TState state, TDraft draft);
 
-    /// <summary>Tells others what has been committed.</summary>
+    /// <summary>
+    /// Sends the turn's results to subscribers and members. It is called after the commit, and also if there was
+    /// nothing to store.
+    /// </summary>
     ValueTask Publish(TState state, TDraft draft);
 }

@@ -1,12 +1,16 @@
 namespace Grains.Gatherings;
 
-/// <summary>Lets tests throw at each step of a turn. A hub has none.</summary>
+/// <summary>
+/// Lets tests inject an exception at each step of a <see cref="RoomTurn{TState, TDraft}"/>. None is registered in
+/// production.
+/// </summary>
 internal interface ITurnProbe
 {
     /// <param name="command">Set if the step concerns one command of a batch.</param>
     void Reached(string room, TurnStep step, RoomCommand? command = null);
 }
 
+/// <summary>The points at which a turn calls the probe, in order.</summary>
 internal enum TurnStep
 {
     Loaded,

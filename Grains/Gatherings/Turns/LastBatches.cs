@@ -1,14 +1,20 @@
 namespace Grains.Gatherings;
 
-/// <summary>The answers to each sender's last batch, so that a batch which comes again is not decided again.</summary>
+/// <summary>
+/// Remembers the answers to each sender's last batch of commands, so that a room's grain does not run a retried batch
+/// twice. It is kept in memory, and so ends with the activation.
+/// </summary>
 internal sealed class LastBatches
 {
-    /// <summary>Far longer than a sender repeats a batch.</summary>
+    /// <summary>How long answers are kept at least. It is far longer than a sender retries a batch.</summary>
     private static readonly TimeSpan Kept = TimeSpan.FromMinutes(5);
 
     private readonly Dictionary<Guid, (long Number, RoomAnswer[] Answers, DateTimeOffset At)> _bySender = [];
 
-    /// <summary>Null where the batch is new. One that a later batch has overtaken has no answers: nobody waits for it.</summary>
+    /// <summary>
+    /// Returns the remembered answers, or null if the batch is new. A batch older than the sender's last gets an empty
+    /// array, because nobody waits for it any more.
+    /// </summary>
     public RoomAnswer[]? Find(BatchId id) =>
         !_bySender.TryGetValue(id.Sender, out var last) || id.Number > last.Number ? null
         : id.Number == last.Number ? last.Answers

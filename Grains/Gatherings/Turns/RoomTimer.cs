@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>Calls a room's grain every <see cref="RoomLimits.TickInterval"/>, and keeps it active meanwhile.</summary>
+/// <summary>
+/// A grain timer that calls a room's grain every <see cref="RoomLimits.TickInterval"/> and keeps it activated. Ticks do
+/// not interleave with the grain's ordinary calls. Starting or stopping it twice is harmless.
+/// </summary>
 internal sealed class RoomTimer(IGrainBase grain, Func<Task> beat)
 {
     private IGrainTimer? _timer;

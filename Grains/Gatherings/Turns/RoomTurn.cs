@@ -7,18 +7,25 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Holds the state of a log grain and runs each change of it: decide, commit, publish, answer. Deciding changes the state
-/// at once, and nothing is ever undone. After an exception the state is read from the database again. After a commit that
-/// is not known to be done the activation ends, because another may own the log. On a full disk it stays, so that people keep
-/// their seats and go on reading.
+/// Holds the state of a grain that owns a log, such as a gathering or a chat, and runs each change as a turn: decide in
+/// memory, commit through the journal, publish, and return the answer.
 /// </summary>
+/// <remarks>
+/// Deciding changes the state at once and is never undone, so after an exception the state is reloaded from the
+/// database. If a commit fails or its outcome is unknown, the grain deactivates, because another activation may own the
+/// log. A full disk is different: the grain then reloads and stays, so that people keep their seats and can go on
+/// reading.
+/// </remarks>
 public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> owner, IJournal journal, ILogger log)
     where TState : class
 {
-    /// <summary>Each fault costs a reload. After so many, the rest of a batch is answered as busy.</summary>
+    /// <summary>Each fault costs a reload, so after this many the rest of the batch is refused as busy.</summary>
     private const int MaxFaultsInBatch = 24;
 
-    /// <summary>For so long after the disk was found full, messages are refused untried, because each try costs a reload.</summary>
+    /// <summary>
+    /// For this long after the disk was found full, posts are refused without an attempt, because each attempt costs a
+    /// reload.
+    /// </summary>
     private static readonly TimeSpan FullDiskPause = TimeSpan.FromSeconds(2);
 
     private readonly string _id = owner.GrainContext.GrainId.Key.ToString()!;
@@ -26,26 +33,33 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
     private readonly TimeProvider _clock = owner.GrainContext.ActivationServices.GetRequiredService<TimeProvider>();
     private readonly LastBatches _lastBatches = new();
     private bool _dropped;
+
+    /// <summary>Whether the last load raised the fencing token. Without it, the state must not be committed.</summary>
     private bool _hasFence;
     private DateTimeOffset? _fullAt;
 
-    /// <summary>Reads what the commands need, changes nothing that is stored, and returns how each is decided.</summary>
+    /// <summary>Reads what the commands need, writes nothing, and returns the function that decides each.</summary>
     public delegate ValueTask<Func<RoomCommand, TDraft, RoomAnswer>> Preparation(TState state, RoomCommand[] commands);
 
-    /// <summary>Between turns, exactly what is committed. Any turn may replace it, so don't keep it.</summary>
+    /// <summary>
+    /// The state, which between turns matches what is committed. Any turn may replace the object, so do not keep a
+    /// reference.
+    /// </summary>
     public TState? State { get; private set; }
 
-    /// <summary>The disk was found full, and nothing has been committed since.</summary>
+    /// <summary>Whether the disk was found full and nothing has been committed since.</summary>
     public bool IsDiskFull => _fullAt is not null;
 
-    /// <summary>The answer where <see cref="State"/> is null, or is not for the caller.</summary>
+    /// <summary>
+    /// The refusal for a caller when <see cref="State"/> is null, or when the caller may not know that the room exists.
+    /// </summary>
     public Refusal Missing => _dropped ? CommonRefusals.Overtaken : CommonRefusals.NotFound;
 
-    /// <summary>Reads the log unless that has been done. It may have been founded since the last look.</summary>
+    /// <summary>Loads the state unless it is loaded. A missing log may have been created since last time.</summary>
     public async ValueTask<TState?> Load(CancellationToken cancellation = default) =>
         _dropped ? null : State ??= await Read(discarded: null, cancellation);
 
-    /// <summary>Replaces the state by what is stored. If that cannot be read, the activation ends.</summary>
+    /// <summary>Replaces the state with what is stored. If that cannot be read, the grain deactivates.</summary>
     public async Task Reload()
     {
         (var discarded, State) = (State, null);
@@ -60,7 +74,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         }
     }
 
-    /// <summary>One change that cannot be refused. Null: it is committed.</summary>
+    /// <summary>Runs a change that no rule refuses. Returns null once it is committed, or why it failed.</summary>
     public Task<Refusal?> Change(Action<TState, TDraft> change) =>
         Run(
             (state, draft) =>
@@ -70,11 +84,14 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
             }
         );
 
-    /// <summary>One decision. Null: it is committed.</summary>
+    /// <summary>Runs one decision. Returns null once it is committed, or else the refusal.</summary>
     public Task<Refusal?> Run(Func<TState, TDraft, Refusal?> decide) =>
         Run((state, draft) => ValueTask.FromResult(decide(state, draft)), static refusal => refusal);
 
-    /// <summary>One decision that reads the database. Its answer is given only once it is committed.</summary>
+    /// <summary>
+    /// Runs one decision that may read the database, and returns its answer after the commit. If the turn fails,
+    /// <paramref name="refuse"/> builds the answer instead.
+    /// </summary>
     public async Task<TAnswer> Run<TAnswer>(
         Func<TState, TDraft, ValueTask<TAnswer>> decide,
         Func<Refusal, TAnswer> refuse
@@ -98,7 +115,10 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         }
     }
 
-    /// <summary>Decides commands in order and commits them together. One that throws fails alone.</summary>
+    /// <summary>
+    /// Decides the commands in order and commits them together. A command that throws is refused, and the others are
+    /// decided again. A repeated <paramref name="id"/> gets the first answers.
+    /// </summary>
     public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id, Preparation prepare)
     {
         if (_lastBatches.Find(id) is { } first)
@@ -140,7 +160,8 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
                 });
                 batch.Settle(await Finish(state, draft));
             }
-            // A database that is away before anything was decided spoils nothing. The sender tries again.
+            // A database error before anything was decided has changed no state, so it goes to the sender, which
+            // retries.
             catch (Exception fault) when (hasBegun || batch.Faults > 0 || fault is not DbException)
             {
                 batch.Blame(await Recover(fault));
@@ -151,7 +172,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         return batch.Answers;
     }
 
-    /// <summary>Commits and publishes. If it throws, nothing has been stored.</summary>
+    /// <summary>Commits and publishes, or returns why it could not. If it throws, nothing was stored.</summary>
     private async ValueTask<Refusal?> Finish(TState state, TDraft draft)
     {
         var writes = owner.Seal(state, draft);
@@ -168,7 +189,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         }
         catch (Exception fault)
         {
-            // It is stored, so the answer stands. Readers see the gap at the next frame.
+            // The turn is committed, so its answers stay valid. The web nodes see the gap at the next frame.
             await Recover(fault);
         }
 
@@ -179,7 +200,8 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
     {
         if (!_hasFence)
         {
-            // If there is space by now, the sender has it decided again.
+            // The state was loaded on a full disk, without the fence. If the reload gets the fence, Overtaken makes the
+            // sender retry.
             await Reload();
             return _hasFence ? CommonRefusals.Overtaken : CommonRefusals.DiskFull;
         }
@@ -214,7 +236,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         }
     }
 
-    /// <summary>Throws the state away, and returns the answer for the command that failed.</summary>
+    /// <summary>Logs the exception and reloads the state. Returns the refusal for the command that failed.</summary>
     private async Task<Refusal> Recover(Exception fault)
     {
         var id = log.Fault(fault, $"A turn of {_id}");
@@ -233,7 +255,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
     {
         if (!journal.IsUp)
         {
-            // Asking a database that does not answer would hold up every caller until it times out.
+            // Fail fast: a query to an unresponsive database would block every caller of the grain until it times out.
             throw new IOException("The database is away.");
         }
 
@@ -245,7 +267,8 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         catch (DiskFullException)
         {
             (_hasFence, _fullAt) = (false, _clock.GetUtcNow());
-            // A log that taking the fence would have founded is not missing.
+            // Taking the fence can also create the log. So if there is none, report the full disk instead of "not
+            // found".
             state = await owner.Load(discarded, takesFence: false, cancellation);
             if (state is null)
             {

@@ -1,10 +1,14 @@
 namespace Grains.Gatherings;
 
+/// <summary>Reads a room's stored log in pages, so that its grain can rebuild the state in memory.</summary>
 public static class StoredLog
 {
     private const int Page = 1_000;
 
-    /// <summary>Applies the entries that follow <paramref name="after"/>, up to the head that the log's row states.</summary>
+    /// <summary>
+    /// Applies the entries after the sequence number <paramref name="after"/>, until it reaches
+    /// <paramref name="head"/>, the last sequence number according to the room's row.
+    /// </summary>
     public static async Task Replay(
         this IGatheringStore store,
         string id,

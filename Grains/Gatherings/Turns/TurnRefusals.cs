@@ -1,8 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>The error that a caller gets when their command causes an unexpected exception in a room.</summary>
 public static class TurnRefusals
 {
-    /// <summary>Unlike "busy", it is not worth sending again.</summary>
+    /// <summary>Unlike the refusal "busy", this one is not worth a retry.</summary>
     public static readonly Refusal Fault = new(
         "room.fault",
         "系统出错，这项操作没有生效，其他内容不受影响。",

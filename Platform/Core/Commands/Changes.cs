@@ -4,8 +4,9 @@ using Platform.Storage.Journal;
 namespace Platform.Core;
 
 /// <summary>
-/// What a command comes to: a refusal, or everything that is committed together, and whom to tell afterwards. Built by
-/// a decision that changes nothing itself, so it can be decided again.
+/// The result of deciding a command: either a refusal, or the writes and audit entries to commit together and the
+/// notices to send afterwards. <see cref="CommandRunner"/> commits it. The code that builds it must have no side
+/// effects, so that the command can be decided again after a conflict.
 /// </summary>
 public sealed class Changes
 {
@@ -17,11 +18,11 @@ public sealed class Changes
 
     public Refusal? Refusal { get; private init; }
 
-    /// <summary>A decision may answer a refusal as it is.</summary>
+    /// <summary>Lets a decision return a refusal directly.</summary>
     public static implicit operator Changes(Refusal refusal) => new() { Refusal = refusal };
 
-    /// <summary>Nothing to do: what the command makes exists already, under another request id.</summary>
-    /// <param name="differs">It is known to differ from what is sent now.</param>
+    /// <summary>Returns empty changes, for something that was already created under another request id.</summary>
+    /// <param name="differs">Whether the existing object is known to differ from this request.</param>
     public static Changes MadeBefore(bool differs = false)
     {
         SentContent.Note(differs ? Repeat.Changed : Repeat.Unknown);
@@ -29,31 +30,29 @@ public sealed class Changes
     }
 
     /// <summary>
-    /// A statement that has to change a row. Where it finds none, somebody else was first: nothing is written, and the
-    /// command is decided again.
+    /// Adds a statement that must change a row. If it changes none, a concurrent change came first: nothing is written,
+    /// and the command is decided again.
     /// </summary>
     public Changes Must(Sql statement) => Write(new StatementWrite(statement.Write(must: true)));
 
-    /// <summary>A statement that may find nothing to change.</summary>
+    /// <summary>Adds a statement that may change no row.</summary>
     public Changes May(Sql statement) => Write(new StatementWrite(statement.Write(must: false)));
 
     /// <summary>
-    /// A row that thousands of members write in the same minutes; no value is null. Changes made only of such rows wait a
-    /// moment to share their statements with others.
+    /// Adds a row of a kind that thousands of members write within minutes. No value may be null. Changes that consist
+    /// only of such rows wait a moment, so that they can share statements with other commands.
     /// </summary>
     public Changes Row(RowStatement statement, params object[] values) =>
         Write(new FrequentWrite(statement, Array.ConvertAll(values, Sql.Stored)));
 
-    /// <summary>A change that another feature offers, such as a member's move to another branch.</summary>
+    /// <summary>Adds writes that another feature provides, such as a member's move to another branch.</summary>
     public Changes Write(params IEnumerable<RelationWrite> writes)
     {
         _writes.AddRange(writes);
         return this;
     }
 
-    /// <summary>
-    /// Everything that another decision comes to, after this one's; where it refuses, both are refused.
-    /// </summary>
+    /// <summary>Appends the changes of another decision. If that is a refusal, returns it instead.</summary>
     public Changes Then(Changes next)
     {
         if (next.Refusal is not null)
@@ -69,52 +68,60 @@ public sealed class Changes
         return this;
     }
 
-    /// <summary>An entry of the audit. <paramref name="detail"/> holds ids and words of the program, never what somebody wrote.</summary>
+    /// <summary>
+    /// Adds an audit entry. <paramref name="detail"/> may hold ids and fixed words, but never text that a user wrote.
+    /// </summary>
     public Changes Audit(string action, string subject, string detail = "")
     {
         _audit.Add((action, subject, detail));
         return this;
     }
 
-    /// <summary>The entry of the audit where the whole command has no other.</summary>
+    /// <summary>Sets the audit entry to write if the whole command adds no other.</summary>
     public Changes AuditByDefault(string action, string subject, string detail)
     {
         _defaultAudit = (action, subject, detail);
         return this;
     }
 
-    /// <summary>Tells a member's devices that something they see has changed.</summary>
+    /// <summary>After the commit, notifies a member's devices that the given item has changed.</summary>
     public Changes Push(string member, string kind, string id)
     {
         _notices.Add(grains => grains.Notify(member, new Notice(kind, id)));
         return this;
     }
 
-    /// <summary>The same for many members, in few calls.</summary>
+    /// <summary>Like <see cref="Push"/> for many members, in few grain calls.</summary>
     public Changes NotifyEach(MemberNotice[] notices)
     {
         _notices.Add(grains => grains.NotifyEach(notices));
         return this;
     }
 
-    /// <summary>Tells everybody who has a page of places, slots, claims or marks open, wherever they belong.</summary>
+    /// <summary>
+    /// After the commit, notifies everybody, in any branch, who has a page open that other people's actions change,
+    /// such as one of free places or slots.
+    /// </summary>
     public Changes NotifyOpenPages(string kind, string id) => Push(MemberNotifications.OpenPages, kind, id);
 
-    /// <summary>Tells the node's officers and the level above that a line of their desk is new or finished.</summary>
+    /// <summary>
+    /// After the commit, notifies the officers of the organisation and of the level above that their worklist has
+    /// changed.
+    /// </summary>
     public Changes NotifyWorklist(string node)
     {
         _notices.Add(grains => grains.Known<IWorklistGrain>(IWorklistGrain.Key).Changed(node).Ignore());
         return this;
     }
 
-    /// <summary>What the command answers, also when it is sent again: an id, or a few words of the program.</summary>
+    /// <summary>Sets what the command returns, also to a retry: an id or a few fixed words.</summary>
     public Changes Answer(string result)
     {
         _result = result;
         return this;
     }
 
-    /// <summary>For who commits by a journal of their own, as a demo tenant is made.</summary>
+    /// <summary>The writes so far, for code that inspects them or, like the demo, commits them itself.</summary>
     public IReadOnlyList<RelationWrite> Writes => _writes;
 
     public string Result => _result;
@@ -124,6 +131,7 @@ public sealed class Changes
     private List<(string Action, string Subject, string Detail)> Audited =>
         _audit is [] && _defaultAudit is { } entry ? [entry] : _audit;
 
+    /// <summary>Builds the batch for the journal, with the row by which a retry is recognised, if any.</summary>
     public RelationWrites Facts(string actor, CommandWrite? command, DateTimeOffset now) =>
         new()
         {
@@ -141,7 +149,7 @@ public sealed class Changes
     public void Notify(IGrainFactory grains) => _notices.ForEach(notify => notify(grains));
 }
 
-/// <summary>A statement that a feature wrote itself.</summary>
+/// <summary>A write that consists of one SQL statement.</summary>
 public sealed record StatementWrite(RowWrite Row) : RelationWrite
 {
     public override IEnumerable<RowWrite> Rows() => [Row];

@@ -2,22 +2,24 @@ using Platform.Storage.Journal;
 
 namespace Platform.Core;
 
-/// <summary>What became of a command: a refusal, or what it answers (<see cref="Changes.Answer"/>).</summary>
+/// <summary>The outcome of a command: a refusal, or its result (see <see cref="Changes.Answer"/>).</summary>
 [GenerateSerializer, Immutable, Alias("outcome")]
 public readonly record struct CommandOutcome([property: Id(0)] Refusal? Refusal, [property: Id(1)] string Result);
 
 /// <summary>
-/// The one way to change something outside a room: seen before, load, decide, commit, notify. Where another change was
-/// committed first, the command is decided again on the current data.
+/// Runs the commands that change data outside a live room. It checks whether the request is a retry, calls the
+/// feature's function that reads and decides, commits the returned <see cref="Changes"/>, and sends their notices.
+/// Concurrency is optimistic: if a conflicting change was committed first, the command is decided again on the current
+/// data.
 /// </summary>
 public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrainFactory grains, TimeProvider clock)
     : IFeature
 {
-    /// <summary>What the hub does by itself stands in the audit under this name.</summary>
+    /// <summary>The actor that the audit names for what Hub does by itself.</summary>
     private const string Hub = "hub";
     private const int Attempts = 5;
 
-    /// <summary>As <see cref="RunFor"/>, where there is nothing to tell but that it is done.</summary>
+    /// <summary>Like <see cref="RunFor"/>, for a command without a result. Returns null on success.</summary>
     public async Task<Refusal?> Run(
         string member,
         string? request,
@@ -25,9 +27,13 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
         Func<DateTimeOffset, Task<Changes>> decide
     ) => (await RunFor(member, request, subject, decide)).Refusal;
 
-    /// <param name="member">Whose command it is.</param>
-    /// <param name="request">The sender's own id: sent again, the command is done once and answers the same.</param>
-    /// <param name="subject">What it is about. The same id for something else is a conflict.</param>
+    /// <summary>Runs a member's command at most once, and returns its outcome.</summary>
+    /// <param name="member">The id of the member who sends the command.</param>
+    /// <param name="request">
+    /// The client's idempotency key. A retry with the same key changes nothing and gets the same result.
+    /// </param>
+    /// <param name="subject">What the command is about. Reusing the key for another subject is a conflict.</param>
+    /// <param name="decide">Gets the current time and returns the changes. It may be called several times.</param>
     public async Task<CommandOutcome> RunFor(
         string member,
         string? request,
@@ -57,7 +63,8 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
             );
             if (refusal != CommonRefusals.Overtaken || attempt == Attempts)
             {
-                // Sent twice at once: what refuses the second may be what the first has done.
+                // If the request was sent twice at once, this one may have been refused only because the other
+                // succeeded.
                 return changes.Refusal is not null && await Before(member, request, subject) is { } meanwhile
                     ? meanwhile
                     : new CommandOutcome(refusal, refusal is null ? changes.Result : "");
@@ -66,7 +73,8 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     }
 
     /// <summary>
-    /// For work that commits by itself and is safe to repeat. Its id is optional, and is noted once all of it is done.
+    /// Runs work that makes its own commits and is safe to repeat. The request id is optional. It is stored once all
+    /// the work has succeeded, and a later retry then skips the work.
     /// </summary>
     public async Task<Refusal?> Around(string member, string? request, string subject, Func<Task<Refusal?>> work)
     {
@@ -89,7 +97,10 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
         return null;
     }
 
-    /// <summary>For a service that sees by its own state that a command is done: has it compared, and answers done.</summary>
+    /// <summary>
+    /// For a service that sees from its own data that a command was already done. It marks the request as a retry,
+    /// compares it with the original if that is stored, and returns null for success.
+    /// </summary>
     public async Task<Refusal?> DoneBefore(string member, string? request)
     {
         if (!RequestId.IsValid(request) || await commands.Recall(member, request!) is null)
@@ -101,7 +112,8 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     }
 
     /// <summary>
-    /// What the command came to where it was done already, and a conflict where its id was used for something else.
+    /// Returns the stored outcome if the command was already done, a conflict if its id was used for another subject,
+    /// or else null.
     /// </summary>
     private async Task<CommandOutcome?> Before(string member, string request, string subject) =>
         await commands.Recall(member, request) is not { } done ? null
@@ -109,13 +121,16 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
         : new CommandOutcome(CommonRefusals.Conflict, "");
 
     /// <summary>
-    /// What is due by itself. Where it was overtaken or cannot be stored now, it is still due at the next turn.
+    /// Commits changes once, without a request id or a retry. It is meant for background work, which is still due at
+    /// the job's next run if it meets a conflict or cannot be stored now.
     /// </summary>
-    /// <param name="actorId">Who did it, where it was not the hub itself; empty for who has no account.</param>
+    /// <param name="actorId">
+    /// Who made the change, if Hub itself did not. It is empty for a person without an account.
+    /// </param>
     public async Task<Refusal?> Run(Changes changes, string actorId = Hub) =>
         await Commit(actorId, null, clock.Now(), changes);
 
-    // Where a commit is not known to be done, nobody is told anything.
+    // The notices are sent only if the commit is known to have succeeded.
     private async Task<Refusal?> Commit(string actor, CommandWrite? command, DateTimeOffset now, Changes changes)
     {
         var outside = OutsideDecision.TakeRecord(actor, now);

@@ -3,10 +3,16 @@ using Platform.Storage;
 
 namespace Platform.Core;
 
-/// <summary>A command that was done. <paramref name="Id"/> is unique for its <paramref name="Actor"/>.</summary>
-/// <param name="Subject">What it was about: a retry with another subject is another command under a used id.</param>
-/// <param name="Result">What a retry is answered with, such as the id of what was made.</param>
-/// <param name="Fingerprint">See <see cref="SentContent.Fingerprint"/>.</param>
+/// <summary>
+/// The row that records a completed command in the table <c>command</c>, so that a retry is recognised. It is written
+/// in the command's own transaction.
+/// </summary>
+/// <param name="Id">The request id, which is unique for its <paramref name="Actor"/>.</param>
+/// <param name="Subject">
+/// What the command was about. A request with the same id and another subject is not a retry.
+/// </param>
+/// <param name="Result">What a retry returns, such as the id of what was created.</param>
+/// <param name="Fingerprint">A hash of the request's content. See <see cref="SentContent.Fingerprint"/>.</param>
 [method: ExplicitConstructor]
 public sealed record CommandWrite(
     string Actor,
@@ -23,49 +29,60 @@ public sealed record CommandWrite(
             values ({Actor}, {Id}, {At}, {Subject}, {Result}, {Fingerprint})
             """;
 
-    /// <summary>The command of the current request.</summary>
+    /// <summary>Creates the row for the current request, with the fingerprint of its content.</summary>
     public static CommandWrite Sent(string actor, string id, DateTimeOffset at, string subject, string result) =>
         new(actor, id, at, subject, result, SentContent.Fingerprint(id));
 
-    /// <summary>Stands for the request id of a command that has only the id of what it makes.</summary>
+    /// <summary>Returns a substitute request id for a command that has only the id of what it creates.</summary>
     public static string Making(params string?[] ids) => $"make {string.Join(' ', ids.Where(RequestId.IsValid))}";
 
-    /// <summary>Goes into the transaction that makes the thing.</summary>
+    /// <summary>Returns the SQL that records such a command, for the transaction that creates the object.</summary>
     public static Sql Made(string actor, DateTimeOffset at, params string[] ids) =>
         $"""
             {Sent(actor, Making(ids), at, "make", "").Insert}
             on conflict (actor, id) do update set fingerprint = excluded.fingerprint
             """;
 
-    /// <summary>For a thing that must leave no trace of who made it.</summary>
+    /// <summary>Deletes that record, for an object that must leave no trace of who created it.</summary>
     public static Sql ForgetMade(Sql actor, string id) =>
         $"delete from command where actor = ({actor}) and id = {Making(id)}";
 
-    /// <summary>A gathering stands as the maker of its slides and films, so that these rows name no person.</summary>
+    /// <summary>
+    /// Returns the SQL that deletes the records of a gathering's slides and films. Their actor is the gathering, so
+    /// that they name no person.
+    /// </summary>
     public static Sql ForgetMadeIn(string gathering) => $"delete from command where actor = {gathering}";
 }
 
 /// <summary>
-/// Reads commands that were done. Throws <see cref="System.Data.Common.DbException"/> while the database is away.
+/// Reads the records of completed commands (<see cref="CommandWrite"/>), by which a retried request is recognised, and
+/// lets them expire. The methods throw <see cref="System.Data.Common.DbException"/> while the database is unavailable.
 /// </summary>
 public sealed class CommandStore(HubDatabase database) : IFeature, IExpiring
 {
     /// <summary>
-    /// Longer than any retry. A row only recognises a repeat, so no feature may keep a lasting fact in it.
+    /// This is longer than any retry takes. The rows only serve to recognise retries, so no feature may keep lasting
+    /// data in them.
     /// </summary>
     private static readonly Kept CommandsKept = new(30, KeptUnit.Days);
 
-    /// <summary>Longer than any retry. Afterwards nobody can test guesses at content that has been erased.</summary>
+    /// <summary>
+    /// This is longer than any retry takes. Once a fingerprint is gone, nobody can use it to test guesses at erased
+    /// content.
+    /// </summary>
     private static readonly TimeSpan FingerprintsKept = TimeSpan.FromDays(7);
 
-    /// <summary>The command; null where this actor has sent none under this id.</summary>
+    /// <summary>Returns the command that this actor completed with this request id, or null.</summary>
     public Task<CommandWrite?> Find(string actor, string id, CancellationToken cancellation) =>
         database.First<CommandWrite>(
             $"select actor, id, at, subject, result, fingerprint from command where actor = {actor} and id = {id}",
             cancellation
         );
 
-    /// <summary>As <see cref="Find"/>, and tells <see cref="SentContent"/> how the current request compares with it.</summary>
+    /// <summary>
+    /// Like <see cref="Find"/>, and also records in <see cref="SentContent"/> whether the current request has the same
+    /// content.
+    /// </summary>
     public async Task<CommandWrite?> Recall(string actor, string id)
     {
         var done = await Find(actor, id, CancellationToken.None);
@@ -77,12 +94,15 @@ public sealed class CommandStore(HubDatabase database) : IFeature, IExpiring
         return done;
     }
 
-    /// <summary>Calls a grain that stores the command, and compares here, where the request is answered.</summary>
+    /// <summary>
+    /// Calls a grain that records the command itself, passing it the request's content hash. The comparison with an
+    /// earlier request happens here, in the process that writes the HTTP response.
+    /// </summary>
     public async Task<T> InGrain<T>(string actor, string id, Func<Task<T>> call)
     {
         var before = await Recall(actor, id);
         var answer = await SentContent.PassOn(call);
-        // Another version may have been on its way at the same time.
+        // A request with the same id and other content may have been running at the same time.
         if (
             before is null
             && await Find(actor, id, CancellationToken.None) is { } stored
@@ -103,7 +123,7 @@ public sealed class CommandStore(HubDatabase database) : IFeature, IExpiring
         ]);
     }
 
-    /// <summary>Erases some of the fingerprints that have expired; false where none is left.</summary>
+    /// <summary>Erases one batch of expired fingerprints. Returns false if none was left.</summary>
     internal async Task<bool> ForgetFingerprints(DateTimeOffset now) =>
         await database.Execute(
             $"""

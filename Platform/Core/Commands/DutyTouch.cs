@@ -3,7 +3,9 @@ using Platform.Storage;
 namespace Platform.Core;
 
 /// <summary>
-/// Says in the commit of a fact that duties may follow from it. Supervision works them out within seconds.
+/// Queues a branch or a gathering for the recalculation of duties, the obligations that a branch must meet each year,
+/// such as holding meetings. A command adds a row to <c>duty_touch</c> in its own commit, and a job of the Supervision
+/// module processes it within seconds. The column <c>turn</c> is a priority: lower values go first.
 /// </summary>
 public static class DutyTouch
 {
@@ -12,18 +14,18 @@ public static class DutyTouch
     private const int CrowdTurn = 2;
     private const int Few = 4;
 
-    /// <summary>The gathering's attendance, kind or signature has changed.</summary>
+    /// <summary>Call this when the gathering's attendance, kind or signature has changed.</summary>
     public static Changes TouchGathering(this Changes changes, string gathering) =>
         changes.May(Row(gathering, null, GatheringTurn));
 
-    /// <summary>Something else that proves a duty of this branch, or of this group's branch, has changed.</summary>
-    /// <param name="year">The earliest year that it may concern; null for the running one.</param>
+    /// <summary>Call this when other evidence for a duty of this branch or group has changed.</summary>
+    /// <param name="year">The earliest year that the change may affect, or null for the current year.</param>
     public static Changes TouchDuties(this Changes changes, string node, int? year = null) =>
         changes.May(Row(node, year, NodeTurn));
 
     /// <summary>
-    /// Many at once come last unless they are <paramref name="awaited"/>: billing a province must not keep a signature
-    /// waiting.
+    /// Queues several organisations. More than a few get the lowest priority unless they are
+    /// <paramref name="awaited"/>, so that billing a whole province does not delay the effect of one signature.
     /// </summary>
     public static Changes TouchDuties(
         this Changes changes,
@@ -34,13 +36,14 @@ public static class DutyTouch
             $"{Ids.New("")}, {it.Node}, {(long?)it.Year}, {(awaited || nodes.Count <= Few ? NodeTurn : CrowdTurn)}"
         );
 
-    /// <param name="nodes">Selects the <c>id</c> of each.</param>
+    /// <summary>Returns the SQL that queues many organisations with the lowest priority.</summary>
+    /// <param name="nodes">A query that selects the <c>id</c> of each.</param>
     public static Sql Rows(Sql nodes) =>
         $"insert into duty_touch (id, subject, turn) select {Ids.New("")} || id, id, {CrowdTurn} from ({nodes}) touched";
 
     public static Sql Row(string subject, long? year, int turn) =>
         $"insert into duty_touch (id, subject, year, turn) values ({Ids.New("")}, {subject}, {year}, {turn})";
 
-    /// <summary>These have been worked out.</summary>
+    /// <summary>Returns the SQL that deletes the rows which have been processed.</summary>
     public static Sql Remove(Sql which) => $"delete from duty_touch where {which}";
 }

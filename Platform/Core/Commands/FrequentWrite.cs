@@ -2,7 +2,11 @@ using Platform.Storage.Journal;
 
 namespace Platform.Core;
 
-/// <summary>One row of <see cref="Changes.Row"/>. On PostgreSQL those that must change something are written first.</summary>
+/// <summary>
+/// A row of a kind that thousands of members write within minutes, added by <see cref="Changes.Row"/>. On PostgreSQL
+/// the journal combines the rows of many commands into one statement, and writes those that must change something
+/// first.
+/// </summary>
 internal sealed record FrequentWrite(RowStatement Statement, object?[] Values) : RelationWrite
 {
     public override IEnumerable<RowWrite> Rows() => [new(Statement.Each, Statement.Must, Values)];

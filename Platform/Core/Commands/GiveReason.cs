@@ -1,4 +1,7 @@
 namespace Platform.Core;
 
-/// <summary>A step that needs a reason.</summary>
+/// <summary>
+/// The request body of a command that takes only a reason, such as cancelling an election. The request id makes a retry
+/// idempotent.
+/// </summary>
 public sealed record GiveReason(string? RequestId, [Text(200)] string? Reason);

@@ -1,8 +1,9 @@
 namespace Platform.Core;
 
 /// <summary>
-/// References to grains for the live path. By itself Orleans reads the attributes of the interface for each reference, which
-/// costs more than the call; here they are read once.
+/// A faster <c>GetGrain</c> for hot paths. Orleans reads the attributes of the grain interface each time it creates a
+/// reference, which costs more than the call itself. This class resolves the grain type once for each interface and
+/// caches it.
 /// </summary>
 public static class GrainReferences
 {

@@ -2,17 +2,22 @@ using Platform.Storage;
 
 namespace Platform.Core;
 
-/// <summary>Explains a feature's audit entries. Each query is about the entry <c>a</c>, and finds nothing for others'.</summary>
+/// <summary>
+/// Lets a feature supply names and details for its entries in the audit log. Each member returns SQL that the audit's
+/// queries embed, or null. The SQL refers to the audit entry as <c>a</c>, and must find nothing for the entries of
+/// other features.
+/// </summary>
 public interface IAuditSource
 {
-    /// <summary>Selects the name of an actor who is no member, for officers.</summary>
+    /// <summary>Selects the name that officers see for an actor who is not a member.</summary>
     Sql? ActorName => null;
 
-    /// <summary>The same, for the member whose data was looked at.</summary>
+    /// <summary>Selects the name of such an actor as the member whose data was viewed sees it.</summary>
     Sql? ViewerName => null;
 
+    /// <summary>Selects the name of what the entry is about.</summary>
     Sql? SubjectName => null;
 
-    /// <summary>A condition: the member was on the list that was looked at.</summary>
+    /// <summary>A condition that is true if the entry records the viewing of a list with this member.</summary>
     Sql? Listed(string member) => null;
 }

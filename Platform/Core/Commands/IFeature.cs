@@ -8,9 +8,13 @@ public interface IFeature;
 /// <summary>Marks a feature that needs the web server's services. The command line leaves it out.</summary>
 public interface IWebFeature : IFeature;
 
+/// <summary>Finds the <see cref="IFeature"/> classes, and registers them for dependency injection.</summary>
 public static class Features
 {
-    /// <summary>The classes that implement <typeparamref name="T"/>, ordered by name so that a move changes nothing.</summary>
+    /// <summary>
+    /// Returns the classes that implement <typeparamref name="T"/>. They are ordered by name, so that moving one to
+    /// another project or namespace does not change the order.
+    /// </summary>
     public static IEnumerable<Type> Implementing<T>(IEnumerable<Type> types) =>
         types
             .Where(static type => type is { IsClass: true, IsAbstract: false } && type.IsAssignableTo(typeof(T)))

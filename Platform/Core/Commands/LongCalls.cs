@@ -1,13 +1,17 @@
 namespace Platform.Core;
 
 /// <summary>
-/// A silo waits a few seconds for an answer, because one that has died gives none. Calls that may rightly take longer
-/// carry <c>[ResponseTimeout(LongCalls.Most)]</c>: those that open a gathering, which stores its roster and waits
-/// behind all others that open in the same minute, and the counts, whose first caller waits until
-/// everybody is counted. All of them may be sent again. A recount answers at once and is asked how it goes.
+/// The timeout for grain calls that may legitimately be slow. The default is a few seconds, so that a call to a dead
+/// silo fails soon. Slow calls carry <c>[ResponseTimeout(LongCalls.Max)]</c> instead, and all of them are safe to
+/// retry.
 /// </summary>
+/// <remarks>
+/// Opening a gathering is slow because it stores the roster, and waits behind all others that open in the same minute.
+/// The first read of the membership counts is slow because it waits until everybody is counted. A recount needs no long
+/// timeout: it returns at once, and the caller polls its progress.
+/// </remarks>
 public static class LongCalls
 {
-    /// <summary>As long as anybody waits, as <see cref="TimeSpan.Parse(string)"/> reads it.</summary>
+    /// <summary>The longest that any caller waits, in the format of <see cref="TimeSpan.Parse(string)"/>.</summary>
     public const string Max = "00:01:00";
 }

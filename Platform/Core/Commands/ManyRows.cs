@@ -2,13 +2,18 @@ using Platform.Storage;
 
 namespace Platform.Core;
 
-/// <summary>Inserts many rows with few statements, in order with the rest of a command.</summary>
+/// <summary>
+/// Adds many rows to a command's <see cref="Changes"/> as a few multi-row inserts, which run in order with its other
+/// statements.
+/// </summary>
 public static class ManyRows
 {
     private const int RowsPerStatement = 32;
 
     /// <param name="into">The table and its columns.</param>
-    /// <param name="conflict">What to do with a row that exists. By default the command is decided again.</param>
+    /// <param name="conflict">
+    /// An <c>on conflict</c> clause. Without one, a duplicate key fails the commit, and the command is decided again.
+    /// </param>
     public static Changes Insert<T>(
         this Changes changes,
         Sql into,

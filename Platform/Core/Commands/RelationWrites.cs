@@ -4,13 +4,14 @@ using Platform.Storage.Journal;
 namespace Platform.Core;
 
 /// <summary>
-/// Changes of relations (standings, memberships, offices, nodes, cases …) and the facts that go with them. They are
-/// written in the order given, all or none: where a write that has to change a row finds none, or a key exists already,
-/// the answer is <see cref="Commit.Fenced"/>. For rare changes; gatherings and ledgers have batches of their own.
+/// The batch in which the journal commits one ordinary command, such as a change to memberships, offices, organisations
+/// or cases, with its audit entries. The writes run in order, all or none. If one that must change a row finds none, or
+/// a key already exists, the outcome is <see cref="Commit.Fenced"/>. Rooms and points ledgers, which write far more
+/// often, have batch types of their own.
 /// </summary>
 public sealed record RelationWrites : WriteBatch
 {
-    /// <summary>The command that this does, so that sending it again does nothing and answers the same.</summary>
+    /// <summary>The record of the command, by which a retry changes nothing and gets the same result.</summary>
     public CommandWrite? Command { get; init; }
     public IReadOnlyList<RelationWrite> Writes { get; init; } = [];
     public IReadOnlyList<AuditWrite> Audit { get; init; } = [];
@@ -43,7 +44,8 @@ public sealed record RelationWrites : WriteBatch
 }
 
 /// <summary>
-/// A change that several features make: it stands beside the noun that it changes, with its statements.
+/// One write of a command, which supplies its own SQL statements. A change that several features make gets a subclass,
+/// next to the code that owns the data.
 /// </summary>
 public abstract record RelationWrite
 {

@@ -1,6 +1,6 @@
 namespace Platform.Core;
 
-/// <summary>The id that a device gives a request or a message, so that a retry is recognised.</summary>
+/// <summary>Validates the idempotency key that a client gives a request or a message to make retries safe.</summary>
 public static class RequestId
 {
     public const int MaxLength = 64;

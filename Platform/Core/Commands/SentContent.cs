@@ -4,19 +4,20 @@ using System.Text;
 
 namespace Platform.Core;
 
-/// <summary>How a command compares with the one that was stored under its id.</summary>
+/// <summary>How the content of a request compares with that of the earlier request with the same id.</summary>
 public enum Repeat
 {
     Same,
 
-    /// <summary>The first one left nothing to compare with.</summary>
+    /// <summary>No fingerprint of the first request is available to compare with.</summary>
     Unknown,
     Changed,
 }
 
 /// <summary>
-/// What the current HTTP request says, and whether it turned out to repeat an earlier one. It flows with the request, so
-/// that a feature on <see cref="CommandRunner"/> has nothing to pass on.
+/// Detects a request that reuses an idempotency key with different content. It holds a hash of the current HTTP
+/// request's content, and the result of comparing it with an earlier request. It is ambient
+/// (<see cref="AsyncLocal{T}"/>), so a feature that uses <see cref="CommandRunner"/> has nothing to pass along.
 /// </summary>
 public sealed class SentContent : IDisposable
 {
@@ -29,16 +30,20 @@ public sealed class SentContent : IDisposable
 
     private SentContent(Func<byte[]> content) => _digest = new(() => SHA256.HashData(content()));
 
-    /// <summary>Null unless the request's id was known already.</summary>
+    /// <summary>The result of the comparison, or null if the request's id is new.</summary>
     public Repeat? Repeat { get; private set; }
 
-    /// <summary>For a route that has begun its answer, and so has to refuse a changed repeat itself.</summary>
+    /// <summary>
+    /// Whether the id was reused with other content. A route that starts writing its response itself must check this
+    /// and refuse.
+    /// </summary>
     public static bool IsChangedRepeat => Current.Value?.Repeat == Platform.Core.Repeat.Changed;
 
-    /// <param name="content">The operation and its arguments. Only called where a command has an id.</param>
+    /// <summary>Starts the scope of a request.</summary>
+    /// <param name="content">Returns the operation and its arguments. It is called only if a command has an id.</param>
     public static SentContent Begin(Func<byte[]> content) => Current.Value = new SentContent(content);
 
-    /// <summary>Adds what a route reads by itself.</summary>
+    /// <summary>Adds content that a route reads by itself to the hash.</summary>
     public static void Include(byte[] part)
     {
         if (Current.Value is { _digest: { } before } sent)
@@ -47,17 +52,20 @@ public sealed class SentContent : IDisposable
         }
     }
 
-    /// <summary>Adds an uploaded file, and leaves it at its end.</summary>
+    /// <summary>Adds an uploaded file to the hash, and leaves the stream at its end.</summary>
     public static async Task IncludeAsync(Stream file, CancellationToken cancellation)
     {
         file.Position = 0;
         Include(await SHA256.HashDataAsync(file, cancellation));
     }
 
-    /// <summary>For a log, which holds the content itself and has compared it.</summary>
+    /// <summary>
+    /// Records the result of a comparison made elsewhere, as by a room, whose log has the content itself. The first
+    /// result is kept.
+    /// </summary>
     public static void Note(Repeat? repeat) => Current.Value?.Repeat ??= repeat;
 
-    /// <summary>Notes that the id is known, with the fingerprint that was stored for it.</summary>
+    /// <summary>Records that the id was used before, and whether the stored fingerprint matches.</summary>
     public static void Compare(string id, string? stored)
     {
         if (stored is null || Fingerprint(id) is not { } own)
@@ -69,7 +77,10 @@ public sealed class SentContent : IDisposable
         Note(own == stored ? Platform.Core.Repeat.Same : Platform.Core.Repeat.Changed);
     }
 
-    /// <summary>Keyed with the id, so that two commands with the same content do not look alike. Null outside a request.</summary>
+    /// <summary>
+    /// Returns the request's fingerprint, or null outside a request. It is an HMAC keyed with the id, so that two
+    /// commands with the same content do not look alike.
+    /// </summary>
     public static string? Fingerprint(string id)
     {
         if ((RequestContext.Get(GrainKey) as byte[] ?? Current.Value?._digest?.Value) is not { } digest)
@@ -81,10 +92,13 @@ public sealed class SentContent : IDisposable
         return Base64Url.EncodeToString(hash.AsSpan(0, FingerprintBytes));
     }
 
-    /// <summary>Leaves no fingerprint of this request, because it holds a password.</summary>
+    /// <summary>Prevents any fingerprint of this request, because it contains a password.</summary>
     internal static void Withhold() => Current.Value?._digest = null;
 
-    /// <summary>Lets the grain that is called take the fingerprint, on whichever silo it runs.</summary>
+    /// <summary>
+    /// Passes the hash to the called grain in Orleans' request context, so that it can compute the fingerprint on any
+    /// silo.
+    /// </summary>
     internal static async Task<T> PassOn<T>(Func<Task<T>> call)
     {
         if (Current.Value?._digest is { } digest)
@@ -95,6 +109,6 @@ public sealed class SentContent : IDisposable
         return await call();
     }
 
-    /// <summary>Work that outlives the request takes no fingerprint of it.</summary>
+    /// <summary>Ends the scope, so that work which outlives the request gets no fingerprint of it.</summary>
     public void Dispose() => _digest = null;
 }

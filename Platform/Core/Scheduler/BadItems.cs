@@ -5,12 +5,13 @@ using Platform.Storage;
 namespace Platform.Core;
 
 /// <summary>
-/// Finds the items that make a batch fail, and sets them aside for a while so that the others get through. The job must
-/// keep them due in the database. Outside a turn the work is simply awaited, as with <see cref="JobTurn"/>.
+/// Isolates the poison items that make a background job's batch fail, and skips them for a while so that the others get
+/// through. The job must keep them pending in the database. Outside a job's run (<see cref="JobTurn"/>), the work is
+/// simply awaited and its exception is thrown.
 /// </summary>
 public sealed class BadItems(TimeProvider clock)
 {
-    /// <summary>For <see cref="JobInfo.RetriesWithin"/>.</summary>
+    /// <summary>The value of <see cref="JobInfo.RetriesWithin"/> for a job that uses this class.</summary>
     public static readonly TimeSpan RetriedWithin = TimeSpan.FromMinutes(2);
     internal static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
 
@@ -19,7 +20,7 @@ public sealed class BadItems(TimeProvider clock)
 
     private readonly ConcurrentDictionary<string, DateTimeOffset> _failedAt = new(StringComparer.Ordinal);
 
-    /// <summary>The items that must not be tried yet.</summary>
+    /// <summary>Returns the items that failed recently and must not be tried yet.</summary>
     public string[] Aside()
     {
         var now = clock.Now();
@@ -31,10 +32,13 @@ public sealed class BadItems(TimeProvider clock)
         return JobTurn.IsActive ? [.. _failedAt.Keys] : [];
     }
 
-    /// <summary>Returns false if the item failed or is set aside.</summary>
+    /// <summary>Processes one item. Returns false if it failed or is being skipped.</summary>
     public async Task<bool> Try(string item, Func<Task> work) => (await Run([item], _ => work())).Length == 0;
 
-    /// <summary>Returns the items that are not done. A batch that throws is halved, so the work must be safe to repeat.</summary>
+    /// <summary>
+    /// Processes the items as a batch, and returns those that are not done. A batch that throws is halved and tried
+    /// again, so the work must be safe to repeat.
+    /// </summary>
     public async Task<string[]> Run(IReadOnlyCollection<string> items, Func<string[], Task> work)
     {
         var aside = Aside();

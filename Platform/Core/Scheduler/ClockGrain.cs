@@ -3,7 +3,10 @@ using Platform.Storage;
 
 namespace Platform.Core;
 
-/// <summary>Runs the background jobs, in one silo for the whole hub.</summary>
+/// <summary>
+/// The single grain that runs the background jobs, so that they run in one silo of the cluster. Every silo calls it
+/// every two seconds, and it has <see cref="JobScheduler"/> start the jobs that are due.
+/// </summary>
 internal sealed class ClockGrain(
     IEnumerable<IJob> sources,
     PartSwitches parts,
@@ -11,11 +14,13 @@ internal sealed class ClockGrain(
     IServiceProvider services
 ) : Grain, IClockGrain, IDisposable
 {
-    /// <summary>Every silo wakes it; the work is done at most this often.</summary>
+    /// <summary>Every silo calls the grain, so a call this soon after the last round is ignored.</summary>
     private static readonly TimeSpan Min = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     private readonly JobScheduler _rounds = new(services, sources);
+
+    /// <summary>Which optional parts of Hub are switched on. The jobs of the others are skipped.</summary>
     private PartStates _parts = new(Enum.GetValues<OptionalPart>());
     private long? _last;
 
@@ -44,7 +49,8 @@ internal sealed class ClockGrain(
         }
         catch (Exception fault) when (fault is DatabaseUnavailableException or DbException or TimeoutException)
         {
-            // Some sources raise the alarm about this very fault, so the round goes on with what was read last.
+            // Some jobs raise the alarm about this very outage, so the round goes on with the states that were read
+            // last.
         }
     }
 }

@@ -8,8 +8,9 @@ using Platform.Storage.Journal;
 namespace Platform.Core;
 
 /// <summary>
-/// Compares the machine's clock with the time that the hub last trusted. A long stop and a jump look alike, so after either,
-/// deletions wait until somebody confirms the time or the clock comes back. All other work goes on.
+/// Keeps a wrong system clock from deleting data too early. As a background job it stores the current time each minute,
+/// as the trusted time. A jump of the clock and a long downtime look alike, so after either, deletions wait until
+/// somebody confirms the time or the clock returns. All other work goes on.
 /// </summary>
 public sealed partial class ClockGuard(
     HubDatabase database,
@@ -23,7 +24,10 @@ public sealed partial class ClockGuard(
         "If that time is right, confirm it in the top secretary's to-do list or under Background jobs, or run hub clock confirm. Otherwise set the clock right."
     );
 
-    /// <summary>A clock that is set by less is only being corrected. One that is set by more may come back within as long.</summary>
+    /// <summary>
+    /// A smaller change of the clock is only a correction. After a larger one, the new time is not trusted for this
+    /// long, in case the change is undone.
+    /// </summary>
     private static readonly TimeSpan Step = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan SpanMargin = TimeSpan.FromMinutes(5);
 
@@ -36,22 +40,28 @@ public sealed partial class ClockGuard(
 
     private TimeSpan MaxGap => TimeSpan.FromHours(settings.Value.MaxGapHours);
 
-    /// <summary>A condition on a stored moment: it is not one of a clock that was behind, or is that old anyway.</summary>
+    /// <summary>
+    /// Returns an SQL condition that is false if the stored time came from a clock that was behind, and the true time
+    /// was not before <paramref name="before"/>.
+    /// </summary>
     public static Sql IsTrulyBefore(Sql moment, DateTimeOffset before) =>
         $"not exists (select 1 from misdated_span span where {moment} between span.since and span.until and span.true_at >= {before})";
 
-    /// <summary>Believes a stop up to that length, for a caller who knows its cause.</summary>
+    /// <summary>
+    /// Returns the SQL that accepts a downtime of up to <paramref name="longest"/>, for a caller that knows its cause,
+    /// such as a restore.
+    /// </summary>
     public static Sql CatchUp(DateTimeOffset now, TimeSpan longest) =>
         $"update trusted_time set at = {now} where at between {now - longest} and {now}";
 
     /// <summary>
-    /// The time by which erasures go that were promised for a date. It is <paramref name="now"/>, except after a jump: then only
-    /// the time counts that the hub has seen pass.
+    /// Returns the time to use for erasures that were promised for a date. It is <paramref name="now"/>, except after a
+    /// jump: then it advances only by the time that Hub has seen pass.
     /// </summary>
     public async Task<DateTimeOffset> TrustedTime(DateTimeOffset now, CancellationToken cancellation = default) =>
         await Read(cancellation) is { } trusted && (IsJump(trusted, now) || WasJustSet(trusted, now)) ? trusted : now;
 
-    /// <summary>Why deletions wait for a confirmation, or null if they do not.</summary>
+    /// <summary>Returns why deletions are waiting for a confirmation, or null if they are not.</summary>
     public async Task<Bilingual?> Doubt(DateTimeOffset now, CancellationToken cancellation = default) =>
         await Read(cancellation) is { } trusted && IsJump(trusted, now) ? Describe(trusted, now) : null;
 
@@ -86,7 +96,10 @@ public sealed partial class ClockGuard(
 
     public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Observe(cancellation);
 
-    /// <summary>Returns false after a jump. Otherwise the time counts as seen, also by a command that runs while the hub is off.</summary>
+    /// <summary>
+    /// Returns false after a jump. Otherwise it advances the trusted time, which a command-line run needs while Hub is
+    /// off.
+    /// </summary>
     internal async Task<bool> Believe(DateTimeOffset now)
     {
         if (await TrustedTime(now) != now)
@@ -98,7 +111,9 @@ public sealed partial class ClockGuard(
         return true;
     }
 
-    /// <summary>Moves the trusted time on: with the clock or, after a jump, by the time that has passed since the last call.</summary>
+    /// <summary>
+    /// Advances the trusted time to the clock's time or, after a jump, by the time that has passed since the last call.
+    /// </summary>
     internal async Task Observe(CancellationToken cancellation)
     {
         var stored = await Read(cancellation);
@@ -106,7 +121,7 @@ public sealed partial class ClockGuard(
         var trusted = stored ?? now;
         if (IsJump(trusted, now))
         {
-            // Some machines let even their monotonic clock jump.
+            // On some machines even the monotonic clock jumps, so an implausible elapsed time is ignored.
             trusted += SinceStored(trusted) is { } elapsed && elapsed <= MaxGap ? elapsed : default;
             if (!_hasWarned)
             {
@@ -121,7 +136,7 @@ public sealed partial class ClockGuard(
         _hasWarned = IsJump(trusted, now);
         if (_hasWarned || trusted == now)
         {
-            // Somebody may have confirmed the clock meanwhile.
+            // Update only the value that was read, because somebody may have confirmed the clock meanwhile.
             await database.Execute(
                 $"update trusted_time set at = {trusted} where at is null or at = {stored ?? now}",
                 cancellation
@@ -131,7 +146,8 @@ public sealed partial class ClockGuard(
 
         if (now < trusted)
         {
-            // What is stored in this hour will look older than it is once the clock is right again.
+            // Record this hour as misdated: what is stored in it will look older than it is once the clock is right
+            // again.
             var hour = now.AddTicks(-(now.UtcTicks % TimeSpan.TicksPerHour));
             var (since, until) = (hour - SpanMargin, hour.AddHours(1) + SpanMargin);
             await database.Execute(
@@ -170,7 +186,7 @@ public sealed partial class ClockGuard(
         && elapsed < Step
         && (now - trusted - elapsed).Duration() > Step;
 
-    /// <summary>How long ago this process stored that time, or null if another did.</summary>
+    /// <summary>Returns how long ago this process stored that time, or null if another process stored it.</summary>
     private TimeSpan? SinceStored(DateTimeOffset trusted) =>
         _stored is { } own && own.At == trusted ? clock.GetElapsedTime(own.Timestamp) : null;
 
@@ -181,7 +197,7 @@ public sealed partial class ClockGuard(
     private partial void Jumped(string doubt, string advice);
 }
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>The audit action for confirming the clock. The name is stored, so never change it.</summary>
 public static class ClockActions
 {
     public const string Confirm = "retention.clock";

@@ -8,11 +8,12 @@ public interface IJob
 {
     JobInfo Info { get; }
 
-    /// <summary>False while the settings leave it nothing to do.</summary>
+    /// <summary>Returns false while the settings leave the job nothing to do.</summary>
     ValueTask<bool> IsEnabled() => ValueTask.FromResult(true);
 
+    /// <summary>Does the work that is due. It is not called again until the returned task has completed.</summary>
     Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation);
 
-    /// <summary>Runs before the first turn, because holidays may have been entered since the hub last ran.</summary>
+    /// <summary>Called before the first run, because holidays may have been entered since Hub last ran.</summary>
     Task RecountDeadlines() => Task.CompletedTask;
 }

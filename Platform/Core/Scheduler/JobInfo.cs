@@ -1,21 +1,24 @@
 namespace Platform.Core;
 
-/// <summary>What a background job is called, and how it wants to be run.</summary>
-/// <param name="Id">Stored, logged and used in metrics: never rename one.</param>
+/// <summary>The names of a background job, in Chinese and English, and its scheduling options.</summary>
+/// <param name="Id">It is stored, logged and used in metrics, so never change one.</param>
 public sealed record JobInfo(string Id, string Zh, string En)
 {
-    /// <summary>The time between two rounds of the clock.</summary>
+    /// <summary>How often the scheduler checks for due jobs.</summary>
     public static readonly TimeSpan Round = TimeSpan.FromSeconds(2);
 
     public TimeSpan Every { get; init; } = Round;
 
-    /// <summary>Delays the first turn, because a hub that has just started has more urgent work.</summary>
+    /// <summary>Delays the first run, because Hub has more urgent work just after it starts.</summary>
     public TimeSpan StartsAfter { get; init; }
 
-    /// <summary>It may go through all members or all media in one turn, and so runs as <see cref="Platform.Storage.HeavyWork"/>.</summary>
+    /// <summary>
+    /// Whether one run may go through all members or all media. It then runs as
+    /// <see cref="Platform.Storage.HeavyWork"/>, which yields to live rooms.
+    /// </summary>
     public bool IsHeavy { get; init; }
 
-    /// <summary>A turn that takes longer raises an alarm.</summary>
+    /// <summary>A run that takes longer than this raises an alarm.</summary>
     public TimeSpan Patience
     {
         get =>
@@ -25,19 +28,27 @@ public sealed record JobInfo(string Id, string Zh, string En)
         init;
     }
 
-    /// <summary>For a job that sets failed items aside. Until they are back, a turn without a fault proves nothing.</summary>
+    /// <summary>
+    /// For a job that skips failed items for a while: how long after a failure a clean run does not yet count as a
+    /// recovery.
+    /// </summary>
     public TimeSpan RetriesWithin { get; init; }
 
     public JobPriority Priority { get; init; } = JobPriority.Normal;
 
-    /// <summary>It sends something out of the hub, so it waits while <see cref="RestoreHold"/> is on.</summary>
+    /// <summary>
+    /// Whether it sends something out of Hub. It then waits until a restored backup is confirmed
+    /// (<see cref="RestoreHold"/>).
+    /// </summary>
     public bool SendsOut { get; init; }
 
-    /// <summary>It is neither logged nor shown, because a fault could reveal that a report exists (ADR 19).</summary>
+    /// <summary>
+    /// Whether it is neither logged nor shown, because a fault could reveal that a confidential report exists (ADR 19).
+    /// </summary>
     public bool IsConfidential { get; init; }
 }
 
-/// <summary>The order in which a round starts its jobs. Only normal ones pause after a failure.</summary>
+/// <summary>The order in which the scheduler starts due jobs. Only normal jobs back off after a failure.</summary>
 public enum JobPriority
 {
     OpensRooms,
@@ -45,7 +56,9 @@ public enum JobPriority
     Normal,
 }
 
-/// <summary>Jobs that each process runs for itself. All others run once for the whole hub.</summary>
+/// <summary>
+/// Describes the background jobs that every process runs for itself. All other jobs run once for the whole cluster.
+/// </summary>
 public static class NodeJobs
 {
     public static readonly JobInfo Search = new("search-index", "更新搜索索引", "Update the search index")
@@ -55,7 +68,11 @@ public static class NodeJobs
         RetriesWithin = BadItems.RetriedWithin,
     };
     public static readonly JobInfo Settings = new("settings", "应用设置变更", "Apply changed settings");
-    public static readonly JobInfo Certificate = new("https-certificate", "加载 HTTPS 证书", "Load the HTTPS certificate");
+    public static readonly JobInfo Certificate = new(
+        "https-certificate",
+        "加载 HTTPS 证书",
+        "Load the HTTPS certificate"
+    );
     public static readonly JobInfo Clock = new("clock-check", "核对节点时钟", "Compare the node's clock");
     public static readonly JobInfo Metrics = new("job-metrics", "更新后台任务监控指标", "Refresh the job metrics")
     {
@@ -67,7 +84,11 @@ public static class NodeJobs
         Every = TimeSpan.FromSeconds(10),
     };
 
-    public static readonly JobInfo LinkAddress = new("link-address", "更新消息里的链接地址", "Update the address in links")
+    public static readonly JobInfo LinkAddress = new(
+        "link-address",
+        "更新消息里的链接地址",
+        "Update the address in links"
+    )
     {
         Every = TimeSpan.FromSeconds(10),
     };

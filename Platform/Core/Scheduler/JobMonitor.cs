@@ -3,10 +3,12 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Platform.Core;
 
 /// <summary>A background job as operators see it.</summary>
-/// <param name="EverySeconds">How often it looks for work.</param>
-/// <param name="Alarm">It keeps failing, hangs or is silent.</param>
-/// <param name="SucceededAt">Its last turn without a fault, whether or not anything was due. Up to a minute behind.</param>
-/// <param name="FaultId">Finds the entry in the log.</param>
+/// <param name="EverySeconds">How often it checks for work.</param>
+/// <param name="Alarm">Whether it keeps failing, hangs, or has stopped reporting.</param>
+/// <param name="SucceededAt">
+/// Its last run without a fault, whether or not anything was due. It can be up to a minute behind.
+/// </param>
+/// <param name="FaultId">The id under which the failure is logged.</param>
 /// <param name="Node">For a job that every process runs: the process in which it is doing worst.</param>
 public sealed record JobLine(
     string Id,
@@ -21,7 +23,10 @@ public sealed record JobLine(
     string? Node
 );
 
-/// <summary>Tells operators how the background jobs of all nodes are doing.</summary>
+/// <summary>
+/// Reads the stored state of the background jobs of all processes, for the operators' page and the metrics, and raises
+/// an alarm for jobs that keep failing, hang or stop reporting.
+/// </summary>
 public sealed class JobMonitor(JobStore store, IServiceProvider services, TimeProvider clock) : IFeature, IWatch
 {
     internal const string Page = "/admin/jobs";
@@ -29,15 +34,15 @@ public sealed class JobMonitor(JobStore store, IServiceProvider services, TimePr
 
     private readonly long _startedAt = clock.GetTimestamp();
 
-    /// <summary>What was read last, for gauges, which cannot wait for the database.</summary>
+    /// <summary>The result of the last read, for metric gauges, which cannot wait for the database.</summary>
     public IReadOnlyList<JobLine> Latest { get; private set; } = [];
 
-    /// <summary>The worst first.</summary>
+    /// <summary>Returns the state of every job that is not confidential, the worst first.</summary>
     public async Task<IReadOnlyList<JobLine>> Read(CancellationToken cancellation = default)
     {
         var rows = (await store.Read(cancellation)).ToLookup(static it => it.Job);
 
-        // Resolved here, because the job that sends alarms depends on this class.
+        // The jobs are resolved here and not injected, because the job that sends alarms depends on this class.
         var jobs = services
             .GetServices<IJob>()
             .Select(static it => it.Info)
@@ -85,7 +90,7 @@ public sealed class JobMonitor(JobStore store, IServiceProvider services, TimePr
         var row = rows.MaxBy(it => (IsRecent(it), it.Record.IsAlarming, it.State, it.ReportedAt));
         var record = row?.Record;
 
-        // Just after a start, old reports only show that the hub was off.
+        // Just after a start, an old report only shows that Hub was off, so the job does not count as silent yet.
         if (row is not null && !IsRecent(row) && clock.GetElapsedTime(_startedAt) > SilentAfter)
         {
             record = row.Record with { State = JobState.Silent };

@@ -3,27 +3,32 @@ namespace Platform.Core;
 /// <summary>How a background job is doing, from best to worst.</summary>
 public enum JobState
 {
-    /// <summary>Its part or its setting is switched off.</summary>
+    /// <summary>Its optional part of Hub, or its setting, is switched off.</summary>
     Off,
 
-    /// <summary>It waits until the restored hub, or a clock that has jumped, is confirmed.</summary>
+    /// <summary>It waits until an operator confirms that a restored backup is the real system.</summary>
     Held,
 
-    /// <summary>It has not finished a turn since its process started.</summary>
+    /// <summary>It has not finished a run since its process started.</summary>
     Waiting,
     Ok,
     Failing,
 
-    /// <summary>A turn has taken too long, and is still running.</summary>
+    /// <summary>A run has taken too long, and has not ended.</summary>
     Stuck,
 
     /// <summary>No process has reported on it for five minutes.</summary>
     Silent,
 }
 
-/// <summary>What is known of a job's turns.</summary>
-/// <param name="Failures">Failed turns since the last success.</param>
-/// <param name="FaultId">Null where the feature raises its own alarm.</param>
+/// <summary>
+/// The health of one background job: its last success and its current series of failures. <see cref="JobRunner"/>
+/// updates it after each run, and it is stored so that operators can see it.
+/// </summary>
+/// <param name="Failures">The number of failed runs since the last success.</param>
+/// <param name="FaultId">
+/// The id under which the last failure is logged. Null if the feature raises its own alarm.
+/// </param>
 internal sealed record JobRecord(
     string Job,
     JobState State,
@@ -46,7 +51,10 @@ internal sealed record JobRecord(
 
     public JobRecord WithoutFailure(JobState state) => new(Job, state, SucceededAt, null, null, 0, null);
 
-    /// <summary>A restart neither forgets the last success nor ends a run of failures.</summary>
+    /// <summary>
+    /// Merges in the record that was stored before a restart, so that the restart neither forgets the last success nor
+    /// ends a series of failures.
+    /// </summary>
     public JobRecord After(JobRecord earlier)
     {
         if (SucceededAt is not null)

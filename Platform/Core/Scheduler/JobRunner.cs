@@ -4,12 +4,20 @@ using Platform.Storage;
 
 namespace Platform.Core;
 
-/// <summary>Runs one job: one turn at a time, at its interval, with growing pauses while it throws.</summary>
+/// <summary>
+/// Runs one background job for <see cref="JobScheduler"/> and tracks its health. It starts one run (a
+/// <see cref="JobTurn"/>) at a time, at the job's interval, and backs off exponentially while the job throws.
+/// </summary>
 internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvider clock, ILogger log)
 {
     public static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(30);
 
     private readonly long _createdAt = clock.GetTimestamp();
+
+    /// <summary>
+    /// The runs that have not ended. There can be several, because a run's background work may outlast the job's
+    /// method.
+    /// </summary>
     private readonly ConcurrentDictionary<JobTurn, bool> _turns = new();
     private readonly Lock _gate = new();
     private JobRecord _record = new(source.Info.Id, JobState.Waiting, null, null, null, 0, null);
@@ -18,6 +26,7 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
     private bool _hasRecounted;
     private bool _isStuck;
 
+    /// <summary>The keys of the background work that is running. See <see cref="JobTurn.Beside"/>.</summary>
     public ConcurrentDictionary<string, bool> BusyKeys { get; } = new();
 
     public JobInfo Job { get; } = source.Info;
@@ -26,7 +35,10 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
 
     public Task Idle => Task.WhenAll(_turns.Keys.Select(static it => it.Ended));
 
-    /// <summary>Starts a turn if one is due. The task ends when the job is free for the next.</summary>
+    /// <summary>
+    /// Starts a run if one is due. The task completes when the job's method has returned, so that the next run may
+    /// start.
+    /// </summary>
     public Task StartIfDue(IGrainFactory grains, PartStates parts, CancellationToken stopping)
     {
         WatchForHang();
@@ -43,11 +55,12 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
         return _waking = waking;
     }
 
-    /// <summary>Takes over what the job's previous process knew.</summary>
+    /// <summary>Merges in the record that the previous process stored.</summary>
     public void Resume(JobRecord stored) => Change(it => it.After(stored));
 
     public string Log(Exception fault) => log.Fault(fault, $"The job {Job.Id}", LogLevel.Warning);
 
+    /// <summary>Logs a failed commit, unless the last run had the same fault, and returns its fault id.</summary>
     public string LogCommit(string? faultId)
     {
         if (faultId is null)
@@ -63,7 +76,8 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
         return faultId;
     }
 
-    // Rounds are not exact, so a pause of one round is none. A clock that is set back ends the pause.
+    // The scheduler's rounds are not exactly spaced, so a pause of one round is ignored. Setting the clock back ends a
+    // pause.
     private bool IsPaused(DateTimeOffset now) =>
         _pause.Length > JobInfo.Round && now >= _pause.From && now < _pause.From + _pause.Length;
 
@@ -98,7 +112,7 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
             }
         });
 
-        // A bad item causes no pause, which would make the good ones late.
+        // Back off only if the job itself threw. Backing off for a failed item would delay the other items.
         _pause = hasReturned || Job.Priority != JobPriority.Normal ? (now, Job.Every) : (clock.Now(), BackOff());
         return state;
     }

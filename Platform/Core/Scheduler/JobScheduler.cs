@@ -5,10 +5,17 @@ using Platform.Storage;
 
 namespace Platform.Core;
 
-/// <summary>Gives each job its turn, and reports how the jobs are doing. No job waits for another, or for the report.</summary>
+/// <summary>
+/// Starts the background jobs that are due, in rounds, and stores their state for operators. <see cref="ClockGrain"/>
+/// has one for the cluster's jobs, and each process has one for its <see cref="NodeJobs"/>. No job waits for another to
+/// finish, or for the state to be stored.
+/// </summary>
 public sealed class JobScheduler : IDisposable
 {
-    /// <summary>Most jobs finish within this time, so a round uses only a few database connections at once.</summary>
+    /// <summary>
+    /// How long a job runs before the next one is started. Most finish within it, so a round uses few database
+    /// connections at once.
+    /// </summary>
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan ReportEvery = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan StopWithin = TimeSpan.FromSeconds(3);
@@ -40,11 +47,13 @@ public sealed class JobScheduler : IDisposable
                 .Select(it => new JobRunner(it, hold, _clock, LogOf(it.Info))),
         ];
 
-        // Repeats are counted by logger, so one job's fault does not hide the same fault of another.
-        ILogger LogOf(JobInfo job) => job.IsConfidential ? NullLogger.Instance : logs.CreateLogger($"Grains.Jobs.{job.Id}");
+        // Repeated faults are counted per logger. Each job has its own, so that its fault does not hide the same fault
+        // in another job.
+        ILogger LogOf(JobInfo job) =>
+            job.IsConfidential ? NullLogger.Instance : logs.CreateLogger($"Grains.Jobs.{job.Id}");
     }
 
-    /// <summary>Ends when every job that is due has been started.</summary>
+    /// <summary>Runs one round. The task completes when every job that is due has been started.</summary>
     public async Task Next(IGrainFactory grains, PartStates parts)
     {
         var stopping = _stopping.Token;
@@ -62,7 +71,7 @@ public sealed class JobScheduler : IDisposable
         }
     }
 
-    /// <summary>Cancels the running turns, and gives them a moment to clean up.</summary>
+    /// <summary>Cancels the running jobs, and gives them a moment to clean up.</summary>
     public async Task Stop()
     {
         await _stopping.CancelAsync();
@@ -73,7 +82,7 @@ public sealed class JobScheduler : IDisposable
 
     internal Task Idle() => Task.WhenAll(_runners.Select(static it => it.Idle));
 
-    /// <summary>Reports now what the next round would.</summary>
+    /// <summary>Stores the jobs' state now, as the next round would.</summary>
     internal async Task Flush()
     {
         await _reporting;
@@ -94,7 +103,7 @@ public sealed class JobScheduler : IDisposable
             [
                 .. _runners.Where(static it => !it.Job.IsConfidential).Select(static it => it.Record),
             ];
-            // Each failure is stored until they raise the alarm, or a restart could lose count.
+            // Store the count after each failure until the alarm is raised, or a restart could lose it.
             var states = Array.ConvertAll(records, static it =>
                 (it.State, it.IsAlarming, it.IsAlarming ? 0L : it.Failures)
             );
@@ -113,6 +122,7 @@ public sealed class JobScheduler : IDisposable
         }
     }
 
+    /// <summary>Loads the previously stored state, so that a series of failures survives a restart.</summary>
     private async Task Resume(CancellationToken stopping)
     {
         await _store.ForgetGoneNodes(_clock.Now(), stopping);

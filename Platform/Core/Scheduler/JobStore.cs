@@ -3,6 +3,10 @@ using Platform.Storage;
 
 namespace Platform.Core;
 
+/// <summary>
+/// A row of <c>job_state</c>. <paramref name="Node"/> names the process, and is empty for a job that runs once for the
+/// cluster.
+/// </summary>
 [method: ExplicitConstructor]
 internal sealed record JobRow(
     string Job,
@@ -19,7 +23,9 @@ internal sealed record JobRow(
     public JobRecord Record => new(Job, State, SucceededAt, FailingSince, FailedAt, Failures, FaultId);
 }
 
-/// <summary>Keeps the jobs' records, so that every node can show them.</summary>
+/// <summary>
+/// Stores the health of the background jobs (<see cref="JobRecord"/>), so that every process can show it to operators.
+/// </summary>
 public sealed class JobStore(HubDatabase database) : IFeature
 {
     private static readonly TimeSpan GoneNodesKept = TimeSpan.FromDays(7);

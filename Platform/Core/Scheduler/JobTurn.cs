@@ -3,8 +3,9 @@ using System.Collections.Concurrent;
 namespace Platform.Core;
 
 /// <summary>
-/// The turn that the calling job is in. A fault in one item fails the turn, and the other items still run. Outside a
-/// turn, as when a request calls the same code, the work is simply awaited and its exception thrown.
+/// One run of a background job, which the job's code reaches through the static methods. They process items so that an
+/// exception in one is logged and marks the run as failed, while the other items still run. Outside a run, as when a
+/// request calls the same code, the work is simply awaited and its exception is thrown.
 /// </summary>
 public sealed class JobTurn
 {
@@ -25,7 +26,7 @@ public sealed class JobTurn
 
     internal bool HasFailed { get; private set; }
 
-    /// <summary>It left out work that an earlier turn is still doing, so it cannot count as a success.</summary>
+    /// <summary>Whether it skipped work that an earlier run is still doing, and so cannot be a success.</summary>
     internal bool IsPartial { get; private set; }
 
     internal string? FaultId { get; private set; }
@@ -34,7 +35,7 @@ public sealed class JobTurn
 
     private static JobTurn? Current => Ambient.Value is { Ended.IsCompleted: false } turn ? turn : null;
 
-    /// <summary>Returns false if the work threw.</summary>
+    /// <summary>Runs the work. Returns false if it threw.</summary>
     public static async Task<bool> Try(Func<Task> work)
     {
         if (Current is { } turn)
@@ -46,7 +47,7 @@ public sealed class JobTurn
         return true;
     }
 
-    /// <summary>One item after the other. Returns false if any of them threw.</summary>
+    /// <summary>Processes the items one after another. Returns false if any of them threw.</summary>
     public static async Task<bool> Each<T>(IEnumerable<T> items, Func<T, Task> work)
     {
         var isComplete = true;
@@ -58,7 +59,7 @@ public sealed class JobTurn
         return isComplete;
     }
 
-    /// <summary>All items at once, so that they share commits.</summary>
+    /// <summary>Processes all items concurrently, so that they share commits.</summary>
     public static Task All<T>(IEnumerable<T> items, Func<T, Task> work) =>
         Task.WhenAll(items.Select(item => Try(() => work(item))));
 
@@ -67,8 +68,11 @@ public sealed class JobTurn
             await Try(() => work(item))
         );
 
-    /// <summary>For work that must not hold up the job's next turn. Its outcome still counts for this one.</summary>
-    /// <param name="key">Work is left out while other work with the same key is running.</param>
+    /// <summary>
+    /// Starts work in the background, so that it does not delay the job's next run. Its outcome still counts for this
+    /// run.
+    /// </summary>
+    /// <param name="key">The work is skipped while other work with the same key is running.</param>
     public static Task Beside(Func<Task> work, string? key = null)
     {
         if (Current is not { } turn)
@@ -80,10 +84,16 @@ public sealed class JobTurn
         return Task.CompletedTask;
     }
 
-    /// <summary>For a failure that the feature's own <see cref="IWatch"/> explains. It raises no second alarm.</summary>
+    /// <summary>
+    /// Marks the run as failed without a second alarm, for a failure that the feature's own <see cref="IWatch"/>
+    /// reports.
+    /// </summary>
     public static void FailWithOwnAlarm() => Current?.Fail(null);
 
-    /// <summary>A commit that fails is refused instead of thrown, and would otherwise pass for a success.</summary>
+    /// <summary>
+    /// Marks the run as failed. A failed commit returns a refusal instead of throwing, and would otherwise pass for a
+    /// success.
+    /// </summary>
     public static void CommitFailed(string? faultId) => Current?.NoteCommit(faultId);
 
     internal void Enter() => Ambient.Value = this;

@@ -5,8 +5,9 @@ using Platform.Storage;
 namespace Platform.Core;
 
 /// <summary>
-/// Records work that a person waits for, with the file that it starts from. Work that returns is over, whatever its result.
-/// Work that throws or loses its process falls silent, and its job starts it again.
+/// Makes long work that a person waits for, such as converting a film, survive a crash. It stores the work with its
+/// input file, and a heartbeat while it runs. Work that returns is finished, whatever its result. If it throws or its
+/// process dies, the heartbeat stops, and the feature's background job restarts it through <see cref="Resume"/>.
 /// </summary>
 public sealed class UnfinishedWork(
     HubDatabase database,
@@ -17,10 +18,10 @@ public sealed class UnfinishedWork(
 {
     public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(10);
 
-    /// <summary>Work that brings its process down must not do so all day.</summary>
+    /// <summary>Limits the attempts, so that work which crashes its process does not do so all day.</summary>
     private const int MaxAttempts = 3;
 
-    /// <summary>The file uses up nobody's allowance for uploads.</summary>
+    /// <summary>Hub owns the input file, so that it counts against nobody's upload quota.</summary>
     private const string Owner = "hub";
     private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(45);
 
@@ -28,16 +29,16 @@ public sealed class UnfinishedWork(
 
     public bool IsRunningHere(string id) => _running.ContainsKey(id);
 
-    /// <summary>Ends once this process has stopped working on everything that it has begun.</summary>
+    /// <summary>Completes when all the work that this process has started has ended.</summary>
     internal Task Idle() => Task.WhenAll(_running.Keys.Select(Finished));
 
     private Task Finished(string id) =>
         _running.TryGetValue(id, out var run) ? Task.WhenAny(run.Value) : Task.CompletedTask;
 
-    /// <summary>Comes before the work is run or acknowledged.</summary>
+    /// <summary>Stores the work and its input. Call it before the work is run or acknowledged.</summary>
     public async Task Record(JobInfo job, string id, Stream? input = null)
     {
-        // An earlier try under this id deletes its record as it ends.
+        // Wait for an earlier attempt with this id, because it deletes the row when it ends.
         await Finished(id);
         var described = new NewMedia(Owner, null, MediaPurpose.Input, null, "application/octet-stream", 0, 0);
         var file = input is { Length: > 0 }
@@ -52,14 +53,15 @@ public sealed class UnfinishedWork(
         );
     }
 
+    /// <summary>Runs the work with a heartbeat, or returns its task if this process is already running it.</summary>
     public Task Run(string id, Func<Task> work) => _running.GetOrAdd(id, new Lazy<Task>(() => Attempt(id, work))).Value;
 
-    /// <summary>Runs it for a request that does not wait.</summary>
+    /// <summary>Runs the work in the background, for a request that does not wait for it.</summary>
     public void Start(string id, Func<Task> work) => _ = Logged(Run(id, work), "Work that a person waits for");
 
-    /// <summary>A job's turn: takes over its work that has fallen silent.</summary>
-    /// <param name="restart">Gets the id and the recorded file, if there is one.</param>
-    /// <param name="giveUp">Marks the work as failed, where the person sees it.</param>
+    /// <summary>Claims and restarts the job's work whose heartbeat has stopped. Call it in each run.</summary>
+    /// <param name="restart">Gets the id and the stored input file, if there is one.</param>
+    /// <param name="giveUp">Called after the last attempt, to mark the work as failed where the person sees it.</param>
     public async Task Resume(JobInfo job, Func<string, Stream?, Task> restart, Func<string, Task> giveUp)
     {
         Sql silent = $"job = {job.Id} and alive_at < {clock.Now() - MaxSilence}";

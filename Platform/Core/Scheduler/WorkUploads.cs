@@ -2,7 +2,10 @@ using Platform.Storage;
 
 namespace Platform.Core;
 
-/// <summary>The files from which <see cref="UnfinishedWork"/> starts again.</summary>
+/// <summary>
+/// Declares that the input files of <see cref="UnfinishedWork"/> are in use, so that the cleanup of unused uploads
+/// keeps them. In the SQL, <c>m</c> is the row of the upload.
+/// </summary>
 public sealed class WorkUploads : IFeature, IUploadUse
 {
     public IEnumerable<MediaPurpose> Purposes => [MediaPurpose.Input];

@@ -3,14 +3,17 @@ namespace Platform.Organisation;
 /// <summary>Lets a command refresh the open pages of a branch.</summary>
 public static class BranchPages
 {
-    /// <summary>Tells those who have the branch's page open.</summary>
+    /// <summary>
+    /// After the commit, notifies everybody who has the page of the branch <paramref name="node"/> open that the item
+    /// with this kind and id has changed.
+    /// </summary>
     public static Changes NotifyPage(this Changes changes, string node, string kind, string id)
     {
         changes.AfterCommit(grains => grains.GetGrain<IBranchGrain>(node).Notice(new Notice(kind, id)).Ignore());
         return ChangesWorklist(kind) ? changes.NotifyWorklist(node) : changes;
     }
 
-    /// <summary>Whether a change of this kind may also add a line to the officers' worklist.</summary>
+    /// <summary>Whether a change of this kind may also add an item to the officers' worklist.</summary>
     private static bool ChangesWorklist(string kind) =>
         kind
             is "transfer"

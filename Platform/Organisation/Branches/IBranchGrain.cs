@@ -1,27 +1,27 @@
 namespace Platform.Organisation;
 
 /// <summary>
-/// A branch as a live object, formal or virtual: who is online. Nodes report, it counts, watchers are told at most once a
-/// second. All of it is live state: after a restart the nodes' next report fills it again. Key: the node id.
+/// Tracks who is online in a formal or virtual Party branch. Each web node reports its connected members, and the web
+/// nodes that show the branch's page get the total and change notices, at most once a second. Nothing is stored: after
+/// a restart, the next reports restore the state. The key is the branch's id in the organisation tree.
 /// </summary>
 [Alias("branch")]
 public interface IBranchGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// A web node's connected members of this node's subtree, as a whole (lease 30 s): repeating it heals what was
-    /// lost.
+    /// Replaces a web node's list of connected members of this branch and of the organisations below it. The report is
+    /// a lease of 30 seconds. Sending the full list repairs any update that was lost.
     /// </summary>
     [Alias("report"), AlwaysInterleave]
     Task Report(string node, string[] online);
 
-    /// <summary>
-    /// Renews a report with who has come and gone since. False where that does not leave <paramref name="online"/>
-    /// members: then the whole is due.
-    /// </summary>
+    /// <summary>Renews a web node's report with who has connected or disconnected since its last call.</summary>
+    /// <returns>False if the updated list does not have <paramref name="online"/> members. The caller must then send
+    /// the full list with <see cref="Report"/>.</returns>
     [Alias("amend"), AlwaysInterleave]
     Task<bool> Amend(string node, string[] came, string[] gone, int online);
 
-    /// <summary>Takes or renews a watch (lease 30 s) and answers the present state.</summary>
+    /// <summary>Subscribes a web node for 30 seconds, or renews that lease, and returns the current state.</summary>
     [Alias("watch"), AlwaysInterleave]
     Task<BranchLive> Watch(string node, IBranchObserver observer);
 
@@ -29,21 +29,22 @@ public interface IBranchGrain : IGrainWithStringKey
     Task Unwatch(string node);
 
     /// <summary>
-    /// Tells the watchers that something on the branch's page has changed; equal notices within a second become one.
+    /// Notifies the watchers that something on the branch's page has changed. Equal notices within a second are sent
+    /// once.
     /// </summary>
     [Alias("notice"), AlwaysInterleave]
     Task Notice(Notice notice);
 
-    /// <summary>Members online, ordered by id; officers only.</summary>
+    /// <summary>Returns the sorted ids of the online members. The caller must show them to officers only.</summary>
     [Alias("online"), AlwaysInterleave]
     Task<string[]> Online();
 
-    /// <summary>How many are online, for everyone who sees the page.</summary>
+    /// <summary>Returns how many members are online. Everybody who sees the page may see this number.</summary>
     [Alias("count"), AlwaysInterleave]
     Task<int> Count();
 }
 
-/// <summary>A web node's observer of one branch page.</summary>
+/// <summary>The callback through which a web node receives the updates of a branch that it watches.</summary>
 [Alias("branch-observer")]
 public interface IBranchObserver : IGrainObserver
 {
@@ -54,7 +55,7 @@ public interface IBranchObserver : IGrainObserver
     Task Noticed(string branch, Notice[] notices);
 }
 
-/// <summary>What a branch page shows live.</summary>
+/// <summary>What a branch page shows live: how many members are online.</summary>
 [GenerateSerializer, Immutable, Alias("branch-live")]
 public sealed record BranchLive(
     [property: Id(0)] string Node,
@@ -62,7 +63,7 @@ public sealed record BranchLive(
     [property: Id(2)] DateTimeOffset At
 );
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>The audit action for viewing who is online. The name is stored, so never change it.</summary>
 public static class OnlineActions
 {
     public const string Look = "online.look";

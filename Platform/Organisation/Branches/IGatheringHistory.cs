@@ -2,10 +2,16 @@ using Platform.Storage;
 
 namespace Platform.Organisation;
 
-/// <summary>What the pages of branches, clubs and points need to know about gatherings.</summary>
+/// <summary>
+/// Queries about past gatherings, for the pages of branches, clubs and points. A club is a life group that is linked to
+/// a branch. The project Grains implements this interface, because this project cannot reference the gatherings.
+/// </summary>
 public interface IGatheringHistory
 {
-    /// <summary>Clubs that the branch has taken on, with what counts for it since the moment given.</summary>
+    /// <summary>
+    /// Returns the branch's clubs, each with the number of gatherings it has held while linked and since the given
+    /// time.
+    /// </summary>
     Task<IReadOnlyList<LinkedClub>> Clubs(
         string branch,
         DateTimeOffset since,
@@ -13,8 +19,8 @@ public interface IGatheringHistory
     );
 
     /// <summary>
-    /// Gatherings of the branch, those below it among them, and of its clubs while they were linked, opened since the
-    /// moment given.
+    /// Counts the gatherings opened since the given time: those of the branch and the organisations below it, and those
+    /// that its clubs held while they were linked to it.
     /// </summary>
     Task<(int Own, int ByClubs)> Activity(
         string branch,
@@ -23,18 +29,18 @@ public interface IGatheringHistory
         CancellationToken cancellation = default
     );
 
-    /// <summary>Whether the organisation, or one below it, has ever been summoned.</summary>
+    /// <summary>Whether a gathering has ever been summoned for the organisation or one below it.</summary>
     Task<bool> HasGathered(NodeRow node, CancellationToken cancellation);
 
     /// <summary>
-    /// The latest moment after <paramref name="since"/> at which the member entered a gathering of the node; null:
-    /// none.
+    /// Returns when the member last entered or left a gathering of the organisation after <paramref name="since"/>, or
+    /// null if never.
     /// </summary>
     Task<DateTimeOffset?> LastAttended(string node, string member, DateTimeOffset since);
 
-    /// <summary>A condition: the gathering was voided at this very moment.</summary>
+    /// <summary>Returns an SQL condition that is true if the gathering was voided at exactly this time.</summary>
     Sql WasVoidedAt(Sql id, Sql at);
 
-    /// <summary>Selects the <see cref="GatheringType"/> of a gathering.</summary>
+    /// <summary>Returns an SQL query for the <see cref="GatheringType"/> of a gathering.</summary>
     Sql TypeOf(Sql id);
 }

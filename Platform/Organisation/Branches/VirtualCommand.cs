@@ -1,11 +1,12 @@
 namespace Platform.Organisation;
 
 /// <summary>
-/// What a member or officer asks of a virtual branch or life group. Sent again under its id it does nothing more.
+/// A request that a member or officer sends to an <see cref="IVirtualBranchGrain"/>. Sending it again with the same
+/// request id has no further effect.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("virtual-command")]
 public abstract record VirtualCommand([property: Id(0)] string? RequestId);
 
-/// <summary>Leaves at once; needs nobody. The last one to leave closes it.</summary>
+/// <summary>Leaves a virtual branch or life group at once. It closes when its last member leaves.</summary>
 [GenerateSerializer, Immutable, Alias("leave-virtual")]
 public sealed record LeaveVirtual(string? RequestId) : VirtualCommand(RequestId);
