@@ -16,34 +16,34 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
     private readonly Dictionary<string, (IBranchObserver Observer, long RenewedAt)> _watchers = [];
     private readonly HashSet<Notice> _notices = [];
     private IGrainTimer? _timer;
-    private int _told = -1;
-    private int? _count;
+    private int _lastPushedCount = -1;
+    private int? _cachedCount;
 
-    public Task Report(string node, string[] online)
+    public Task Report(string webNode, string[] online)
     {
-        _reports.Remove(node);
-        _count = null;
-        return Amend(node, online, [], online.Length);
+        _reports.Remove(webNode);
+        _cachedCount = null;
+        return Amend(webNode, online, [], online.Length);
     }
 
-    public Task<bool> Amend(string node, string[] came, string[] gone, int online)
+    public Task<bool> Amend(string webNode, string[] connected, string[] disconnected, int total)
     {
-        var members = _reports.Remove(node, out var report) ? report.Online : [];
-        members.UnionWith(came);
-        members.ExceptWith(gone);
+        var members = _reports.Remove(webNode, out var report) ? report.Online : [];
+        members.UnionWith(connected);
+        members.ExceptWith(disconnected);
         if (members.Count > 0)
         {
-            _reports[node] = (members, clock.GetTimestamp());
+            _reports[webNode] = (members, clock.GetTimestamp());
         }
 
-        _count = came.Length + gone.Length == 0 ? _count : null;
-        return Task.FromResult(members.Count == online);
+        _cachedCount = connected.Length + disconnected.Length == 0 ? _cachedCount : null;
+        return Task.FromResult(members.Count == total);
     }
 
-    public Task<BranchLive> Watch(string node, IBranchObserver observer)
+    public Task<BranchLive> Watch(string webNode, IBranchObserver observer)
     {
-        var first = _watchers.Count == 0;
-        _watchers[node] = (observer, clock.GetTimestamp());
+        var isFirstWatcher = _watchers.Count == 0;
+        _watchers[webNode] = (observer, clock.GetTimestamp());
         _timer ??= this.RegisterGrainTimer(
             static (grain, _) => grain.PushToWatchers(),
             this,
@@ -51,16 +51,16 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
         );
         // The page also shows membership figures, so have the counts grain report changes to them.
         GrainFactory.GetGrain<ICountsGrain>(ICountsGrain.Key).Watch(this.GetPrimaryKeyString()).Ignore();
-        var live = Live();
+        var live = GetLiveState();
         // Only a sole, new watcher is sure to get the count from this call. Otherwise the next tick must still push a
         // change: the other watchers have not seen it, and a node that renews its lease ignores the result.
-        _told = first ? live.Online : _told;
+        _lastPushedCount = isFirstWatcher ? live.Online : _lastPushedCount;
         return Task.FromResult(live);
     }
 
-    public Task Unwatch(string node)
+    public Task Unwatch(string webNode)
     {
-        _watchers.Remove(node);
+        _watchers.Remove(webNode);
         return Task.CompletedTask;
     }
 
@@ -75,15 +75,15 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
         return Task.CompletedTask;
     }
 
-    public Task<string[]> Online() => Task.FromResult(Members().Order(StringComparer.Ordinal).ToArray());
+    public Task<string[]> Online() => Task.FromResult(DistinctMembers().Order(StringComparer.Ordinal).ToArray());
 
-    public Task<int> Count() => Task.FromResult(Counted());
+    public Task<int> Count() => Task.FromResult(CountOnline());
 
     /// <summary>Drops expired leases and pushes what has changed. It runs only while there are watchers.</summary>
     private Task PushToWatchers()
     {
-        Expire(_reports, r => r.RenewedAt);
-        Expire(_watchers, w => w.RenewedAt);
+        RemoveExpired(_reports, r => r.RenewedAt);
+        RemoveExpired(_watchers, w => w.RenewedAt);
         if (_watchers.Count == 0)
         {
             _notices.Clear();
@@ -92,10 +92,10 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
             return Task.CompletedTask;
         }
 
-        var live = Live();
-        if (live.Online != _told)
+        var live = GetLiveState();
+        if (live.Online != _lastPushedCount)
         {
-            _told = live.Online;
+            _lastPushedCount = live.Online;
             foreach (var (observer, _) in _watchers.Values)
             {
                 observer.Changed(live).Ignore();
@@ -115,21 +115,25 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
         return Task.CompletedTask;
     }
 
-    private BranchLive Live() => new(this.GetPrimaryKeyString(), Counted(), clock.Now());
+    private BranchLive GetLiveState() => new(this.GetPrimaryKeyString(), CountOnline(), clock.Now());
 
-    private int Counted() => _count ??= _reports.Count == 1 ? _reports.Values.First().Online.Count : Members().Count();
+    private int CountOnline() =>
+        _cachedCount ??= _reports.Count == 1 ? _reports.Values.First().Online.Count : DistinctMembers().Count();
 
     // A member with devices on two web nodes counts once.
-    private IEnumerable<string> Members() => _reports.Values.SelectMany(r => r.Online).Distinct();
+    private IEnumerable<string> DistinctMembers() => _reports.Values.SelectMany(r => r.Online).Distinct();
 
-    private void Expire<T>(Dictionary<string, T> leases, Func<T, long> renewedAt)
+    private void RemoveExpired<T>(Dictionary<string, T> leases, Func<T, long> renewedAt)
     {
         foreach (
-            var node in leases.Where(l => clock.GetElapsedTime(renewedAt(l.Value)) > Lease).Select(l => l.Key).ToList()
+            var webNode in leases
+                .Where(l => clock.GetElapsedTime(renewedAt(l.Value)) > Lease)
+                .Select(l => l.Key)
+                .ToList()
         )
         {
-            leases.Remove(node);
-            _count = null;
+            leases.Remove(webNode);
+            _cachedCount = null;
         }
     }
 }

@@ -14,7 +14,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     : Grain,
         ICountsGrain
 {
-    private static readonly TimeSpan Every = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan PushInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
 
@@ -28,29 +28,31 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     private static readonly int NodeBytes = (Cells.All * sizeof(int)) + 320;
 
     /// <summary>The running update of the tree. Calls and ticks interleave, so they wait for this task.</summary>
-    private Task _folding = Task.CompletedTask;
+    private Task _update = Task.CompletedTask;
     private readonly Dictionary<string, DateTimeOffset> _watched = new(StringComparer.Ordinal);
     private CountsTree _tree = null!;
 
     /// <summary>The sequence number of the last change that the tree includes.</summary>
     private long _position;
     private DateTimeOffset _asOf;
-    private DateTimeOffset _toldAt;
+    private DateTimeOffset _pushedAt;
     private RecountState? _recount;
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        await Begin(cancellationToken);
+        await LoadTree(cancellationToken);
         this.RegisterGrainTimer(
             static (grain, stop) => grain.OnTick(stop),
             this,
-            new GrainTimerCreationOptions(Every, Every) { KeepAlive = true, Interleave = true }
+            new GrainTimerCreationOptions(TickInterval, TickInterval) { KeepAlive = true, Interleave = true }
         );
     }
 
     public Task<NodeCounts?> Read(string node, Line line) =>
         Task.FromResult(
-            _tree.Find(node) is { Row.Dissolved: false } found ? CountsReading.Get(_tree, found, line, Here()) : null
+            _tree.Find(node) is { Row.Dissolved: false } found
+                ? CountsReading.Get(_tree, found, line, CurrentPosition())
+                : null
         );
 
     public Task<bool> IsBelow(string node, string[] above, Line line)
@@ -69,7 +71,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         return Task.FromResult(false);
     }
 
-    public Task<CountsPosition> Where() => Task.FromResult(Here());
+    public Task<CountsPosition> Where() => Task.FromResult(CurrentPosition());
 
     public Task Watch(string node)
     {
@@ -82,7 +84,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         return Task.CompletedTask;
     }
 
-    public Task CatchUp() => Alone(() => Follow(CancellationToken.None));
+    public Task CatchUp() => RunExclusively(() => UpdateAndPush(CancellationToken.None));
 
     public Task<RecountState> Recount()
     {
@@ -97,16 +99,16 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
 
     public Task<RecountState?> Recounted() => Task.FromResult(_recount);
 
-    private async Task Begin(CancellationToken cancellation)
+    private async Task LoadTree(CancellationToken cancellation)
     {
         var now = clock.Now();
         var basis = await store.Basis(cancellation);
-        Take(new CountsTree(basis));
+        ReplaceTree(new CountsTree(basis));
         (_position, _asOf) = (basis.Position, now);
     }
 
     // Any figure may differ in the new tree, so every watched node is marked as changed.
-    private void Take(CountsTree tree)
+    private void ReplaceTree(CountsTree tree)
     {
         _tree = tree;
         foreach (var node in _watched.Keys)
@@ -121,16 +123,16 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
 
     // Skip the tick while an update is running. The next tick applies whatever that update misses.
     private Task OnTick(CancellationToken cancellation) =>
-        _folding.IsCompleted ? Alone(() => Follow(cancellation)) : Task.CompletedTask;
+        _update.IsCompleted ? RunExclusively(() => UpdateAndPush(cancellation)) : Task.CompletedTask;
 
-    private async Task Follow(CancellationToken cancellation)
+    private async Task UpdateAndPush(CancellationToken cancellation)
     {
         try
         {
-            await Follow([], cancellation);
+            await ApplyLog([], cancellation);
             PushToWatchers();
         }
-        catch (Exception fault) when (IsAway(fault))
+        catch (Exception fault) when (IsDatabaseFailure(fault))
         {
             log.Fault(fault, $"Counting from position {_position}", LogLevel.Warning);
         }
@@ -138,18 +140,18 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
 
     // An asynchronous lock. A grain is single-threaded, so no other call runs between the last check and the
     // assignment.
-    private async Task Alone(Func<Task> work)
+    private async Task RunExclusively(Func<Task> work)
     {
-        while (!_folding.IsCompleted)
+        while (!_update.IsCompleted)
         {
-            await _folding;
+            await _update;
         }
 
-        _folding = work();
-        await _folding;
+        _update = work();
+        await _update;
     }
 
-    private static bool IsAway(Exception fault) =>
+    private static bool IsDatabaseFailure(Exception fault) =>
         fault
             is System.Data.Common.DbException
                 or TimeoutException
@@ -157,15 +159,15 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
                 or OperationCanceledException;
 
     /// <summary>Applies the rest of the log to the tree, and to other trees at the same position.</summary>
-    private async Task Follow(CountsTree[] beside, CancellationToken cancellation)
+    private async Task ApplyLog(CountsTree[] otherTrees, CancellationToken cancellation)
     {
         while (true)
         {
             var now = clock.Now();
-            var step = await CountsFolder.Step(store, [_tree, .. beside], _position, cancellation);
+            var step = await CountsFolder.Step(store, [_tree, .. otherTrees], _position, cancellation);
             if (step.Recount)
             {
-                await Begin(cancellation);
+                await LoadTree(cancellation);
                 CountsMetrics.Recounted(0);
                 return;
             }
@@ -189,9 +191,9 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
             var basis = await store.Basis(CancellationToken.None);
             var fresh = new CountsTree(basis);
             _recount = state with { Progress = 0.7, Nodes = fresh.Count };
-            await Alone(() => Compare(fresh, basis.Position, state));
+            await RunExclusively(() => Compare(fresh, basis.Position, state));
         }
-        catch (Exception fault) when (IsAway(fault))
+        catch (Exception fault) when (IsDatabaseFailure(fault))
         {
             log.Fault(fault, $"Counting from position {_position}", LogLevel.Warning);
             _recount = state with { EndedAt = clock.Now(), Progress = 1, Failed = true };
@@ -201,12 +203,12 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     private async Task Compare(CountsTree fresh, long position, RecountState state)
     {
         var tree = _tree;
-        var found = await Level(fresh, position) ? CountsReading.Differences(tree, fresh) : [];
+        var found = await AlignTrees(fresh, position) ? CountsReading.Differences(tree, fresh) : [];
         CountsMetrics.Recounted(found.Count);
         if (found.Count > 0)
         {
             LogDiffers(found.Count, _position);
-            Take(fresh);
+            ReplaceTree(fresh);
         }
 
         _recount = state with
@@ -225,24 +227,24 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     /// Brings the fresh tree and the current one to the end of the log. Returns false if a bulk change in the log
     /// forced a full reload, which leaves nothing to compare.
     /// </summary>
-    private async Task<bool> Level(CountsTree fresh, long position)
+    private async Task<bool> AlignTrees(CountsTree fresh, long position)
     {
         var tree = _tree;
-        if (await Bring(fresh, position, _position) && await Bring(tree, _position, position))
+        if (await AdvanceTree(fresh, position, _position) && await AdvanceTree(tree, _position, position))
         {
             _position = Math.Max(_position, position);
-            await Follow([fresh], CancellationToken.None);
+            await ApplyLog([fresh], CancellationToken.None);
         }
         else
         {
-            await Begin(CancellationToken.None);
+            await LoadTree(CancellationToken.None);
         }
 
         return ReferenceEquals(tree, _tree);
     }
 
     /// <summary>Applies the changes between two positions. Returns false if one needs a full reload.</summary>
-    private async Task<bool> Bring(CountsTree tree, long from, long to)
+    private async Task<bool> AdvanceTree(CountsTree tree, long from, long to)
     {
         while (from < to)
         {
@@ -262,12 +264,12 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     private void PushToWatchers()
     {
         var now = clock.Now();
-        if (now - _toldAt < PushInterval)
+        if (now - _pushedAt < PushInterval)
         {
             return;
         }
 
-        _toldAt = now;
+        _pushedAt = now;
         foreach (var (node, _) in _watched.Where(watch => watch.Value < now).ToList())
         {
             _watched.Remove(node);
@@ -285,7 +287,8 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         _tree.Dirty.Clear();
     }
 
-    private CountsPosition Here() => new(_position, _asOf, _tree.Count, (int)((long)_tree.Count * NodeBytes / 1024));
+    private CountsPosition CurrentPosition() =>
+        new(_position, _asOf, _tree.Count, (int)((long)_tree.Count * NodeBytes / 1024));
 
     [LoggerMessage(
         Level = LogLevel.Error,

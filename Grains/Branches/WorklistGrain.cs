@@ -15,16 +15,18 @@ public sealed class WorklistGrain(HubDatabase database) : Grain, IWorklistGrain
     /// </summary>
     public async Task Changed(string node)
     {
-        var line = NodePaths.Upwards(await database.First<string>($"select path from node where id = {node}") ?? "");
-        var posts = await database.Query<(string Member, string Node, Role Role)>(
-            $"select member, node, role from office where node in {line} and ended_at is null"
+        var ancestors = NodePaths.Upwards(
+            await database.First<string>($"select path from node where id = {node}") ?? ""
         );
-        var above = Array.FindIndex(line, id =>
+        var posts = await database.Query<(string Member, string Node, Role Role)>(
+            $"select member, node, role from office where node in {ancestors} and ended_at is null"
+        );
+        var lastLevel = Array.FindIndex(ancestors, id =>
             id != node && posts.Any(it => it.Node == id && it.Role is Role.Secretary or Role.Deputy)
         );
         foreach (
             var member in posts
-                .Where(it => above < 0 || Array.IndexOf(line, it.Node) <= above)
+                .Where(it => lastLevel < 0 || Array.IndexOf(ancestors, it.Node) <= lastLevel)
                 .Select(static it => it.Member)
                 .Distinct()
         )

@@ -27,16 +27,16 @@ internal sealed class GatheringGrain(
     private readonly RelaySet _relays = new();
 
     /// <summary>The room's own clock. It is null unless the room is open.</summary>
-    private RoomClock? _time;
+    private RoomClock? _roomClock;
 
     /// <summary>When the last commit recorded that this activation is alive.</summary>
     private DateTimeOffset _aliveAt;
-    private OpenMicrophones? _toldMicrophones;
+    private OpenMicrophones? _publishedMicrophones;
 
     private string Id => this.GetPrimaryKeyString();
-    private DateTimeOffset Now => _time?.Now ?? clock.Now();
+    private DateTimeOffset Now => _roomClock?.Now ?? clock.Now();
     private RoomTurn<Room, Draft> Turn => field ??= new(this, journal, log);
-    private RoomTimer Beats => field ??= new(this, OnTick);
+    private RoomTimer Timer => field ??= new(this, OnTick);
     private RoomReader Reader => field ??= new(store, ServiceProvider);
     private SoundRecorder Recorder => field ??= new(ServiceProvider, journal, log);
     private FeedTraffic Traffic => field ??= new(() => Turn.State, () => Now, Recorder, clock);
@@ -54,7 +54,7 @@ internal sealed class GatheringGrain(
             SummonedAt = clock.Now(),
         };
         var refusal = SummonsRules.Validate(Id, actor, requested, length, isRepeat: Turn.State is not null)
-            ?? await Found(actor, requested, length, plan ?? Proceedings.None);
+            ?? await CreateGathering(actor, requested, length, plan ?? Proceedings.None);
         return refusal is null && Turn.State is { } room
             ? new SummonAnswer(null, room.ToBrief())
             : new SummonAnswer(refusal ?? CommonRefusals.Uncertain, null);
@@ -62,7 +62,7 @@ internal sealed class GatheringGrain(
 
     public async Task<Refusal?> Start(Actor actor)
     {
-        if (KnownTo(actor) is not { } room)
+        if (FindVisibleRoom(actor) is not { } room)
         {
             return Turn.Missing;
         }
@@ -72,7 +72,7 @@ internal sealed class GatheringGrain(
 
     public async Task<Refusal?> Reopen(Actor actor)
     {
-        if (KnownTo(actor) is not { } known)
+        if (FindVisibleRoom(actor) is not { } known)
         {
             return Turn.Missing;
         }
@@ -82,7 +82,7 @@ internal sealed class GatheringGrain(
             return PlanRules.MayLead(known.Info, actor) ? null : RightRefusals.OfficerOnly;
         }
 
-        if (AskReopen(known) is { } refused)
+        if (ValidateReopen(known) is { } refused)
         {
             return refused;
         }
@@ -92,7 +92,7 @@ internal sealed class GatheringGrain(
         return await Turn.Run<Refusal?>(
             async (room, draft) =>
             {
-                if (AskReopen(room) is { } refusal)
+                if (ValidateReopen(room) is { } refusal)
                 {
                     return refusal;
                 }
@@ -104,7 +104,8 @@ internal sealed class GatheringGrain(
             static refusal => refusal
         );
 
-        Refusal? AskReopen(Room room) => ReopenRules.Validate(actor, room.Info, room.Terms, room.IsEnteredLate, Now);
+        Refusal? ValidateReopen(Room room) =>
+            ReopenRules.Validate(actor, room.Info, room.Terms, room.IsEnteredLate, Now);
     }
 
     public async Task Reread()
@@ -120,7 +121,7 @@ internal sealed class GatheringGrain(
     /// <summary>This is one turn, so attendance cannot change between the quorum check and the opening.</summary>
     public async Task<VoteAnswer> Conduct(Actor actor, VoteOrder order)
     {
-        if (KnownTo(actor) is not { } known)
+        if (FindVisibleRoom(actor) is not { } known)
         {
             return Turn.Missing;
         }
@@ -138,14 +139,14 @@ internal sealed class GatheringGrain(
 
     public async Task<SplitAnswer> Split(Actor actor, SplitRequest request, bool preview)
     {
-        if (KnownTo(actor) is not { } hall)
+        if (FindVisibleRoom(actor) is not { } hall)
         {
             return new SplitAnswer(Turn.Missing, []);
         }
 
-        if (hall.Splitting.ValidateSplit(actor, request) is { } wrong)
+        if (hall.Splitting.ValidateSplit(actor, request) is { } invalid)
         {
-            return new SplitAnswer(wrong, []);
+            return new SplitAnswer(invalid, []);
         }
 
         var (refusal, groups) = hall.Splitting.Plan(actor, request, await Reader.Units(hall, request.By!.Value));
@@ -246,13 +247,13 @@ internal sealed class GatheringGrain(
                 : new RosterPage([], null, new Counts(0, 0, 0, 0, 0, 0))
         );
 
-    public async Task<MeetingVotes?> Votes(Actor actor) => (await ReadableBy(actor))?.VoteAccess.VotesFor(actor);
+    public async Task<MeetingVotes?> Votes(Actor actor) => (await FindReadableRoom(actor))?.VoteAccess.VotesFor(actor);
 
     public async Task<VoteNames?> VoteNames(Actor actor, string vote) =>
-        (await ReadableBy(actor))?.VoteAccess.NamesFor(actor, vote);
+        (await FindReadableRoom(actor))?.VoteAccess.NamesFor(actor, vote);
 
     public async Task<ChairVoteView?> ChairDesk(Actor actor) =>
-        KnownTo(actor) is { } room && room.VoteAccess.RunsVotes(actor) ? await Clerk.Desk(room, Now) : null;
+        FindVisibleRoom(actor) is { } room && room.VoteAccess.RunsVotes(actor) ? await Clerk.Desk(room, Now) : null;
 
     /// <summary>
     /// Loads the room at activation, and again after a fault. A reload keeps the connected devices, microphones and
@@ -268,11 +269,11 @@ internal sealed class GatheringGrain(
         var room = await Reader.Load(row, options.Value, cancellation);
         if (!room.IsOpen)
         {
-            await Rest(room);
+            await StopLiveWork(room);
             return room;
         }
 
-        _time ??= RoomClock.Resume(clock, row);
+        _roomClock ??= RoomClock.Resume(clock, row);
         if (discarded is null || Turn.IsDiskFull)
         {
             room.Outage.NoteOutage(row.AliveAt, Now);
@@ -289,7 +290,7 @@ internal sealed class GatheringGrain(
             room.Feeds.TakeOver(discarded.Feeds);
         }
 
-        Beats.Start();
+        Timer.Start();
         return room;
     }
 
@@ -340,27 +341,27 @@ internal sealed class GatheringGrain(
 
         if (!state.IsOpen)
         {
-            await Rest(state);
+            await StopLiveWork(state);
         }
-        else if (_time is null)
+        else if (_roomClock is null)
         {
-            _time = new RoomClock(clock, clock.Now());
-            Beats.Start();
+            _roomClock = new RoomClock(clock, clock.Now());
+            Timer.Start();
         }
     }
 
     /// <summary>Returns the room, or null if it does not exist or the actor may not know of it.</summary>
-    private Room? KnownTo(Actor actor) => Turn.State is { } room && room.Knows(actor) ? room : null;
+    private Room? FindVisibleRoom(Actor actor) => Turn.State is { } room && room.Knows(actor) ? room : null;
 
     /// <summary>
-    /// Like <see cref="KnownTo"/>, but also returns null if the actor lost their place on the roster during the
+    /// Like <see cref="FindVisibleRoom"/>, but also returns null if the actor lost their place on the roster during the
     /// meeting.
     /// </summary>
-    private async ValueTask<Room?> ReadableBy(Actor actor) =>
-        KnownTo(actor) is { } room && !await Reader.HadLapsedByTheEnd(room, actor) ? room : null;
+    private async ValueTask<Room?> FindReadableRoom(Actor actor) =>
+        FindVisibleRoom(actor) is { } room && !await Reader.HadLapsedByTheEnd(room, actor) ? room : null;
 
     /// <summary>Stores the gathering unless it exists. Opens it if it is due, or announces it as planned.</summary>
-    private async Task<Refusal?> Found(Actor actor, GatheringInfo request, TimeSpan length, Proceedings plan)
+    private async Task<Refusal?> CreateGathering(Actor actor, GatheringInfo request, TimeSpan length, Proceedings plan)
     {
         if (Turn.State is null)
         {
@@ -415,7 +416,7 @@ internal sealed class GatheringGrain(
     /// <summary>Runs once a second while the room is open: expires leases and does whatever is due.</summary>
     private async Task OnTick()
     {
-        if (Turn.State is not { IsOpen: true } open || _time is not { } time)
+        if (Turn.State is not { IsOpen: true } open || _roomClock is not { } time)
         {
             return;
         }
@@ -442,10 +443,10 @@ internal sealed class GatheringGrain(
     }
 
     /// <summary>Stops the clock and timer of a room that is not open, and saves the end of its recording.</summary>
-    private Task Rest(Room room)
+    private Task StopLiveWork(Room room)
     {
-        _time = null;
-        Beats.Stop();
+        _roomClock = null;
+        Timer.Stop();
         return Recorder.SaveRest(room);
     }
 
@@ -453,11 +454,12 @@ internal sealed class GatheringGrain(
     {
         var microphones = room.Stage.Microphones.Book.State;
         // Ballots and arrivals add no log entry, but they change the figures of a vote.
-        var isNews = draft.Entries.Count > 0 || (room.TakesVotes && !draft.IsEmpty) || microphones != _toldMicrophones;
-        if (!_relays.IsEmpty && (isNews || draft.IsTick))
+        var hasChanges =
+            draft.Entries.Count > 0 || (room.TakesVotes && !draft.IsEmpty) || microphones != _publishedMicrophones;
+        if (!_relays.IsEmpty && (hasChanges || draft.IsTick))
         {
             var roster = draft.IsTick || !room.IsOpen ? room.Attendance.TakeChanges(draft.At) : [];
-            _toldMicrophones = microphones;
+            _publishedMicrophones = microphones;
             _relays.Publish(room.Log.ToFrame(draft, room.Counts, roster) with { Microphones = microphones });
         }
     }

@@ -42,7 +42,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         Splitting = new Splitting(this);
         Earnings = new Earnings(this);
         Log.Applied += Apply;
-        Log.Written += FollowLog;
+        Log.Written += UpdateTerms;
         Log.Written += Steering.Follow;
     }
 
@@ -239,7 +239,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         };
 
     /// <summary>Copies what a new log entry has changed to the terms, so that the row matches the log.</summary>
-    private void FollowLog(Draft draft, Entry entry)
+    private void UpdateTerms(Draft draft, Entry entry)
     {
         var changed = entry.Kind switch
         {

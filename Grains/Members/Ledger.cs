@@ -47,22 +47,22 @@ internal sealed class Ledger(
     /// <summary>Turns the awards into entries. Returns the batch to commit and the pushes that follow it.</summary>
     public async Task<(LedgerWrites Facts, PointsPush[] Pushes)> Enter(IReadOnlyList<Award> awards)
     {
-        var facts = new List<LedgerEntry>();
+        var entries = new List<LedgerEntry>();
         var pushes = new List<PointsPush>();
         var start = _head;
         foreach (var award in awards)
         {
             var date = calendar.DateOf(award.At);
-            if (Caps.RuleOn(rules, award.Rule, date) is { } rule && await Decide(award, rule, date) is { } entry)
+            if (Caps.RuleOn(rules, award.Rule, date) is { } rule && await DecideEntry(award, rule, date) is { } entry)
             {
                 _head = entry.Seq;
-                facts.Add(entry);
-                (await Day(date)).Add(entry);
+                entries.Add(entry);
+                (await GetDay(date)).Add(entry);
                 pushes.Add(await ToPush(entry, rule, date));
             }
         }
 
-        return (new LedgerWrites(member, start) { Entries = facts }, [.. pushes]);
+        return (new LedgerWrites(member, start) { Entries = entries }, [.. pushes]);
     }
 
     /// <summary>Builds the push for a stored entry with its day's current totals, if its rule is known.</summary>
@@ -72,53 +72,53 @@ internal sealed class Ledger(
             : null;
 
     /// <summary>Returns the entry for an award, or null if it is a duplicate or has nothing to reverse.</summary>
-    private async Task<LedgerEntry?> Decide(Award award, PointRule rule, DateOnly date)
+    private async Task<LedgerEntry?> DecideEntry(Award award, PointRule rule, DateOnly date)
     {
-        var day = await Day(date);
-        var same = await FindDuplicates(award);
-        if (same.Any(e => e.Reversal == award.Reverses))
+        var day = await GetDay(date);
+        var duplicates = await FindDuplicates(award);
+        if (duplicates.Any(e => e.Reversal == award.Reverses))
         {
             return null;
         }
 
         if (award.Reverses)
         {
-            var given = same.FirstOrDefault(e => !e.Reversal);
-            return given is null ? null : Make(award, rule.Version, -given.Points, given.LocalDate);
+            var given = duplicates.FirstOrDefault(e => !e.Reversal);
+            return given is null ? null : CreateEntry(award, rule.Version, -given.Points, given.LocalDate);
         }
 
-        var inGroup = rule.PerSource is null ? 0 : await InGroup(award);
-        return Make(award, rule.Version, Caps.Worth(rule, day, inGroup), date);
+        var inGroup = rule.PerSource is null ? 0 : await CountInGroup(award);
+        return CreateEntry(award, rule.Version, Caps.Worth(rule, day, inGroup), date);
     }
 
-    private LedgerEntry Make(Award award, int version, int points, DateOnly date) =>
+    private LedgerEntry CreateEntry(Award award, int version, int points, DateOnly date) =>
         new(member, _head + 1, award.Rule, version, award.Source, points, date, award.At, award.Reverses);
 
     // Counts what the rule has awarded for one group of sources, such as one gathering: the stored entries plus those
     // of this batch.
-    private async Task<int> InGroup(Award award)
+    private async Task<int> CountInGroup(Award award)
     {
         var group = Caps.GroupOf(award.Source);
         var stored = await store.CountInGroup(member, award.Rule, group, CancellationToken.None);
         var uncommitted = _days
             .Values.SelectMany(d => d)
-            .Where(e => e.Seq > _committed && e.Rule == award.Rule && Caps.GroupOf(e.Source) == group)
+            .Where(e => e.Seq > _committedHead && e.Rule == award.Rule && Caps.GroupOf(e.Source) == group)
             .Sum(e => e.Reversal ? -1 : 1);
         return stored + uncommitted;
     }
 
-    private long _committed = head;
+    private long _committedHead = head;
 
     /// <summary>Notes that all entries so far are in the database.</summary>
-    public void Committed() => _committed = _head;
+    public void Committed() => _committedHead = _head;
 
     private async Task<PointsPush> ToPush(LedgerEntry entry, PointRule rule, DateOnly date)
     {
-        var day = await Day(date);
+        var day = await GetDay(date);
         return new PointsPush(entry, rule.Zh, rule.En, Caps.Sum(day), Caps.Left(rule, day));
     }
 
-    private async Task<List<LedgerEntry>> Day(DateOnly date)
+    private async Task<List<LedgerEntry>> GetDay(DateOnly date)
     {
         if (!_days.TryGetValue(date, out var day))
         {

@@ -12,7 +12,7 @@ namespace Grains.Members;
 public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
 {
     /// <summary>How long the rules are cached. They rarely change except with a new version of Hub.</summary>
-    private static readonly TimeSpan RulesTrust = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RulesCacheTime = TimeSpan.FromMinutes(1);
 
     private readonly DailyReads<LedgerDay> _days = new((members, day) => Open(database, members, day));
     private volatile HeldRules? _rules;
@@ -66,9 +66,9 @@ public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
     /// <summary>Returns the point rules, cached because thousands of members can connect at once.</summary>
     public async Task<IReadOnlyList<PointRule>> Rules(CancellationToken cancellation)
     {
-        if (_rules is { } held && TimeProvider.System.GetElapsedTime(held.At) < RulesTrust)
+        if (_rules is { } cached && TimeProvider.System.GetElapsedTime(cached.At) < RulesCacheTime)
         {
-            return held.Rules;
+            return cached.Rules;
         }
 
         var at = TimeProvider.System.GetTimestamp();

@@ -11,12 +11,12 @@ namespace Grains.Members;
 /// </summary>
 public sealed record LedgerWrites(string Member, long Head) : WriteBatch
 {
-    private static readonly RowStatement Enter = RowStatement.Insert(
+    private static readonly RowStatement InsertEntry = RowStatement.Insert(
         "ledger",
         "member, seq, rule, rule_version, source, points, local_date, at, reversal"
     );
 
-    private static readonly RowStatement Paid = new(
+    private static readonly RowStatement DeleteDueAward = new(
         "delete from award_due where member = $1 and rule = $2 and source = $3 and reverses = $4",
         """
         delete from award_due d
@@ -25,13 +25,13 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
         """
     );
 
-    private static readonly RowStatement Participate = RowStatement.Insert(
+    private static readonly RowStatement InsertParticipation = RowStatement.Insert(
         "participation",
         "member, kind, key, at",
         "on conflict do nothing"
     );
 
-    private static readonly RowStatement Due = new(
+    private static readonly RowStatement InsertDueAward = new(
         """
         insert into award_due (member, rule, source, reverses, gathering, at)
         select $1, $2, $3, $4, $5, $6
@@ -64,7 +64,7 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
     /// </summary>
     public static void WriteDue(RowWriter writer, string gathering, IReadOnlyList<Award> awards)
     {
-        var due = writer.Rows(Due);
+        var due = writer.Rows(InsertDueAward);
         foreach (var award in awards)
         {
             due.Bind(award.Member)
@@ -96,7 +96,11 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
 
     public override void Write(RowWriter writer)
     {
-        var (entries, paid, events) = (writer.Rows(Enter), writer.Rows(Paid), writer.Rows(Participate));
+        var (entries, paid, events) = (
+            writer.Rows(InsertEntry),
+            writer.Rows(DeleteDueAward),
+            writer.Rows(InsertParticipation)
+        );
         foreach (var entry in Entries)
         {
             entries

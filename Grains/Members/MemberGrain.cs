@@ -21,20 +21,20 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         var now = clock.Now();
         var visit = $"{PointRules.Visit}/{calendar.DateOf(now):yyyy-MM-dd}";
         var award = new Award(Id, PointRules.Visit, visit, now);
-        if (await (await Open()).FindDuplicates(award) is [])
+        if (await (await GetLedger()).FindDuplicates(award) is [])
         {
-            await Enter([award], [new ParticipationWrite(Id, "login", visit, now)]);
+            await CommitAwards([award], [new ParticipationWrite(Id, "login", visit, now)]);
         }
 
         // Free the memory: thousands of members connect at once, and most of them earn nothing more for a while.
         DeactivateOnIdle();
     }
 
-    public Task<PointsPush[]> Award(Award[] awards) => Enter(awards, []);
+    public Task<PointsPush[]> Award(Award[] awards) => CommitAwards(awards, []);
 
     public async Task<PointsPush[]> Replay(long seq)
     {
-        var ledger = await Open();
+        var ledger = await GetLedger();
         var pushes = new List<PointsPush>();
         foreach (var entry in await store.After(Id, seq, MemberLimits.MaxReplay, CancellationToken.None))
         {
@@ -47,12 +47,13 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         return [.. pushes];
     }
 
-    private async Task<PointsPush[]> Enter(Award[] awards, ParticipationWrite[] participation)
+    private async Task<PointsPush[]> CommitAwards(Award[] awards, ParticipationWrite[] participation)
     {
         // Commit.Fenced means that another activation wrote to the ledger meanwhile. Reload it and try once more.
         for (var attempt = 0; attempt < 2; attempt++)
         {
-            var ledger = attempt == 0 ? await Open() : await OpenAt(await store.Head(Id, CancellationToken.None));
+            var ledger =
+                attempt == 0 ? await GetLedger() : await CreateLedger(await store.Head(Id, CancellationToken.None));
             var (writes, pushes) = await ledger.Enter(awards);
             var outcome = await journal.AppendAsync(writes with { Participation = participation });
             if (outcome == Commit.Done)
@@ -72,7 +73,7 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         return [];
     }
 
-    private async Task<Ledger> Open()
+    private async Task<Ledger> GetLedger()
     {
         if (_ledger is not null)
         {
@@ -80,10 +81,10 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         }
 
         var today = await store.Open(Id, calendar.DateOf(clock.Now()));
-        return (await OpenAt(today.Head)).WithToday(today);
+        return (await CreateLedger(today.Head)).WithToday(today);
     }
 
-    private async Task<Ledger> OpenAt(long head) =>
+    private async Task<Ledger> CreateLedger(long head) =>
         _ledger = new Ledger(Id, head, await store.Rules(CancellationToken.None), store, calendar);
 
     private void Push(PointsPush[] pushes)

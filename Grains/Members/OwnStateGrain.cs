@@ -8,13 +8,14 @@ namespace Grains.Members;
 /// is separate from <see cref="MemberGrain"/>, which thousands activate at once without needing any of this.
 /// </summary>
 [CollectionAgeLimit(Minutes = 5)]
-internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<OwnState> held, TimeProvider clock)
+internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<OwnState> store, TimeProvider clock)
     : Grain,
         IOwnStateGrain
 {
     private bool _hasUnstoredMarks;
 
-    public Task<OwnState> Read() => Task.FromResult(held.State with { Drafts = [.. Fresh(held.State.Drafts)] });
+    public Task<OwnState> Read() =>
+        Task.FromResult(store.State with { Drafts = [.. WithoutExpired(store.State.Drafts)] });
 
     /// <summary>Saves the draft for the room with the id <paramref name="place"/>. An empty text deletes it.</summary>
     public Task<Refusal?> Draft(string place, string text)
@@ -25,18 +26,18 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             : null;
         if (
             refusal is not null
-            || text == (Fresh(held.State.Drafts).FirstOrDefault(draft => draft.Place == place)?.Text ?? "")
+            || text == (WithoutExpired(store.State.Drafts).FirstOrDefault(draft => draft.Place == place)?.Text ?? "")
         )
         {
             return Task.FromResult(refusal);
         }
 
-        var others = Fresh(held.State.Drafts).Where(draft => draft.Place != place);
+        var others = WithoutExpired(store.State.Drafts).Where(draft => draft.Place != place);
         var drafts =
             text.Length == 0
                 ? others
                 : others.Append(new OwnDraft(place, text, clock.Now())).TakeLast(OwnLimits.MaxDrafts);
-        return Keep(held.State with { Drafts = [.. drafts] }, "drafts");
+        return SaveAndNotify(store.State with { Drafts = [.. drafts] }, "drafts");
     }
 
     public Task<Refusal?> Mute(string place, bool muted)
@@ -49,11 +50,11 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             return Task.FromResult<Refusal?>(CommonRefusals.Invalid);
         }
 
-        var others = held.State.Muted.Where(id => id != place);
-        return held.State.Muted.Contains(place) == muted
+        var others = store.State.Muted.Where(id => id != place);
+        return store.State.Muted.Contains(place) == muted
             ? Task.FromResult<Refusal?>(null)
-            : Keep(
-                held.State with
+            : SaveAndNotify(
+                store.State with
                 {
                     Muted = muted ? [.. others.Append(place).TakeLast(OwnLimits.MaxMuted)] : [.. others],
                 },
@@ -62,7 +63,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
     }
 
     public async Task<Refusal?> Mark(string chat, long seq) =>
-        await Follow(chat, seq) ?? (_hasUnstoredMarks ? await Keep(held.State, "read") : null);
+        await Follow(chat, seq) ?? (_hasUnstoredMarks ? await SaveAndNotify(store.State, "read") : null);
 
     /// <summary>Advances the read position in memory only. The next write or the deactivation stores it.</summary>
     public Task<Refusal?> Follow(string chat, long seq)
@@ -72,10 +73,10 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             return Task.FromResult<Refusal?>(CommonRefusals.Invalid);
         }
 
-        if (!held.State.Read.Any(mark => mark.Place == chat && mark.Seq >= seq))
+        if (!store.State.Read.Any(mark => mark.Place == chat && mark.Seq >= seq))
         {
-            var others = held.State.Read.Where(mark => mark.Place != chat);
-            held.State = held.State with
+            var others = store.State.Read.Where(mark => mark.Place != chat);
+            store.State = store.State with
             {
                 Read = [.. others.Append(new OwnMark(chat, seq)).TakeLast(OwnLimits.MaxMarks)],
             };
@@ -87,21 +88,21 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
     }
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
-        _hasUnstoredMarks ? held.WriteStateAsync(cancellationToken) : Task.CompletedTask;
+        _hasUnstoredMarks ? store.WriteStateAsync(cancellationToken) : Task.CompletedTask;
 
     public Task<Refusal?> See(long points) =>
-        points <= held.State.Points
+        points <= store.State.Points
             ? Task.FromResult<Refusal?>(null)
-            : Keep(held.State with { Points = points }, "seen");
+            : SaveAndNotify(store.State with { Points = points }, "seen");
 
     /// <summary>Stores the state, and notifies the member's devices which part of it has changed.</summary>
-    private async Task<Refusal?> Keep(OwnState next, string key)
+    private async Task<Refusal?> SaveAndNotify(OwnState next, string key)
     {
         try
         {
-            held.State = next;
+            store.State = next;
             _hasUnstoredMarks = false;
-            await held.WriteStateAsync();
+            await store.WriteStateAsync();
         }
         catch (Exception fault) when (fault is not OperationCanceledException)
         {
@@ -114,7 +115,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         return null;
     }
 
-    private IEnumerable<OwnDraft> Fresh(OwnDraft[] drafts)
+    private IEnumerable<OwnDraft> WithoutExpired(OwnDraft[] drafts)
     {
         var oldest = clock.Now() - OwnLimits.DraftAge;
         return drafts.Where(draft => draft.At > oldest);

@@ -22,7 +22,7 @@ internal sealed class VirtualBranchGrain(
     IOptions<VirtualBranchOptions> options
 ) : Grain, IVirtualBranchGrain
 {
-    private static readonly VirtualPlace Nobody = new(false, false, 0, 0, 0, false);
+    private static readonly VirtualPlace NonMember = new(false, false, 0, 0, 0, false);
 
     private readonly VirtualBranchState _state = new($"{context.GrainId.Key}", queries);
 
@@ -42,7 +42,7 @@ internal sealed class VirtualBranchGrain(
         }
 
         return await commands.RunFor(actor.Member, command.RequestId, SubjectOf(Id, command), async now =>
-            Followed(await Decide(actor, command, now))
+            ApplyAfterCommit(await Decide(actor, command, now))
         );
     }
 
@@ -54,10 +54,10 @@ internal sealed class VirtualBranchGrain(
     {
         if (
             await _state.Current() is { IsRunning: true } row
-            && Rules(row, Nobody, [], clock.Now()).SeeSecretary(actor) is { } changes
+            && CreateRules(row, NonMember, [], clock.Now()).SeeSecretary(actor) is { } changes
         )
         {
-            await commands.Run(Followed(changes));
+            await commands.Run(ApplyAfterCommit(changes));
         }
     }
 
@@ -69,12 +69,12 @@ internal sealed class VirtualBranchGrain(
             return;
         }
 
-        var rules = Rules(row, Nobody, [], now);
+        var rules = CreateRules(row, NonMember, [], now);
         var changes = row.Election is { } election
             ? rules.Tick(await queries.Turnout(Id, election))
             : rules.Tick(row.Secretary is { } secretary ? await history.LastAttended(Id, secretary, row.SeenAt) : null);
         // If the commit fails, the deadline stays in the database and the job calls again.
-        await commands.Run(Followed(changes));
+        await commands.Run(ApplyAfterCommit(changes));
     }
 
     /// <summary>
@@ -93,7 +93,7 @@ internal sealed class VirtualBranchGrain(
             return CommonRefusals.NotFound;
         }
 
-        var rules = Rules(row, await queries.Place(Id, actor.Member), [], clock.Now());
+        var rules = CreateRules(row, await queries.Place(Id, actor.Member), [], clock.Now());
         if (rules.AuthorizeElector(actor) is { } refusal)
         {
             return await queries.LastElection(Id) is { } last && await boxes.HasTaken(last, actor.Member, request)
@@ -104,7 +104,7 @@ internal sealed class VirtualBranchGrain(
         var turnout = await queries.Turnout(Id, row.Election!);
         return turnout.Tally?.HasTaken(actor.Member, request) == true
             ? null
-            : await commands.Run(Followed(rules.Vote(actor, request, vote.Candidate ?? "", turnout)));
+            : await commands.Run(ApplyAfterCommit(rules.Vote(actor, request, vote.Candidate ?? "", turnout)));
     }
 
     private async Task<Changes> Decide(Actor actor, VirtualCommand command, DateTimeOffset now)
@@ -121,7 +121,7 @@ internal sealed class VirtualBranchGrain(
         }
 
         // Two commands depend on the status of another member instead of the actor's.
-        var about = command switch
+        var concernedMember = command switch
         {
             AnswerRequest answer => answer.Member ?? "",
             OfferPost { Member: { } heir } => heir,
@@ -129,18 +129,19 @@ internal sealed class VirtualBranchGrain(
         };
         return command is MoveCounty { County: { } county } && !await service.IsCounty(county)
             ? VirtualRefusals.County
-            : Rules(row, await queries.Place(Id, about), await queries.Texts(now), now).Decide(actor, command);
+            : CreateRules(row, await queries.Place(Id, concernedMember), await queries.Texts(now), now)
+                .Decide(actor, command);
     }
 
-    private VirtualRules Rules(
+    private VirtualRules CreateRules(
         VirtualBranchRow row,
-        VirtualPlace place,
+        VirtualPlace status,
         IReadOnlyList<SignedText> texts,
         DateTimeOffset now
-    ) => new(row, _state.Applicants, place, texts, options.Value, now);
+    ) => new(row, _state.Applicants, status, texts, options.Value, now);
 
     /// <summary>Has the notifications sent and the cached state updated once the changes are committed.</summary>
-    private Changes Followed(Changes changes) =>
+    private Changes ApplyAfterCommit(Changes changes) =>
         changes.AfterCommit(grains =>
         {
             // Notify first, because Apply forgets the applicants of a branch that has ended.

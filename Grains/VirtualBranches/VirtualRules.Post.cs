@@ -8,22 +8,22 @@ internal sealed partial class VirtualRules
 {
     // In this method, status describes the member who is offered the post and not the actor.
     private Changes Offer(Actor actor, string? heir) =>
-        !Leads(actor) ? VirtualRefusals.LeaderOnly
+        !IsLeader(actor) ? VirtualRefusals.LeaderOnly
         : row.Election is not null ? VirtualRefusals.Electing
-        : heir is not null && (heir == row.Secretary || !place.Member) ? VirtualRefusals.Heir
-        : Done(actor, heir is null ? "kept" : "offered", VirtualActions.Offer, heir ?? "", heir, row.Heir)
-            .Save(row, Seen(row) with { Heir = heir });
+        : heir is not null && (heir == row.Secretary || !status.Member) ? VirtualRefusals.Heir
+        : Succeed(actor, heir is null ? "kept" : "offered", VirtualActions.Offer, heir ?? "", heir, row.Heir)
+            .Save(row, WithSecretaryActive(row) with { Heir = heir });
 
     private Changes Accept(Actor actor, long pledge) =>
-        row.Heir != actor.Member || !place.Member ? VirtualRefusals.Offer
+        row.Heir != actor.Member || !status.Member ? VirtualRefusals.Offer
         : row.Election is not null ? VirtualRefusals.Electing
         : (AuthorizeLeader(row.Kind, actor) ?? ValidatePledge(pledge)) is { } refusal ? refusal
-        : Done(actor, "accepted", VirtualActions.HandOver, $"{row.Secretary} > {actor.Member}")
-            .Save(row, Seen(row) with { Secretary = actor.Member, Heir = null })
+        : Succeed(actor, "accepted", VirtualActions.HandOver, $"{row.Secretary} > {actor.Member}")
+            .Save(row, WithSecretaryActive(row) with { Secretary = actor.Member, Heir = null })
             .PassPost(row, actor.Member, now)
             .Sign(row, actor.Member, SignedText.Pledge, pledge, now);
 
-    private Changes Stand(Actor actor, long pledge)
+    private Changes StandAsCandidate(Actor actor, long pledge)
     {
         if (AuthorizeElector(actor) is { } notYours)
         {
@@ -31,16 +31,16 @@ internal sealed partial class VirtualRules
         }
 
         var election = row.Election!;
-        var free = Enumerable.Range(0, election.Places.Count + 1).Except(election.Places.Values).First();
+        var freePlace = Enumerable.Range(0, election.Places.Count + 1).Except(election.Places.Values).First();
         return election.Candidates.Contains(actor.Member) ? new Changes().Answer("stands")
             : (AuthorizeLeader(row.Kind, actor) ?? ValidatePledge(pledge)) is { } refusal ? refusal
-            : free >= VirtualBranchLimits.MaxCandidates ? VirtualRefusals.Candidates
-            : Done(actor, "stands", VirtualActions.Stand, election.Id)
+            : freePlace >= VirtualBranchLimits.MaxCandidates ? VirtualRefusals.Candidates
+            : Succeed(actor, "stands", VirtualActions.Stand, election.Id)
                 .Save(row, row)
                 .Must(
                     $"""
                     insert into virtual_candidate (election, member, at, place)
-                        values ({election.Id}, {actor.Member}, {now}, {free})
+                        values ({election.Id}, {actor.Member}, {now}, {freePlace})
                     on conflict (election, member) do update set withdrawn = 0
                     """
                 )
@@ -66,7 +66,7 @@ internal sealed partial class VirtualRules
             return refusal;
         }
 
-        var changes = Told(new Changes(), [actor.Member]);
+        var changes = AddNotices(new Changes(), [actor.Member]);
         if (turnout.Tally is not { } tally)
         {
             (election, tally) = (election with { ClosesAt = now + options.ElectionLength }, election.EmptyTally());
@@ -78,7 +78,7 @@ internal sealed partial class VirtualRules
             $"update virtual_election set ballots = {tally.Ballots} where id = {election.Id} and closed_at is null"
         );
         return turnout.Waiting.All(member => member == actor.Member)
-            ? changes.Then(Settle(election, tally))
+            ? changes.Then(SettleElection(election, tally))
             : changes
                 .Save(row, row with { DueAt = election.ClosesAt })
                 .Write(new SealedTally(row.Node, election.Id, tally));
@@ -87,7 +87,7 @@ internal sealed partial class VirtualRules
     /// <summary>Ends the running election if its time is over or everybody has voted.</summary>
     public Changes Tick(VirtualTurnout turnout) =>
         now >= row.Election!.ClosesAt || turnout.Waiting.Length == 0
-            ? Settle(row.Election, turnout.Tally ?? row.Election.EmptyTally())
+            ? SettleElection(row.Election, turnout.Tally ?? row.Election.EmptyTally())
             : new Changes().Save(row, row with { DueAt = row.Election.ClosesAt });
 
     /// <summary>Opens an election if the post is vacant or the secretary has been inactive for too long.</summary>
@@ -98,7 +98,7 @@ internal sealed partial class VirtualRules
         return row.Secretary is not null && now < seen + options.SilentAfter
             ? new Changes().Save(row, row with { SeenAt = seen, DueAt = seen + options.SilentAfter })
             : OpenElection(
-                Done(null, "opened", VirtualActions.Election),
+                Succeed(null, "opened", VirtualActions.Election),
                 row,
                 row.Secretary is null ? "vacant" : "silent"
             );
@@ -109,7 +109,9 @@ internal sealed partial class VirtualRules
     /// recorded recently.
     /// </summary>
     public Changes? SeeSecretary(Actor actor) =>
-        Leads(actor) && now - row.SeenAt >= VirtualBranchLimits.SeenEvery ? new Changes().Save(row, Seen(row)) : null;
+        IsLeader(actor) && now - row.SeenAt >= VirtualBranchLimits.SeenEvery
+            ? new Changes().Save(row, WithSecretaryActive(row))
+            : null;
 
     private Changes OpenElection(Changes changes, VirtualBranchRow after, string cause)
     {
@@ -134,20 +136,20 @@ internal sealed partial class VirtualRules
 
     // The most votes win, and in a tie the earlier candidate. The election restarts if no remaining candidate has a
     // vote: nobody stood, nobody voted, or those who got votes have left.
-    private Changes Settle(VirtualElection election, SecretTally tally)
+    private Changes SettleElection(VirtualElection election, SecretTally tally)
     {
-        var changes = Done(null, "settled", VirtualActions.Elected, election.Id, election.Candidates)
+        var changes = Succeed(null, "settled", VirtualActions.Elected, election.Id, election.Candidates)
             .Write(new SealedTally(row.Node, election.Id, null));
         if (
             election.Candidates.Where(c => VotesOf(c) > 0).OrderByDescending(VotesOf).FirstOrDefault() is not { } winner
         )
         {
-            var anew = election with { OpenedAt = now, ClosesAt = now + options.ElectionLength };
-            return changes.Save(row, row with { DueAt = anew.ClosesAt }).Prolong(anew);
+            var restarted = election with { OpenedAt = now, ClosesAt = now + options.ElectionLength };
+            return changes.Save(row, row with { DueAt = restarted.ClosesAt }).Prolong(restarted);
         }
 
         return changes
-            .Save(row, Seen(row with { Secretary = winner, Heir = null, Election = null }))
+            .Save(row, WithSecretaryActive(row with { Secretary = winner, Heir = null, Election = null }))
             .Must(
                 $"update virtual_election set closed_at = {now}, winner = {winner} where id = {election.Id} and closed_at is null"
             )
@@ -158,12 +160,12 @@ internal sealed partial class VirtualRules
     }
 
     public Refusal? AuthorizeElector(Actor actor) =>
-        !place.Member ? VirtualRefusals.NotMember
+        !status.Member ? VirtualRefusals.NotMember
         : row.Election is null || now >= row.Election.ClosesAt ? VirtualRefusals.Election
         : !Rights.IsPartyMember(actor.Category) ? RightRefusals.NotMember
-        : place.Elector ? null
+        : status.Elector ? null
         : VirtualRefusals.Elector;
 
     private Refusal? ValidatePledge(long version) =>
-        row.Kind == NodeKind.LifeGroup || Signs(SignedText.Pledge, version) ? null : VirtualRefusals.Texts;
+        row.Kind == NodeKind.LifeGroup || IsCurrentVersion(SignedText.Pledge, version) ? null : VirtualRefusals.Texts;
 }

@@ -7,12 +7,12 @@ namespace Grains.VirtualBranches;
 /// tree. For each command of <see cref="VirtualBranchGrain"/> it returns a refusal or the <see cref="Changes"/> to
 /// commit. It does no I/O, so the same arguments always give the same result.
 /// </summary>
-/// <param name="place">The actor's relation to the branch, unless a method says that it is another member's.</param>
+/// <param name="status">The actor's relation to the branch, unless a method says that it is another member's.</param>
 /// <param name="texts">The current versions of the rules and the pledge that members sign.</param>
 internal sealed partial class VirtualRules(
     VirtualBranchRow row,
     IReadOnlySet<string> applicants,
-    VirtualPlace place,
+    VirtualPlace status,
     IReadOnlyList<SignedText> texts,
     VirtualBranchOptions options,
     DateTimeOffset now
@@ -24,14 +24,16 @@ internal sealed partial class VirtualRules(
             JoinVirtual join => Join(actor, join),
             TakeBackRequest => !applicants.Contains(actor.Member)
                 ? VirtualRefusals.Request
-                : Done(actor, "taken-back", VirtualActions.TakeBack).Save(row, row).DropRequest(row.Node, actor.Member),
-            AnswerRequest answer => Answer(actor, answer),
+                : Succeed(actor, "taken-back", VirtualActions.TakeBack)
+                    .Save(row, row)
+                    .DropRequest(row.Node, actor.Member),
+            AnswerRequest answer => AnswerApplication(actor, answer),
             LeaveVirtual => Leave(actor),
             SignTexts sign => Sign(actor, sign),
             ChangeVirtual change => Change(actor, change),
             OfferPost offer => Offer(actor, offer.Member),
             AcceptPost accept => Accept(actor, accept.Pledge),
-            StandForPost stand => Stand(actor, stand.Pledge),
+            StandForPost stand => StandAsCandidate(actor, stand.Pledge),
             MoveCounty move => Move(actor, move),
             SuperviseVirtual supervise => Supervise(actor, supervise),
             _ => CommonRefusals.Invalid,
@@ -39,28 +41,29 @@ internal sealed partial class VirtualRules(
 
     private Changes Join(Actor actor, JoinVirtual join)
     {
-        if (place.Member || (applicants.Contains(actor.Member) && !row.OpenJoining))
+        if (status.Member || (applicants.Contains(actor.Member) && !row.OpenJoining))
         {
-            return new Changes().Answer(place.Member ? "joined" : "requested");
+            return new Changes().Answer(status.Member ? "joined" : "requested");
         }
 
         var refusal = AuthorizeBelonging(row.Kind, actor, options)
             ?? (
                 row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
-                : row.Kind == NodeKind.Virtual && !Signs(SignedText.Rules, join.Rules) ? VirtualRefusals.Texts
-                : place.Memberships >= options.Most ? VirtualRefusals.TooMany
+                : row.Kind == NodeKind.Virtual && !IsCurrentVersion(SignedText.Rules, join.Rules)
+                    ? VirtualRefusals.Texts
+                : status.Memberships >= options.Most ? VirtualRefusals.TooMany
                 : null
             );
         return refusal is not null
             ? refusal
             : (
                 row.OpenJoining
-                    ? Enter(
-                        Done(actor, "joined", VirtualActions.Join),
+                    ? AddMember(
+                        Succeed(actor, "joined", VirtualActions.Join),
                         actor.Member,
                         seen: actor.Member == row.Secretary
                     )
-                    : Done(actor, "requested", VirtualActions.Ask)
+                    : Succeed(actor, "requested", VirtualActions.Ask)
                         .Save(row, row)
                         .Request(row.Node, actor.Member, now)
                         .Then(
@@ -74,20 +77,21 @@ internal sealed partial class VirtualRules(
     }
 
     // In this method, status describes the applicant and not the actor.
-    private Changes Answer(Actor actor, AnswerRequest answer)
+    private Changes AnswerApplication(Actor actor, AnswerRequest answer)
     {
         var member = answer.Member ?? "";
         var notice = new FlowNotice(Flow.VirtualJoin, answer.Agree, row.Name, Page).Send([member], actor.Member, now);
-        return !Leads(actor) ? VirtualRefusals.LeaderOnly
+        return !IsLeader(actor) ? VirtualRefusals.LeaderOnly
             : !applicants.Contains(member) ? VirtualRefusals.Request
             : !answer.Agree
-                ? Done(actor, "refused", VirtualActions.Refuse, member, member)
-                    .Save(row, Seen(row))
+                ? Succeed(actor, "refused", VirtualActions.Refuse, member, member)
+                    .Save(row, WithSecretaryActive(row))
                     .DropRequest(row.Node, member)
                     .Then(notice)
             : row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
-            : place.Memberships >= options.Most ? VirtualRefusals.TooMany
-            : Enter(Done(actor, "agreed", VirtualActions.Agree, member, member), member, seen: true).Then(notice);
+            : status.Memberships >= options.Most ? VirtualRefusals.TooMany
+            : AddMember(Succeed(actor, "agreed", VirtualActions.Agree, member, member), member, seen: true)
+                .Then(notice);
     }
 
     private string Page => $"/groups/{row.Node}";
@@ -95,7 +99,7 @@ internal sealed partial class VirtualRules(
     private Changes Leave(Actor actor)
     {
         var member = actor.Member;
-        if (!place.Member)
+        if (!status.Member)
         {
             return new Changes().Answer("left");
         }
@@ -103,12 +107,12 @@ internal sealed partial class VirtualRules(
         var after = row with { Members = row.Members - 1, Heir = row.Heir == member ? null : row.Heir };
         if (after.Members == 0)
         {
-            return Done(actor, "closed", VirtualActions.Close)
+            return Succeed(actor, "closed", VirtualActions.Close)
                 .Leave(row.Node, member, now)
                 .End(row, after with { State = VirtualState.Closed }, now);
         }
 
-        var left = Done(actor, "left", VirtualActions.Leave).Leave(row.Node, member, now);
+        var left = Succeed(actor, "left", VirtualActions.Leave).Leave(row.Node, member, now);
         if (row.Secretary == member)
         {
             var vacant = after with { Secretary = null, Heir = null };
@@ -120,12 +124,12 @@ internal sealed partial class VirtualRules(
     }
 
     private Changes Sign(Actor actor, SignTexts sign) =>
-        !place.Member ? VirtualRefusals.NotMember
+        !status.Member ? VirtualRefusals.NotMember
         : (sign.Rules == 0 && sign.Pledge == 0)
-        || (sign.Rules != 0 && !Signs(SignedText.Rules, sign.Rules))
-        || (sign.Pledge != 0 && !Signs(SignedText.Pledge, sign.Pledge))
+        || (sign.Rules != 0 && !IsCurrentVersion(SignedText.Rules, sign.Rules))
+        || (sign.Pledge != 0 && !IsCurrentVersion(SignedText.Pledge, sign.Pledge))
             ? VirtualRefusals.Texts
-        : Done(actor, "signed", VirtualActions.Sign, $"rules {sign.Rules}, pledge {sign.Pledge}")
+        : Succeed(actor, "signed", VirtualActions.Sign, $"rules {sign.Rules}, pledge {sign.Pledge}")
             .Sign(row, actor.Member, SignedText.Rules, sign.Rules, now)
             .Sign(row, actor.Member, SignedText.Pledge, sign.Pledge, now);
 
@@ -141,12 +145,12 @@ internal sealed partial class VirtualRules(
         };
         var clash = Edits.Merge(request, stored, out var change);
         var (name, topic, about) = Cleaned(change.Name, change.Topic, change.About);
-        return !Leads(actor) ? VirtualRefusals.LeaderOnly
+        return !IsLeader(actor) ? VirtualRefusals.LeaderOnly
             : (clash ?? ValidateWords(name, topic, about)) is { } refusal ? refusal
-            : Done(actor, "changed", VirtualActions.Change)
+            : Succeed(actor, "changed", VirtualActions.Change)
                 .Save(
                     row,
-                    Seen(row) with
+                    WithSecretaryActive(row) with
                     {
                         Name = name,
                         Topic = topic,
@@ -159,11 +163,11 @@ internal sealed partial class VirtualRules(
 
     private Changes Move(Actor actor, MoveCounty move)
     {
-        var reason = Texts.Read(() => move.Reason, required: !Leads(actor));
-        return !row.IsUnder(actor) && !(Leads(actor) && row.Kind == NodeKind.Virtual) ? VirtualRefusals.LeaderOnly
+        var reason = Texts.Read(() => move.Reason, required: !IsLeader(actor));
+        return !row.IsUnder(actor) && !(IsLeader(actor) && row.Kind == NodeKind.Virtual) ? VirtualRefusals.LeaderOnly
             : reason is null ? VirtualRefusals.Reason
             : move.County == row.County ? new Changes().Answer("moved")
-            : Done(actor, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
+            : Succeed(actor, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
                 .Save(row, row with { County = move.County })
                 .Must(
                     $"""
@@ -186,9 +190,9 @@ internal sealed partial class VirtualRules(
         {
             (VirtualState.Active, true) => new Changes().Answer("resumed"),
             (VirtualState.Suspended, true) => new Changes().Answer("suspended"),
-            (VirtualState.Active, _) => Done(actor, "resumed", VirtualActions.Resumed).Save(row, after),
-            (VirtualState.Suspended, _) => Done(actor, "suspended", VirtualActions.Suspended).Save(row, after),
-            (VirtualState.Dissolved, _) => Done(actor, "dissolved", VirtualActions.Dissolved)
+            (VirtualState.Active, _) => Succeed(actor, "resumed", VirtualActions.Resumed).Save(row, after),
+            (VirtualState.Suspended, _) => Succeed(actor, "suspended", VirtualActions.Suspended).Save(row, after),
+            (VirtualState.Dissolved, _) => Succeed(actor, "dissolved", VirtualActions.Dissolved)
                 .End(row, after with { Members = 0 }, now),
             _ => CommonRefusals.Invalid,
         };
@@ -219,25 +223,27 @@ internal sealed partial class VirtualRules(
         : PlainText.CodePoints(about) > VirtualBranchLimits.AboutCodePoints ? VirtualRefusals.About
         : null;
 
-    private Changes Enter(Changes changes, string member, bool seen)
+    private Changes AddMember(Changes changes, string member, bool seen)
     {
         var after = row with { Members = row.Members + 1 };
-        return changes.Save(row, seen ? Seen(after) : after).Join(row.Node, row.Kind, member, now, options.Most);
+        return changes
+            .Save(row, seen ? WithSecretaryActive(after) : after)
+            .Join(row.Node, row.Kind, member, now, options.Most);
     }
 
     /// <summary>
     /// Starts the changes of an accepted command: its result, its audit entry, and notices to the actor, the secretary
     /// and <paramref name="others"/>.
     /// </summary>
-    private Changes Done(
+    private Changes Succeed(
         Actor? actor,
         string result,
         string action,
         string detail = "",
         params IEnumerable<string?> others
-    ) => Told(new Changes().Answer(result).Audit(action, row.Node, detail), others.Append(actor?.Member));
+    ) => AddNotices(new Changes().Answer(result).Audit(action, row.Node, detail), others.Append(actor?.Member));
 
-    private Changes Told(Changes changes, IEnumerable<string?> members)
+    private Changes AddNotices(Changes changes, IEnumerable<string?> members)
     {
         changes.NotifyPage(row.Node, VirtualService.NoticeKind, row.Node);
         foreach (var member in members.Append(row.Secretary).OfType<string>().Distinct())
@@ -249,16 +255,17 @@ internal sealed partial class VirtualRules(
     }
 
     /// <summary>Records that the secretary is active now, which postpones an election for inactivity.</summary>
-    private VirtualBranchRow Seen(VirtualBranchRow after) =>
+    private VirtualBranchRow WithSecretaryActive(VirtualBranchRow after) =>
         after with
         {
             SeenAt = now,
             DueAt = after.Election?.ClosesAt ?? now + options.SilentAfter,
         };
 
-    private bool Leads(Actor actor) => row.Secretary == actor.Member;
+    private bool IsLeader(Actor actor) => row.Secretary == actor.Member;
 
-    private bool Signs(string document, long version) => texts.Any(t => t.Document == document && t.Version == version);
+    private bool IsCurrentVersion(string document, long version) =>
+        texts.Any(t => t.Document == document && t.Version == version);
 }
 
 /// <summary>The audit actions of virtual branches and life groups. The names are stored, so never change one.</summary>

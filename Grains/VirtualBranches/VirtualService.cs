@@ -31,7 +31,7 @@ public sealed class VirtualService(
     public const string NoticeKind = "virtual-branch";
 
     /// <summary>How many grains one run of the job calls. The others wait for the next run.</summary>
-    private const int MaxWoken = 200;
+    private const int MaxBranchesPerRun = 200;
 
     public JobInfo Info { get; } =
         new("virtual-branches", "处理虚拟党支部的到期事项", "Act on deadlines of virtual branches");
@@ -39,7 +39,7 @@ public sealed class VirtualService(
     /// <summary>Calls the branches whose secretary may be inactive or whose election is over.</summary>
     public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        foreach (var node in await queries.Due(now, MaxWoken, cancellation))
+        foreach (var node in await queries.Due(now, MaxBranchesPerRun, cancellation))
         {
             await JobTurn.Beside(grains.GetGrain<IVirtualBranchGrain>(node).Tick);
         }

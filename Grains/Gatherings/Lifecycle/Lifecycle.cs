@@ -41,7 +41,7 @@ public sealed class Lifecycle(Room room)
 
         if (room.Info.Trial)
         {
-            KeepFromWebhooks(draft);
+            SuppressWebhooks(draft);
         }
 
         if (room.Info.Emergency is { } why)
@@ -228,7 +228,7 @@ public sealed class Lifecycle(Room room)
 
     // The database queues webhook calls when the gathering's state changes. So write the state first, and then cancel
     // those calls.
-    private void KeepFromWebhooks(Draft draft)
+    private void SuppressWebhooks(Draft draft)
     {
         draft.Add(room.Terms);
         draft.Add(SqlWrite.May(Webhooks.Cancel(room.Id)));

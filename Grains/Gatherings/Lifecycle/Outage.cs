@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed class Outage(Room room)
 {
-    private static readonly TimeSpan TimeToCome = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan TimeToArrive = TimeSpan.FromMinutes(1);
 
     private DateTimeOffset? _endedInOutage;
 
@@ -41,7 +41,7 @@ public sealed class Outage(Room room)
         LostTheMeeting =
             !room.Info.Trial
             && until >= room.EndsAt
-            && from - room.Terms.OpenedAt < TimeToCome
+            && from - room.Terms.OpenedAt < TimeToArrive
             && room.Decisions.Count == 0
             && room.Votes.All.Length == 0
             && room.Attendance.People.All(who =>

@@ -9,7 +9,7 @@ namespace Grains.Gatherings;
 public sealed class Reopening(Room room)
 {
     /// <summary>The least time left after a reopening, so that the meeting does not close again at once.</summary>
-    private static readonly TimeSpan ShortestRest = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan MinRemainingTime = TimeSpan.FromMinutes(15);
 
     private DateTimeOffset? _closedAt;
 
@@ -25,7 +25,8 @@ public sealed class Reopening(Room room)
     /// <summary>Points awarded at the first close are kept, because people may have left when it closed.</summary>
     public void Reopen(Actor actor, Draft draft)
     {
-        var closesAt = room.Terms.ClosesAt > draft.At + ShortestRest ? room.Terms.ClosesAt : draft.At + ShortestRest;
+        var closesAt =
+            room.Terms.ClosesAt > draft.At + MinRemainingTime ? room.Terms.ClosesAt : draft.At + MinRemainingTime;
         room.Change(
             draft,
             room.Terms with

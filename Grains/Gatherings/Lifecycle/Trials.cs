@@ -36,7 +36,7 @@ public static class Trials
                 where gathering = {id}
                 """
             ),
-            SqlWrite.May(DueLines.Forget(id, Listed(id))),
+            SqlWrite.May(DueLines.Forget(id, RosterMembers(id))),
             SqlWrite.May(CommandWrite.ForgetMade(SummonerOf(id), id)),
             SqlWrite.May($"delete from attendance_mark where gathering = {id}"),
             SqlWrite.May($"delete from reaction where gathering = {id}"),
@@ -62,5 +62,5 @@ public static class Trials
 
     private static Sql Photos(string id) => $"id in (select media from minutes_photo where gathering = {id})";
 
-    private static Sql Listed(string id) => $"select member from roster_line where gathering = {id}";
+    private static Sql RosterMembers(string id) => $"select member from roster_line where gathering = {id}";
 }

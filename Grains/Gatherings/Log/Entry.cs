@@ -104,12 +104,12 @@ public sealed record Entry(
     /// The name to show. For entries about muting or giving the floor, that is the subject's name, which is stored in
     /// the text.
     /// </summary>
-    public string? Named => IsNaming ? Text : AuthorName;
+    public string? Named => IsTextAName ? Text : AuthorName;
 
     /// <summary>The text to show beside the name, or null if the text is the name.</summary>
-    public string? Said => IsNaming ? null : Text;
+    public string? Said => IsTextAName ? null : Text;
 
-    private bool IsNaming => IsDiscreet || Kind == EntryKind.FloorGiven;
+    private bool IsTextAName => IsDiscreet || Kind == EntryKind.FloorGiven;
 
     /// <summary>Whether it is a chat's notice (公告): a message that stays pinned until a date.</summary>
     public bool IsNotice => Kind == EntryKind.Message && Value is not null;

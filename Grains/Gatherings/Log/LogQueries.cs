@@ -93,7 +93,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
     public async Task<Entry[]> Whole(string gathering, long[] seqs, CancellationToken cancellation = default) =>
         [
             .. await Entries($"gathering = {gathering} and seq in {seqs} order by seq", cancellation),
-            .. await Altering(gathering, seqs, cancellation),
+            .. await GetAlterations(gathering, seqs, cancellation),
         ];
 
     /// <summary>Returns those of the messages that are not hidden, with their latest text.</summary>
@@ -119,7 +119,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
     {
         var retractions = new Retractions();
         foreach (
-            var entry in await Altering(
+            var entry in await GetAlterations(
                 gathering,
                 [.. page.Select(static e => e.Seq).Concat(page.Select(static e => e.Target).OfType<long>()).Distinct()],
                 cancellation
@@ -139,7 +139,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
         CancellationToken cancellation = default
     )
     {
-        var about = await Altering(gathering, [seq], cancellation);
+        var about = await GetAlterations(gathering, [seq], cancellation);
         var last = about.LastOrDefault(static e => e.Kind is EntryKind.Hidden or EntryKind.Restored);
         return (last?.Kind == EntryKind.Hidden, [.. about.Where(static e => e.Kind == EntryKind.Edited)]);
     }
@@ -195,7 +195,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             """,
             cancellation
         );
-        var texts = await EditedTexts(gathering, cancellation);
+        var texts = await GetEditedTexts(gathering, cancellation);
         return
         [
             .. flags
@@ -240,7 +240,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             """,
             cancellation
         );
-        var texts = await EditedTexts(gathering, cancellation);
+        var texts = await GetEditedTexts(gathering, cancellation);
         return
         [
             .. appeals.Select(row =>
@@ -316,7 +316,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             cancellation
         );
 
-    private async Task<Entry[]> Altering(string gathering, long[] seqs, CancellationToken cancellation) =>
+    private async Task<Entry[]> GetAlterations(string gathering, long[] seqs, CancellationToken cancellation) =>
         seqs.Length == 0
             ? []
             : await Entries(
@@ -325,7 +325,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             );
 
     // Returns the latest text of each edited message that has a flag or an appeal.
-    private async Task<Dictionary<long, string?>> EditedTexts(string gathering, CancellationToken cancellation)
+    private async Task<Dictionary<long, string?>> GetEditedTexts(string gathering, CancellationToken cancellation)
     {
         Sql judged =
             $"select seq from flag where gathering = {gathering} union select seq from appeal where gathering = {gathering}";

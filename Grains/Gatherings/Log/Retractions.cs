@@ -9,8 +9,8 @@ public sealed class Retractions
 {
     private readonly Dictionary<long, Entry> _hiddenBy = [];
     private readonly Dictionary<long, long> _restoredBy = [];
-    private readonly Dictionary<long, Entry> _latest = [];
-    private readonly Dictionary<long, List<long>> _about = [];
+    private readonly Dictionary<long, Entry> _latestEdit = [];
+    private readonly Dictionary<long, List<long>> _dependents = [];
 
     /// <summary>Records an entry, and returns the numbers of earlier ones whose redacted form it changes.</summary>
     public IReadOnlyList<long> Note(Entry entry)
@@ -23,15 +23,15 @@ public sealed class Retractions
         switch (entry.Kind)
         {
             case EntryKind.Hidden:
-                return _hiddenBy.TryAdd(target, entry) ? [target, .. About(target)] : [];
+                return _hiddenBy.TryAdd(target, entry) ? [target, .. GetDependents(target)] : [];
             case EntryKind.Restored:
                 _restoredBy[target] = entry.Seq;
-                return [target, .. About(target)];
+                return [target, .. GetDependents(target)];
             case EntryKind.Message:
-                About(target).Add(entry.Seq);
+                GetDependents(target).Add(entry.Seq);
                 return [];
             case EntryKind.Edited:
-                About(target).Add(entry.Seq);
+                GetDependents(target).Add(entry.Seq);
                 return NoteEdit(target, entry);
             default:
                 return [];
@@ -42,7 +42,7 @@ public sealed class Retractions
     public Entry Told(Entry entry) =>
         entry.Kind switch
         {
-            EntryKind.Message when IsGone(entry.Seq) => Unquoted(entry) with
+            EntryKind.Message when IsHidden(entry.Seq) => WithoutHiddenQuote(entry) with
             {
                 Text = null,
                 Picture = null,
@@ -50,12 +50,12 @@ public sealed class Retractions
                 File = null,
                 TakenBack = _hiddenBy[entry.Seq].TakenBack,
             },
-            EntryKind.Question when IsGone(entry.Seq) => entry with { Text = null },
-            EntryKind.Message => Latest(Unquoted(entry), entry.Seq),
-            EntryKind.Restored when entry.Target is { } target => Latest(entry, target),
+            EntryKind.Question when IsHidden(entry.Seq) => entry with { Text = null },
+            EntryKind.Message => WithLatestEdit(WithoutHiddenQuote(entry), entry.Seq),
+            EntryKind.Restored when entry.Target is { } target => WithLatestEdit(entry, target),
             EntryKind.Edited
                 when entry.Target is { } target
-                    && (IsGone(target) || _latest.GetValueOrDefault(target)?.Seq > entry.Seq) => entry with
+                    && (IsHidden(target) || _latestEdit.GetValueOrDefault(target)?.Seq > entry.Seq) => entry with
             {
                 Text = null,
             },
@@ -63,25 +63,25 @@ public sealed class Retractions
         };
 
     /// <summary>Returns the entry that hid the message, or null if the message is not hidden now.</summary>
-    public Entry? HidingOf(long seq) => IsGone(seq) ? _hiddenBy[seq] : null;
+    public Entry? HidingOf(long seq) => IsHidden(seq) ? _hiddenBy[seq] : null;
 
     public void Clear()
     {
         _hiddenBy.Clear();
         _restoredBy.Clear();
-        _latest.Clear();
-        _about.Clear();
+        _latestEdit.Clear();
+        _dependents.Clear();
     }
 
     private IReadOnlyList<long> NoteEdit(long target, Entry edit)
     {
-        var before = _latest.GetValueOrDefault(target);
+        var before = _latestEdit.GetValueOrDefault(target);
         if (before?.Seq > edit.Seq)
         {
             return [];
         }
 
-        _latest[target] = edit;
+        _latestEdit[target] = edit;
         return
         [
             target,
@@ -91,11 +91,11 @@ public sealed class Retractions
     }
 
     // A restored message is never hidden again, so the order of the two entries does not matter.
-    private bool IsGone(long seq) => _hiddenBy.ContainsKey(seq) && !_restoredBy.ContainsKey(seq);
+    private bool IsHidden(long seq) => _hiddenBy.ContainsKey(seq) && !_restoredBy.ContainsKey(seq);
 
     // Hiding a message removes the earlier quotes of it for good. A reply written after it was restored keeps its
     // quote.
-    private Entry Unquoted(Entry reply) =>
+    private Entry WithoutHiddenQuote(Entry reply) =>
         reply.Target is { } target && _hiddenBy.TryGetValue(target, out var hidden) && reply.Seq < hidden.Seq
             ? reply with
             {
@@ -103,9 +103,10 @@ public sealed class Retractions
             }
             : reply;
 
-    private Entry Latest(Entry entry, long message) =>
-        _latest.TryGetValue(message, out var edit) ? entry.ChangedBy(edit) : entry;
+    private Entry WithLatestEdit(Entry entry, long message) =>
+        _latestEdit.TryGetValue(message, out var edit) ? entry.ChangedBy(edit) : entry;
 
     /// <summary>Returns the mutable list of the replies to a message and its edits.</summary>
-    private List<long> About(long target) => _about.TryGetValue(target, out var known) ? known : _about[target] = [];
+    private List<long> GetDependents(long target) =>
+        _dependents.TryGetValue(target, out var known) ? known : _dependents[target] = [];
 }

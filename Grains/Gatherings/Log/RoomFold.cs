@@ -81,7 +81,7 @@ public sealed class RoomFold
                 Append(entry);
                 break;
             case EntryKind.Hidden:
-                Change(entry.Target, m =>
+                UpdateMessage(entry.Target, m =>
                     m with
                     {
                         Hidden = true,
@@ -89,10 +89,10 @@ public sealed class RoomFold
                         Entry = m.Entry with { TakenBack = entry.TakenBack },
                     }
                 );
-                Unquote(entry.Target);
+                RemoveQuotesOf(entry.Target);
                 if (entry is { TakenBack: not null, Target: { } gone } && _bySeq.TryGetValue(gone, out var reply))
                 {
-                    Change(reply.Value.Entry.Target, static m => m with { Replies = m.Replies - 1 });
+                    UpdateMessage(reply.Value.Entry.Target, static m => m with { Replies = m.Replies - 1 });
                 }
 
                 break;
@@ -100,13 +100,13 @@ public sealed class RoomFold
                 Rules = PostingRules.From(entry);
                 break;
             case EntryKind.Restored:
-                Change(entry.Target, static m => m with { Hidden = false, Why = null });
+                UpdateMessage(entry.Target, static m => m with { Hidden = false, Why = null });
                 break;
             case EntryKind.Edited:
-                Change(entry.Target, m => entry.Text is null ? m : m with { Entry = m.Entry.ChangedBy(entry) });
+                UpdateMessage(entry.Target, m => entry.Text is null ? m : m with { Entry = m.Entry.ChangedBy(entry) });
                 break;
             case EntryKind.Reactions:
-                Count(entry.Counters ?? []);
+                ApplyReactionCounts(entry.Counters ?? []);
                 break;
             case EntryKind.Muted:
                 _muted[entry.Subject!] = new MutedMember(entry.Subject!, entry.Text ?? "") { Why = entry.Why };
@@ -161,7 +161,7 @@ public sealed class RoomFold
             _notices.Add(message);
         }
 
-        Change(entry.Target, m => m with { Replies = m.Replies + 1 });
+        UpdateMessage(entry.Target, m => m with { Replies = m.Replies + 1 });
         if (_messages.Count > RoomLimits.SnapshotMessages)
         {
             _bySeq.Remove(_messages.First!.Value.Entry.Seq);
@@ -171,16 +171,16 @@ public sealed class RoomFold
 
     // Removes the quotes of a hidden message. Restoring the message does not bring them back, because connected clients
     // have dropped them.
-    private void Unquote(long? hidden)
+    private void RemoveQuotesOf(long? hidden)
     {
         var replies = _messages.Concat(_notices).Where(it => it.Entry.Quote is not null && it.Entry.Target == hidden);
         foreach (var reply in replies.ToList())
         {
-            Change(reply.Entry.Seq, static m => m with { Entry = m.Entry with { Quote = null } });
+            UpdateMessage(reply.Entry.Seq, static m => m with { Entry = m.Entry with { Quote = null } });
         }
     }
 
-    private void Change(long? seq, Func<RoomMessage, RoomMessage> change)
+    private void UpdateMessage(long? seq, Func<RoomMessage, RoomMessage> change)
     {
         if (seq is { } target && _bySeq.TryGetValue(target, out var node))
         {
@@ -193,11 +193,11 @@ public sealed class RoomFold
         }
     }
 
-    private void Count(ReactionCount[] counters)
+    private void ApplyReactionCounts(ReactionCount[] counters)
     {
         foreach (var counter in counters)
         {
-            Change(counter.Seq, m =>
+            UpdateMessage(counter.Seq, m =>
                 m with
                 {
                     Reactions =

@@ -259,24 +259,24 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                 (g.frozen = 1 and exists (select 1 from roster_line r where r.gathering = g.id
                 and r.member = {member}))
                 or g.recorder = {member}
-                or ({ByList} and exists (select 1 from member m where m.id = {member}
+                or ({InvitesByList} and exists (select 1 from member m where m.id = {member}
                     and {Rosters.Invitation} is not null))
-                or (g.frozen = 0 and {OfCommittee} and exists (
+                or (g.frozen = 0 and {IsCommitteeMeeting} and exists (
                     select 1 from office o
                     where o.member = {member} and o.node = g.node and {Rosters.CommitteePost}
                     and {Rosters.Held($"g.opens_at")}))
-                or (g.frozen = 0 and not ({ByList}) and exists (
+                or (g.frozen = 0 and not ({InvitesByList}) and exists (
                     select 1 from office o join member m on m.id = o.member join node h on h.id = m.node
                     where o.member = {member} and o.node = g.node and {Rosters.SentIn($"g.node_path")}
                     and {Rosters.Held($"g.opens_at")}))
-                or (g.frozen = 0 and not ({OfCommittee} or {ByList}) and exists (
+                or (g.frozen = 0 and not ({IsCommitteeMeeting} or {InvitesByList}) and exists (
                     select 1 from member m join node n on n.id = m.node
                     where m.id = {member} and n.dissolved_at is null
                         and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
                             and n.path < substr(g.node_path, 1, length(g.node_path) - 1) || '0'))
                         and (m.category in ('Full', 'Probationary', 'Disciplined')
                             or (g.activists = 1 and m.category in ('Activist', 'Applicant', 'Candidate')))))
-                or (g.frozen = 0 and not ({OfCommittee} or {ByList}) and exists (
+                or (g.frozen = 0 and not ({IsCommitteeMeeting} or {InvitesByList}) and exists (
                     select 1 from membership s join node n on n.id = s.node join member m on m.id = s.member
                     where s.member = {member} and s.until is null and s.kind <> 'Home' and n.dissolved_at is null
                         and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
@@ -294,17 +294,17 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                 where sooner.series = g.series and sooner.opens_at < g.opens_at and sooner.state = 'Planned'))
             """;
 
-    private static Sql OfCommittee => $"g.type in ('BranchCommittee', 'PartyCommittee', 'DemocraticLife')";
+    private static Sql IsCommitteeMeeting => $"g.type in ('BranchCommittee', 'PartyCommittee', 'DemocraticLife')";
 
     /// <summary>A cheap prefilter: it is true whenever <see cref="Covers"/> is, and costs a fraction of it.</summary>
     public static Sql MayCover(Actor actor) =>
         $"""
-            (g.node in {NodePaths.LinesOf(actor)} or g.recorder = {actor.Member} or {ByList}
+            (g.node in {NodePaths.LinesOf(actor)} or g.recorder = {actor.Member} or {InvitesByList}
                 or g.node in (select o.node from office o where o.member = {actor.Member})
                 or (select 1 from roster_line r where r.gathering = g.id and r.member = {actor.Member}) = 1)
             """;
 
-    private static Sql ByList => $"(g.type in ('Secretaries', 'JointActivity') or g.activity is not null)";
+    private static Sql InvitesByList => $"(g.type in ('Secretaries', 'JointActivity') or g.activity is not null)";
 
     private sealed class SummaryRow : GatheringData
     {

@@ -32,7 +32,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
 
                 if (created && info.OpensAt > info.SummonedAt)
                 {
-                    await NoteUnits(transaction, info);
+                    await StoreUnits(transaction, info);
                 }
 
                 if (created && info.EarlierYear() is not null)
@@ -82,17 +82,17 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         $"update gathering set fence = fence + 1 where id = {gathering} returning {Columns(gathering)}";
 
     public async Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
-        RowOf(await database.Returning<GatheringData>(RaiseFence(gathering), cancellation));
+        ToRow(await database.Returning<GatheringData>(RaiseFence(gathering), cancellation));
 
     public async Task<GatheringRow?> Read(string gathering, CancellationToken cancellation) =>
-        RowOf(
+        ToRow(
             await database.Query<GatheringData>(
                 $"select {Columns(gathering)} from gathering where id = {gathering}",
                 cancellation
             )
         );
 
-    private static GatheringRow? RowOf(IReadOnlyList<GatheringData> found) =>
+    private static GatheringRow? ToRow(IReadOnlyList<GatheringData> found) =>
         found is [var row]
             ? new GatheringRow(row.Info, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt, row.IsEnteredLate)
             : null;
@@ -110,7 +110,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
                     return false;
                 }
 
-                await NoteUnits(transaction, info);
+                await StoreUnits(transaction, info);
                 await transaction.Execute(InsertRoster(info));
                 return true;
             },
@@ -142,7 +142,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         );
 
     /// <summary>For a gathering that spans several units, stores which organisations it covers now.</summary>
-    private static async Task NoteUnits(DbTransaction transaction, GatheringInfo info)
+    private static async Task StoreUnits(DbTransaction transaction, GatheringInfo info)
     {
         if (info.Type.SpansUnits())
         {

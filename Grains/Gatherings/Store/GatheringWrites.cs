@@ -18,7 +18,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
 {
     private const int FewArrivals = 16;
 
-    private static readonly RowStatement Advance = new(
+    private static readonly RowStatement AdvanceGathering = new(
         "update gathering set head = $4, alive_at = $5 where id = $1 and fence = $2 and head = $3",
         """
         update gathering g
@@ -62,13 +62,13 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
         must: true
     );
 
-    private static readonly RowStatement Message = RowStatement.Insert(
+    private static readonly RowStatement InsertMessage = RowStatement.Insert(
         "message",
         "gathering, seq, kind, at, author, client_id, target, body"
     );
 
     // Insert the rows in order, because their ids order the attendance marks within one millisecond.
-    private static readonly RowStatement Mark = new(
+    private static readonly RowStatement InsertAttendanceMark = new(
         "insert into attendance_mark (gathering, member, inside, at) values ($1, $2, $3, $4)",
         """
         insert into attendance_mark (gathering, member, inside, at)
@@ -78,13 +78,13 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
         """
     );
 
-    private static readonly RowStatement React = RowStatement.Insert(
+    private static readonly RowStatement InsertReaction = RowStatement.Insert(
         "reaction",
         "gathering, seq, member, emoji, at",
         "on conflict do nothing"
     );
 
-    private static readonly RowStatement Withdraw = new(
+    private static readonly RowStatement DeleteReaction = new(
         "delete from reaction where gathering = $1 and seq = $2 and member = $3 and emoji = $4",
         """
         delete from reaction r
@@ -94,7 +94,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
     );
 
     // A secret ballot, which has no stored choices, must never replace another, because the tally would count both.
-    private static readonly RowStatement Vote = RowStatement.Insert(
+    private static readonly RowStatement UpsertBallot = RowStatement.Insert(
         "ballot",
         "gathering, poll, member, id, choices",
         """
@@ -148,7 +148,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
                 BelowItem ? AdvanceThread
                 : RoomId.IsChat(Gathering) ? AdvanceChat
                 : RoomId.IsGroup(Gathering) ? AdvanceGroup
-                : Advance
+                : AdvanceGathering
             )
             .Bind(Gathering)
             .Bind(Fence)
@@ -156,7 +156,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
             .Bind(Head + Entries.Count)
             .Bind(At)
             .Add();
-        var messages = writer.Rows(Message);
+        var messages = writer.Rows(InsertMessage);
         foreach (var entry in Entries)
         {
             messages
@@ -171,7 +171,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
                 .Add();
         }
 
-        var marks = writer.Rows(Mark);
+        var marks = writer.Rows(InsertAttendanceMark);
         foreach (var mark in Marks)
         {
             marks.Bind(Gathering).Bind(mark.Member).Bind(mark.Inside).Bind(mark.At).Add();
@@ -179,7 +179,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
 
         WriteReactions(writer);
         LedgerWrites.WriteDue(writer, Gathering, Awards);
-        var ballots = writer.Rows(Vote);
+        var ballots = writer.Rows(UpsertBallot);
         foreach (var ballot in Ballots)
         {
             ballots
@@ -245,7 +245,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
         foreach (var reaction in last)
         {
             var row = writer
-                .Rows(reaction.On ? React : Withdraw)
+                .Rows(reaction.On ? InsertReaction : DeleteReaction)
                 .Bind(Gathering)
                 .Bind(reaction.Seq)
                 .Bind(reaction.Member)

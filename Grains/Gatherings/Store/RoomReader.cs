@@ -13,7 +13,7 @@ namespace Grains.Gatherings;
 internal sealed class RoomReader(IGatheringStore store, IServiceProvider services)
 {
     /// <summary>The last change to members' rights that the list of voters reflects.</summary>
-    private long? _standingsSeen;
+    private long? _lastRightsChange;
 
     // These are resolved on use, because most gatherings neither vote nor split into groups.
     private IVoteStore VoteStore => services.GetRequiredService<IVoteStore>();
@@ -77,14 +77,14 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     public async ValueTask<IReadOnlyList<RosterLine>> ReadFor(Room room, RoomCommand[] commands)
     {
         await ReadChair(room, commands);
-        await ReadWithheld(room, commands);
+        await ReadAppealedMessages(room, commands);
         await ReadUnitsOfLatecomers(room, commands);
         if (Array.Exists(commands, static it => it is WriteLateSummary))
         {
             await room.Splitting.LateSummaries.Read(commands, Breakouts);
         }
 
-        return await Newcomers(room, commands);
+        return await ReadNewcomers(room, commands);
     }
 
     public async Task<Dictionary<string, SplitUnit>> Units(Room room, SplitBy by) =>
@@ -105,10 +105,10 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     {
         try
         {
-            if (room.TakesVotes && await VoteStore.LastChange() is var last && last != _standingsSeen)
+            if (room.TakesVotes && await VoteStore.LastChange() is var last && last != _lastRightsChange)
             {
                 await ReadVoters(room);
-                _standingsSeen = last;
+                _lastRightsChange = last;
             }
 
             if (room.Overtime.RunningElection is { } election && !await VoteStore.IsUnfinished(election))
@@ -217,7 +217,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     }
 
     /// <summary>Reads the hidden messages that the commands would restore after an appeal.</summary>
-    private async Task ReadWithheld(Room room, RoomCommand[] commands)
+    private async Task ReadAppealedMessages(Room room, RoomCommand[] commands)
     {
         room.Conversation.Moderation.Withheld.Clear();
         foreach (
@@ -239,7 +239,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
 
     // A joint activity (联合活动) adds members to its roster as they arrive. The live part of an activity adds those
     // who got a place after it opened.
-    private async ValueTask<IReadOnlyList<RosterLine>> Newcomers(Room room, RoomCommand[] commands)
+    private async ValueTask<IReadOnlyList<RosterLine>> ReadNewcomers(Room room, RoomCommand[] commands)
     {
         if (room is not { IsOpen: true, Info: { Type: GatheringType.JointActivity } or { Activity: not null } })
         {

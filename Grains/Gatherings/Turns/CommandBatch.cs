@@ -9,7 +9,7 @@ namespace Grains.Gatherings;
 internal sealed class CommandBatch(RoomCommand[] commands)
 {
     /// <summary>The indexes of the commands without a final answer. An attempt takes the first of them.</summary>
-    private readonly List<int> _open = [.. Enumerable.Range(0, commands.Length)];
+    private readonly List<int> _pending = [.. Enumerable.Range(0, commands.Length)];
     private int _attemptSize = commands.Length;
 
     /// <summary>The index of the command that is being decided. After an exception it identifies the cause.</summary>
@@ -21,13 +21,13 @@ internal sealed class CommandBatch(RoomCommand[] commands)
     /// <summary>Returns the commands of the next attempt, or none if all have an answer.</summary>
     public RoomCommand[] Next()
     {
-        _attemptSize = Math.Min(_attemptSize, _open.Count);
-        return _attemptSize == commands.Length ? commands : [.. _open.Take(_attemptSize).Select(at => commands[at])];
+        _attemptSize = Math.Min(_attemptSize, _pending.Count);
+        return _attemptSize == commands.Length ? commands : [.. _pending.Take(_attemptSize).Select(at => commands[at])];
     }
 
     public void Decide(Func<RoomCommand, RoomAnswer> decide)
     {
-        foreach (var at in _open.Take(_attemptSize))
+        foreach (var at in _pending.Take(_attemptSize))
         {
             _deciding = at;
             Answers[at] = decide(commands[at]);
@@ -43,13 +43,13 @@ internal sealed class CommandBatch(RoomCommand[] commands)
         if (failure is not null)
         {
             // Replace the refusals too: "you have already voted" may depend on a ballot that was not stored.
-            foreach (var at in _open.Take(_attemptSize))
+            foreach (var at in _pending.Take(_attemptSize))
             {
                 Answers[at] = new RoomAnswer(failure, ClientId: Answers[at].ClientId);
             }
         }
 
-        _open.RemoveRange(0, _attemptSize);
+        _pending.RemoveRange(0, _attemptSize);
     }
 
     /// <summary>
@@ -65,15 +65,15 @@ internal sealed class CommandBatch(RoomCommand[] commands)
             return;
         }
 
-        var culprit = _deciding ?? _open[0];
+        var culprit = _deciding ?? _pending[0];
         Answers[culprit] = RoomAnswers.Refuse(commands[culprit], refusal);
-        _open.Remove(culprit);
-        (_attemptSize, _deciding) = (_open.Count, null);
+        _pending.Remove(culprit);
+        (_attemptSize, _deciding) = (_pending.Count, null);
     }
 
     public void RefuseRest(Refusal refusal)
     {
-        _open.ForEach(at => Answers[at] = RoomAnswers.Refuse(commands[at], refusal));
-        _open.Clear();
+        _pending.ForEach(at => Answers[at] = RoomAnswers.Refuse(commands[at], refusal));
+        _pending.Clear();
     }
 }

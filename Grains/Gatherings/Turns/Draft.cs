@@ -5,15 +5,6 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// An infrequent write that a room commits together with its log entries, such as an excuse or the minutes. It supplies
-/// its own SQL statement.
-/// </summary>
-public interface IRoomWrite
-{
-    public RowWrite Row(string gathering);
-}
-
-/// <summary>
 /// The unit of work of one turn of a room's grain: everything to store, and everybody to notify afterwards. The parts
 /// of the room fill it while they decide commands. It is committed once through the journal, and then discarded.
 /// </summary>
@@ -29,8 +20,8 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
     private readonly List<AuditWrite> _audit = [];
     private readonly Dictionary<(string Poll, string Member), Ballot> _ballots = [];
     private readonly Dictionary<string, Func<BallotCount>> _counts = [];
-    private readonly List<IRoomWrite> _facts = [];
-    private readonly List<(Changes Changes, string By)> _changes = [];
+    private readonly List<IRoomWrite> _writes = [];
+    private readonly List<(Changes Changes, string ActorId)> _changes = [];
 
     public DateTimeOffset At => at;
     public string Node => node;
@@ -76,7 +67,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             + _ballots.Count
             + _counts.Count
             + _changes.Count
-            + _facts.Count
+            + _writes.Count
             + Rewrites.Length
             == 0
         && Terms is null;
@@ -86,7 +77,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
     /// new or decided.
     /// </summary>
     public bool ChangesDesk =>
-        News.Count > 0 || _facts.Exists(static it => it is FlagWrite or FlagsSettled or AppealWrite or MinutesVersion);
+        News.Count > 0 || _writes.Exists(static it => it is FlagWrite or FlagsSettled or AppealWrite or MinutesVersion);
 
     public long NextSeq => head + _entries.Count + 1;
 
@@ -100,7 +91,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
 
     public void Add(Ballot ballot) => _ballots[(ballot.Poll, ballot.Member)] = ballot;
 
-    public void Add(IRoomWrite write) => _facts.Add(write);
+    public void Add(IRoomWrite write) => _writes.Add(write);
 
     /// <summary>Adds changes outside the room to the same commit, such as an admission that was voted on.</summary>
     public void Add(Changes changes, string actorId) => _changes.Add((changes, actorId));
@@ -139,7 +130,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
         }
 
         // Most turns have nobody to notify, so skip the loops below.
-        if (Told.Count + _facts.Count == 0)
+        if (Told.Count + _writes.Count == 0)
         {
             return;
         }
@@ -149,7 +140,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             grains.Notify(member, new Notice(NoticeKinds.Moderation, gathering));
         }
 
-        foreach (var mark in _facts.OfType<OnSiteMark>())
+        foreach (var mark in _writes.OfType<OnSiteMark>())
         {
             grains.Notify(mark.Member, new Notice(NoticeKinds.Seat, gathering));
         }
@@ -159,13 +150,13 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             grains.Notify(member, new Notice(NoticeKinds.Seat, gathering));
         }
 
-        foreach (var call in _facts.OfType<RosterCall>())
+        foreach (var call in _writes.OfType<RosterCall>())
         {
             var notice = new Notice(NoticeKinds.Answered, gathering);
             grains.NotifyEach(call.Absent.Select(member => new MemberNotice(member, notice)));
         }
 
-        foreach (var call in _facts.OfType<PersonalCall>().DistinctBy(static call => call.Member))
+        foreach (var call in _writes.OfType<PersonalCall>().DistinctBy(static call => call.Member))
         {
             grains.Notify(call.Member, new Notice(NoticeKinds.Answered, gathering));
         }
@@ -197,13 +188,15 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             Audit = _audit,
             Rewrites = Rewrites,
             Relations =
-                _changes.Count == 0 ? [] : [.. _changes.Select(one => one.Changes.Facts(one.By, command: null, at))],
+                _changes.Count == 0
+                    ? []
+                    : [.. _changes.Select(one => one.Changes.Facts(one.ActorId, command: null, at))],
             // Sort by member, so that the order of the rows does not reveal the order in which people voted.
             Ballots = [.. _ballots.Values.OrderBy(static b => b.Member, StringComparer.Ordinal)],
             BallotCounts = [.. _counts.Values.Select(static seal => seal())],
             Facts =
             [
-                .. _facts,
+                .. _writes,
                 .. Told.Where(member => !IsTrial && !Guests.IsGuest(member) && !Bots.IsBot(member))
                     .Select(member => SqlWrite.May(new Notification(member, Urgency.Soon, at).Line)),
                 .. Terms is null ? [] : new IRoomWrite[] { Terms },

@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 internal sealed class LastBatches
 {
     /// <summary>How long answers are kept at least. It is far longer than a sender retries a batch.</summary>
-    private static readonly TimeSpan Kept = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan RetentionTime = TimeSpan.FromMinutes(5);
 
     private readonly Dictionary<Guid, (long Number, RoomAnswer[] Answers, DateTimeOffset At)> _bySender = [];
 
@@ -29,7 +29,7 @@ internal sealed class LastBatches
 
         if (!_bySender.ContainsKey(id.Sender))
         {
-            ForgetBefore(now - Kept);
+            ForgetBefore(now - RetentionTime);
         }
 
         _bySender[id.Sender] = (id.Number, answers, now);

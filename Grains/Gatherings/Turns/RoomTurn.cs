@@ -32,11 +32,11 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
     private readonly ITurnProbe? _probe = owner.GrainContext.ActivationServices.GetService<ITurnProbe>();
     private readonly TimeProvider _clock = owner.GrainContext.ActivationServices.GetRequiredService<TimeProvider>();
     private readonly LastBatches _lastBatches = new();
-    private bool _dropped;
+    private bool _isDeactivating;
 
     /// <summary>Whether the last load raised the fencing token. Without it, the state must not be committed.</summary>
     private bool _hasFence;
-    private DateTimeOffset? _fullAt;
+    private DateTimeOffset? _diskFullAt;
 
     /// <summary>Reads what the commands need, writes nothing, and returns the function that decides each.</summary>
     public delegate ValueTask<Func<RoomCommand, TDraft, RoomAnswer>> Preparation(TState state, RoomCommand[] commands);
@@ -48,16 +48,16 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
     public TState? State { get; private set; }
 
     /// <summary>Whether the disk was found full and nothing has been committed since.</summary>
-    public bool IsDiskFull => _fullAt is not null;
+    public bool IsDiskFull => _diskFullAt is not null;
 
     /// <summary>
     /// The refusal for a caller when <see cref="State"/> is null, or when the caller may not know that the room exists.
     /// </summary>
-    public Refusal Missing => _dropped ? CommonRefusals.Overtaken : CommonRefusals.NotFound;
+    public Refusal Missing => _isDeactivating ? CommonRefusals.Overtaken : CommonRefusals.NotFound;
 
     /// <summary>Loads the state unless it is loaded. A missing log may have been created since last time.</summary>
     public async ValueTask<TState?> Load(CancellationToken cancellation = default) =>
-        _dropped ? null : State ??= await Read(discarded: null, cancellation);
+        _isDeactivating ? null : State ??= await Read(discarded: null, cancellation);
 
     /// <summary>Replaces the state with what is stored. If that cannot be read, the grain deactivates.</summary>
     public async Task Reload()
@@ -65,12 +65,12 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         (var discarded, State) = (State, null);
         try
         {
-            State = _dropped ? null : await Read(discarded, CancellationToken.None);
+            State = _isDeactivating ? null : await Read(discarded, CancellationToken.None);
         }
         catch (Exception fault)
         {
             log.Fault(fault, $"Reloading {_id}");
-            Drop();
+            Deactivate();
         }
     }
 
@@ -107,7 +107,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
             var draft = owner.Begin(state, node: "");
             var answer = await decide(state, draft);
             _probe?.Reached(_id, TurnStep.Decided);
-            return await Finish(state, draft) is { } failure ? refuse(failure) : answer;
+            return await CommitAndPublish(state, draft) is { } failure ? refuse(failure) : answer;
         }
         catch (Exception fault)
         {
@@ -136,7 +136,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
             }
 
             if (
-                _fullAt is { } at
+                _diskFullAt is { } at
                 && (_clock.GetUtcNow() - at).Duration() < FullDiskPause
                 && Array.TrueForAll(attempt, static it => it is Post)
             )
@@ -158,7 +158,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
                     _probe?.Reached(_id, TurnStep.Decided, command);
                     return answer;
                 });
-                batch.Settle(await Finish(state, draft));
+                batch.Settle(await CommitAndPublish(state, draft));
             }
             // A database error before anything was decided has changed no state, so it goes to the sender, which
             // retries.
@@ -173,7 +173,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
     }
 
     /// <summary>Commits and publishes, or returns why it could not. If it throws, nothing was stored.</summary>
-    private async ValueTask<Refusal?> Finish(TState state, TDraft draft)
+    private async ValueTask<Refusal?> CommitAndPublish(TState state, TDraft draft)
     {
         var writes = owner.Seal(state, draft);
         _probe?.Reached(_id, TurnStep.Sealed);
@@ -207,7 +207,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         }
 
         var outcome = await Append(writes);
-        _fullAt = outcome == Commit.DiskFull ? _clock.GetUtcNow() : null;
+        _diskFullAt = outcome == Commit.DiskFull ? _clock.GetUtcNow() : null;
         if (outcome == Commit.DiskFull)
         {
             await Reload();
@@ -215,7 +215,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         else if (outcome != Commit.Done)
         {
             LogDropped(log, _id, outcome);
-            Drop();
+            Deactivate();
         }
 
         return outcome == Commit.Done ? null : CommonRefusals.Get(outcome) with { FaultId = writes.FaultId };
@@ -266,7 +266,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         }
         catch (DiskFullException)
         {
-            (_hasFence, _fullAt) = (false, _clock.GetUtcNow());
+            (_hasFence, _diskFullAt) = (false, _clock.GetUtcNow());
             // Taking the fence can also create the log. So if there is none, report the full disk instead of "not
             // found".
             state = await owner.Load(discarded, takesFence: false, cancellation);
@@ -280,9 +280,9 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         return state;
     }
 
-    private void Drop()
+    private void Deactivate()
     {
-        (State, _dropped) = (null, true);
+        (State, _isDeactivating) = (null, true);
         owner.DeactivateOnIdle();
     }
 

@@ -3,7 +3,7 @@ namespace Grains.Gatherings;
 /// <summary>Reads a room's stored log in pages, so that its grain can rebuild the state in memory.</summary>
 public static class StoredLog
 {
-    private const int Page = 1_000;
+    private const int PageSize = 1_000;
 
     /// <summary>
     /// Applies the entries after the sequence number <paramref name="after"/>, until it reaches
@@ -20,7 +20,7 @@ public static class StoredLog
     {
         while (after < head)
         {
-            var page = await store.Entries(id, after, Page, cancellation);
+            var page = await store.Entries(id, after, PageSize, cancellation);
             if (page.Count == 0)
             {
                 throw new InvalidOperationException($"The log of {id} ends at {after} but its row says {head}.");

@@ -128,7 +128,7 @@ public sealed class Changes
 
     public IEnumerable<RowWrite> Rows => _writes.SelectMany(static write => write.Rows());
 
-    private List<(string Action, string Subject, string Detail)> Audited =>
+    private List<(string Action, string Subject, string Detail)> AuditEntries =>
         _audit is [] && _defaultAudit is { } entry ? [entry] : _audit;
 
     /// <summary>Builds the batch for the journal, with the row by which a retry is recognised, if any.</summary>
@@ -137,7 +137,10 @@ public sealed class Changes
         {
             Command = command,
             Writes = _writes,
-            Audit = [.. Audited.Select(entry => new AuditWrite(now, actor, entry.Action, entry.Subject, entry.Detail))],
+            Audit =
+            [
+                .. AuditEntries.Select(entry => new AuditWrite(now, actor, entry.Action, entry.Subject, entry.Detail)),
+            ],
         };
 
     public Changes AfterCommit(Action<IGrainFactory> notify)

@@ -17,7 +17,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
 {
     /// <summary>The actor that the audit names for what Hub does by itself.</summary>
     private const string Hub = "hub";
-    private const int Attempts = 5;
+    private const int MaxAttempts = 5;
 
     /// <summary>Like <see cref="RunFor"/>, for a command without a result. Returns null on success.</summary>
     public async Task<Refusal?> Run(
@@ -48,7 +48,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
 
         for (var attempt = 1; ; attempt++)
         {
-            if (await Before(member, request, subject) is { } before)
+            if (await FindEarlierOutcome(member, request, subject) is { } before)
             {
                 return before;
             }
@@ -61,11 +61,12 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
                 now,
                 changes
             );
-            if (refusal != CommonRefusals.Overtaken || attempt == Attempts)
+            if (refusal != CommonRefusals.Overtaken || attempt == MaxAttempts)
             {
                 // If the request was sent twice at once, this one may have been refused only because the other
                 // succeeded.
-                return changes.Refusal is not null && await Before(member, request, subject) is { } meanwhile
+                return
+                    changes.Refusal is not null && await FindEarlierOutcome(member, request, subject) is { } meanwhile
                     ? meanwhile
                     : new CommandOutcome(refusal, refusal is null ? changes.Result : "");
             }
@@ -115,7 +116,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     /// Returns the stored outcome if the command was already done, a conflict if its id was used for another subject,
     /// or else null.
     /// </summary>
-    private async Task<CommandOutcome?> Before(string member, string request, string subject) =>
+    private async Task<CommandOutcome?> FindEarlierOutcome(string member, string request, string subject) =>
         await commands.Recall(member, request) is not { } done ? null
         : done.Subject == subject ? new CommandOutcome(null, done.Result)
         : new CommandOutcome(CommonRefusals.Conflict, "");

@@ -10,9 +10,9 @@ namespace Platform.Core;
 public static class DutyTouch
 {
     public const int GatheringTurn = 0;
-    private const int NodeTurn = 1;
-    private const int CrowdTurn = 2;
-    private const int Few = 4;
+    private const int NodePriority = 1;
+    private const int BulkPriority = 2;
+    private const int MaxNodesBeforeBulk = 4;
 
     /// <summary>Call this when the gathering's attendance, kind or signature has changed.</summary>
     public static Changes TouchGathering(this Changes changes, string gathering) =>
@@ -21,7 +21,7 @@ public static class DutyTouch
     /// <summary>Call this when other evidence for a duty of this branch or group has changed.</summary>
     /// <param name="year">The earliest year that the change may affect, or null for the current year.</param>
     public static Changes TouchDuties(this Changes changes, string node, int? year = null) =>
-        changes.May(Row(node, year, NodeTurn));
+        changes.May(Row(node, year, NodePriority));
 
     /// <summary>
     /// Queues several organisations. More than a few get the lowest priority unless they are
@@ -33,13 +33,13 @@ public static class DutyTouch
         bool awaited = false
     ) =>
         changes.Insert($"duty_touch (id, subject, year, turn)", nodes, it =>
-            $"{Ids.New("")}, {it.Node}, {(long?)it.Year}, {(awaited || nodes.Count <= Few ? NodeTurn : CrowdTurn)}"
+            $"{Ids.New("")}, {it.Node}, {(long?)it.Year}, {(awaited || nodes.Count <= MaxNodesBeforeBulk ? NodePriority : BulkPriority)}"
         );
 
     /// <summary>Returns the SQL that queues many organisations with the lowest priority.</summary>
     /// <param name="nodes">A query that selects the <c>id</c> of each.</param>
     public static Sql Rows(Sql nodes) =>
-        $"insert into duty_touch (id, subject, turn) select {Ids.New("")} || id, id, {CrowdTurn} from ({nodes}) touched";
+        $"insert into duty_touch (id, subject, turn) select {Ids.New("")} || id, id, {BulkPriority} from ({nodes}) touched";
 
     public static Sql Row(string subject, long? year, int turn) =>
         $"insert into duty_touch (id, subject, year, turn) values ({Ids.New("")}, {subject}, {year}, {turn})";

@@ -10,15 +10,15 @@ public static class GrainReferences
     public static T Known<T>(this IGrainFactory grains, string key)
         where T : class, IGrainWithStringKey
     {
-        if (Kind<T>.Is is { } kind)
+        if (Cache<T>.Value is { } types)
         {
-            return (T)grains.GetGrain(GrainId.Create(kind.Grain, key), kind.Interface);
+            return (T)grains.GetGrain(GrainId.Create(types.Grain, key), types.Interface);
         }
 
         var first = grains.GetGrain<T>(key);
         if (first is GrainReference reference)
         {
-            Kind<T>.Is = new Types(reference.GrainId.Type, reference.InterfaceType);
+            Cache<T>.Value = new Types(reference.GrainId.Type, reference.InterfaceType);
         }
 
         return first;
@@ -26,8 +26,8 @@ public static class GrainReferences
 
     private sealed record Types(GrainType Grain, GrainInterfaceType Interface);
 
-    private static class Kind<T>
+    private static class Cache<T>
     {
-        public static volatile Types? Is;
+        public static volatile Types? Value;
     }
 }

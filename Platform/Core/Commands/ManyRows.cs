@@ -22,12 +22,12 @@ public static class ManyRows
         Sql? conflict = null
     )
     {
-        foreach (var some in rows.Chunk(RowsPerStatement))
+        foreach (var chunk in rows.Chunk(RowsPerStatement))
         {
             Sql statement = $"insert into {into} values ";
-            foreach (var (nth, row) in some.Index())
+            foreach (var (index, row) in chunk.Index())
             {
-                statement.AppendLiteral(nth == 0 ? "(" : ", (");
+                statement.AppendLiteral(index == 0 ? "(" : ", (");
                 statement.AppendFormatted(values(row));
                 statement.AppendLiteral(") ");
             }

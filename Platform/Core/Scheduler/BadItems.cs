@@ -16,7 +16,7 @@ public sealed class BadItems(TimeProvider clock)
     internal static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
 
     /// <summary>When this many fail, the cause is not in the items.</summary>
-    private const int MaxAside = 1_000;
+    private const int MaxSkipped = 1_000;
 
     private readonly ConcurrentDictionary<string, DateTimeOffset> _failedAt = new(StringComparer.Ordinal);
 
@@ -43,21 +43,21 @@ public sealed class BadItems(TimeProvider clock)
     {
         var aside = Aside();
         string[] ready = [.. items.Except(aside)];
-        var failed = ready.Length == 0 ? [] : await Halve(ready, work);
+        var failed = ready.Length == 0 ? [] : await Bisect(ready, work);
         return [.. items.Intersect(aside), .. failed];
     }
 
     private static bool IsOutage(Exception fault) =>
         fault is OperationCanceledException or DatabaseUnavailableException or DbException { IsTransient: true };
 
-    private async Task<string[]> Halve(string[] items, Func<string[], Task> work)
+    private async Task<string[]> Bisect(string[] items, Func<string[], Task> work)
     {
         try
         {
             await work(items);
             return [];
         }
-        catch (Exception fault) when (JobTurn.IsActive && !IsOutage(fault) && _failedAt.Count < MaxAside)
+        catch (Exception fault) when (JobTurn.IsActive && !IsOutage(fault) && _failedAt.Count < MaxSkipped)
         {
             if (items is [var item])
             {
@@ -68,6 +68,6 @@ public sealed class BadItems(TimeProvider clock)
         }
 
         var half = items.Length / 2;
-        return [.. await Halve(items[..half], work), .. await Halve(items[half..], work)];
+        return [.. await Bisect(items[..half], work), .. await Bisect(items[half..], work)];
     }
 }

@@ -8,44 +8,44 @@ namespace Platform.Core;
 /// every two seconds, and it has <see cref="JobScheduler"/> start the jobs that are due.
 /// </summary>
 internal sealed class ClockGrain(
-    IEnumerable<IJob> sources,
+    IEnumerable<IJob> jobs,
     PartSwitches parts,
     TimeProvider clock,
     IServiceProvider services
 ) : Grain, IClockGrain, IDisposable
 {
     /// <summary>Every silo calls the grain, so a call this soon after the last round is ignored.</summary>
-    private static readonly TimeSpan Min = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MinInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly JobScheduler _rounds = new(services, sources);
+    private readonly JobScheduler _scheduler = new(services, jobs);
 
     /// <summary>Which optional parts of Hub are switched on. The jobs of the others are skipped.</summary>
     private PartStates _parts = new(Enum.GetValues<OptionalPart>());
-    private long? _last;
+    private long? _lastRoundAt;
 
     public async Task Wake()
     {
-        if (_last is { } last && clock.GetElapsedTime(last) < Min)
+        if (_lastRoundAt is { } last && clock.GetElapsedTime(last) < MinInterval)
         {
             return;
         }
 
-        _last = clock.GetTimestamp();
+        _lastRoundAt = clock.GetTimestamp();
         await ReadParts();
-        await _rounds.Next(GrainFactory, _parts);
+        await _scheduler.Next(GrainFactory, _parts);
     }
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
-        _rounds.Stop();
+        _scheduler.Stop();
 
-    public void Dispose() => _rounds.Dispose();
+    public void Dispose() => _scheduler.Dispose();
 
     private async Task ReadParts()
     {
         try
         {
-            _parts = await parts.Read().WaitAsync(Patience);
+            _parts = await parts.Read().WaitAsync(ReadTimeout);
         }
         catch (Exception fault) when (fault is DatabaseUnavailableException or DbException or TimeoutException)
         {

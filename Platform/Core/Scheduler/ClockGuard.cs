@@ -28,7 +28,7 @@ public sealed partial class ClockGuard(
     /// A smaller change of the clock is only a correction. After a larger one, the new time is not trusted for this
     /// long, in case the change is undone.
     /// </summary>
-    private static readonly TimeSpan Step = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan MaxCorrection = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan SpanMargin = TimeSpan.FromMinutes(5);
 
     /// <summary>The time that this process stored last, and its monotonic timestamp at that moment.</summary>
@@ -107,7 +107,9 @@ public sealed partial class ClockGuard(
             return false;
         }
 
-        await database.Execute($"update trusted_time set at = {now} where at between {now - MaxGap} and {now - Step}");
+        await database.Execute(
+            $"update trusted_time set at = {now} where at between {now - MaxGap} and {now - MaxCorrection}"
+        );
         return true;
     }
 
@@ -125,7 +127,7 @@ public sealed partial class ClockGuard(
             trusted += SinceStored(trusted) is { } elapsed && elapsed <= MaxGap ? elapsed : default;
             if (!_hasWarned)
             {
-                Jumped(Describe(trusted, now).En, Advice.En);
+                LogJump(Describe(trusted, now).En, Advice.En);
             }
         }
         else if (!WasJustSet(trusted, now))
@@ -183,8 +185,8 @@ public sealed partial class ClockGuard(
     private bool WasJustSet(DateTimeOffset trusted, DateTimeOffset now) =>
         MaxGap > TimeSpan.Zero
         && SinceStored(trusted) is { } elapsed
-        && elapsed < Step
-        && (now - trusted - elapsed).Duration() > Step;
+        && elapsed < MaxCorrection
+        && (now - trusted - elapsed).Duration() > MaxCorrection;
 
     /// <summary>Returns how long ago this process stored that time, or null if another process stored it.</summary>
     private TimeSpan? SinceStored(DateTimeOffset trusted) =>
@@ -194,7 +196,7 @@ public sealed partial class ClockGuard(
         database.First<DateTimeOffset?>($"select at from trusted_time", cancellation);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Doubt} {Advice}")]
-    private partial void Jumped(string doubt, string advice);
+    private partial void LogJump(string doubt, string advice);
 }
 
 /// <summary>The audit action for confirming the clock. The name is stored, so never change it.</summary>

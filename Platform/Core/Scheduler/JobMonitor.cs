@@ -49,16 +49,16 @@ public sealed class JobMonitor(JobStore store, IServiceProvider services, TimePr
             .Where(static it => !it.IsConfidential)
             .Concat(NodeJobs.All.Where(it => rows[it.Id].Any(IsRecent)));
         return Latest = [
-            .. jobs.Select(it => Line(it, rows[it.Id]))
+            .. jobs.Select(it => ToLine(it, rows[it.Id]))
                 .OrderByDescending(static it => it.State)
                 .ThenBy(static it => it.Id, StringComparer.Ordinal),
         ];
     }
 
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation) =>
-        (await Read(cancellation)).Where(static it => it.Alarm).Select(TroubleOf).OfType<Trouble>().Distinct();
+        (await Read(cancellation)).Where(static it => it.Alarm).Select(ToTrouble).OfType<Trouble>().Distinct();
 
-    private static Trouble? TroubleOf(JobLine job) =>
+    private static Trouble? ToTrouble(JobLine job) =>
         job switch
         {
             { State: JobState.Silent } => new Trouble(
@@ -85,7 +85,7 @@ public sealed class JobMonitor(JobStore store, IServiceProvider services, TimePr
 
     private bool IsRecent(JobRow row) => (clock.Now() - row.ReportedAt).Duration() <= SilentAfter;
 
-    private JobLine Line(JobInfo job, IEnumerable<JobRow> rows)
+    private JobLine ToLine(JobInfo job, IEnumerable<JobRow> rows)
     {
         var row = rows.MaxBy(it => (IsRecent(it), it.Record.IsAlarming, it.State, it.ReportedAt));
         var record = row?.Record;

@@ -8,7 +8,7 @@ namespace Platform.Core;
 /// Runs one background job for <see cref="JobScheduler"/> and tracks its health. It starts one run (a
 /// <see cref="JobTurn"/>) at a time, at the job's interval, and backs off exponentially while the job throws.
 /// </summary>
-internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvider clock, ILogger log)
+internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider clock, ILogger log)
 {
     public static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(30);
 
@@ -19,9 +19,9 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
     /// method.
     /// </summary>
     private readonly ConcurrentDictionary<JobTurn, bool> _turns = new();
-    private readonly Lock _gate = new();
-    private JobRecord _record = new(source.Info.Id, JobState.Waiting, null, null, null, 0, null);
-    private Task _waking = Task.CompletedTask;
+    private readonly Lock _lock = new();
+    private JobRecord _record = new(job.Info.Id, JobState.Waiting, null, null, null, 0, null);
+    private Task _running = Task.CompletedTask;
     private (DateTimeOffset From, TimeSpan Length) _pause;
     private bool _hasRecounted;
     private bool _isStuck;
@@ -29,7 +29,7 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
     /// <summary>The keys of the background work that is running. See <see cref="JobTurn.Beside"/>.</summary>
     public ConcurrentDictionary<string, bool> BusyKeys { get; } = new();
 
-    public JobInfo Job { get; } = source.Info;
+    public JobInfo Job { get; } = job.Info;
 
     public JobRecord Record => _isStuck ? _record with { State = JobState.Stuck } : _record;
 
@@ -43,16 +43,16 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
     {
         WatchForHang();
         var now = clock.Now();
-        if (!_waking.IsCompleted || clock.GetElapsedTime(_createdAt) < Job.StartsAfter || IsPaused(now))
+        if (!_running.IsCompleted || clock.GetElapsedTime(_createdAt) < Job.StartsAfter || IsPaused(now))
         {
             return Task.CompletedTask;
         }
 
         var turn = new JobTurn(this, clock.GetTimestamp(), stopping);
         _turns[turn] = true;
-        var waking = Task.Run(() => Wake(turn, grains, parts, now, stopping), CancellationToken.None);
-        _ = Task.Run(() => Finish(turn, waking, stopping), CancellationToken.None);
-        return _waking = waking;
+        var running = Task.Run(() => RunJob(turn, grains, parts, now, stopping), CancellationToken.None);
+        _ = Task.Run(() => Finish(turn, running, stopping), CancellationToken.None);
+        return _running = running;
     }
 
     /// <summary>Merges in the record that the previous process stored.</summary>
@@ -70,7 +70,7 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
 
         if (faultId != _record.FaultId)
         {
-            NotStored(Job.Id, faultId);
+            LogNotStored(Job.Id, faultId);
         }
 
         return faultId;
@@ -81,7 +81,7 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
     private bool IsPaused(DateTimeOffset now) =>
         _pause.Length > JobInfo.Round && now >= _pause.From && now < _pause.From + _pause.Length;
 
-    private async Task<JobState> Wake(
+    private async Task<JobState> RunJob(
         JobTurn turn,
         IGrainFactory grains,
         PartStates parts,
@@ -93,7 +93,7 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
         var state = JobState.Ok;
         var hasReturned = await JobTurn.Try(async () =>
         {
-            if (!parts.Runs(source) || !await source.IsEnabled())
+            if (!parts.Runs(job) || !await job.IsEnabled())
             {
                 state = JobState.Off;
             }
@@ -103,11 +103,9 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
             }
             else
             {
-                _hasRecounted = _hasRecounted || (await JobTurn.Try(source.RecountDeadlines) && !turn.HasFailed);
+                _hasRecounted = _hasRecounted || (await JobTurn.Try(job.RecountDeadlines) && !turn.HasFailed);
                 await (
-                    Job.IsHeavy
-                        ? HeavyWork.Run(() => source.Run(grains, now, stopping))
-                        : source.Run(grains, now, stopping)
+                    Job.IsHeavy ? HeavyWork.Run(() => job.Run(grains, now, stopping)) : job.Run(grains, now, stopping)
                 );
             }
         });
@@ -122,20 +120,20 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
             Math.Min(JobInfo.Round.TotalSeconds * Math.Pow(2, _record.Failures), MaxPause.TotalSeconds)
         );
 
-    private async Task Finish(JobTurn turn, Task<JobState> waking, CancellationToken stopping)
+    private async Task Finish(JobTurn turn, Task<JobState> running, CancellationToken stopping)
     {
-        var state = await waking;
+        var state = await running;
         await turn.WorkBeside();
         if (!stopping.IsCancellationRequested)
         {
-            Change(record => Outcome(record, turn, state, clock.Now()));
+            Change(record => ApplyOutcome(record, turn, state, clock.Now()));
         }
 
         _turns.TryRemove(turn, out _);
         turn.End();
     }
 
-    private JobRecord Outcome(JobRecord record, JobTurn turn, JobState state, DateTimeOffset now)
+    private JobRecord ApplyOutcome(JobRecord record, JobTurn turn, JobState state, DateTimeOffset now)
     {
         if (turn.HasFailed)
         {
@@ -154,7 +152,7 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
 
         if (record.State == JobState.Failing)
         {
-            Recovered(Job.Id);
+            LogRecovered(Job.Id);
         }
 
         return record.WithoutFailure(JobState.Ok) with
@@ -165,7 +163,7 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
 
     private void Change(Func<JobRecord, JobRecord> change)
     {
-        lock (_gate)
+        lock (_lock)
         {
             _record = change(_record);
         }
@@ -176,18 +174,18 @@ internal sealed partial class JobRunner(IJob source, RestoreHold hold, TimeProvi
         var isStuck = _turns.Any(it => clock.GetElapsedTime(it.Key.StartedAt) > Job.Patience);
         if (isStuck && !_isStuck)
         {
-            Stuck(Job.Id, Job.Patience);
+            LogStuck(Job.Id, Job.Patience);
         }
 
         _isStuck = isStuck;
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The job {Job} failed to store a change (fault {FaultId})")]
-    private partial void NotStored(string job, string faultId);
+    private partial void LogNotStored(string job, string faultId);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The job {Job} has been running for over {Patience}")]
-    private partial void Stuck(string job, TimeSpan patience);
+    private partial void LogStuck(string job, TimeSpan patience);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The job {Job} works again")]
-    private partial void Recovered(string job);
+    private partial void LogRecovered(string job);
 }

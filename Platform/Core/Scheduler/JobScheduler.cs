@@ -32,7 +32,7 @@ public sealed class JobScheduler : IDisposable
     private bool _hasResumed;
 
     /// <param name="node">Names this process, for jobs that each process runs for itself.</param>
-    public JobScheduler(IServiceProvider services, IEnumerable<IJob> sources, string node = "")
+    public JobScheduler(IServiceProvider services, IEnumerable<IJob> jobs, string node = "")
     {
         var logs = services.GetRequiredService<ILoggerFactory>();
         var hold = services.GetRequiredService<RestoreHold>();
@@ -42,8 +42,7 @@ public sealed class JobScheduler : IDisposable
         _node = node;
         _runners =
         [
-            .. sources
-                .OrderBy(static it => it.Info.Priority)
+            .. jobs.OrderBy(static it => it.Info.Priority)
                 .Select(it => new JobRunner(it, hold, _clock, LogOf(it.Info))),
         ];
 

@@ -11,7 +11,7 @@ public sealed class JobTurn
 {
     private static readonly AsyncLocal<JobTurn?> Ambient = new();
 
-    private readonly ConcurrentQueue<Task> _beside = new();
+    private readonly ConcurrentQueue<Task> _background = new();
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private readonly JobRunner _runner;
@@ -40,7 +40,7 @@ public sealed class JobTurn
     {
         if (Current is { } turn)
         {
-            return await turn.Guard(work);
+            return await turn.RunAndCatch(work);
         }
 
         await work();
@@ -98,7 +98,7 @@ public sealed class JobTurn
 
     internal void Enter() => Ambient.Value = this;
 
-    internal Task WorkBeside() => Task.WhenAll(_beside);
+    internal Task WorkBeside() => Task.WhenAll(_background);
 
     internal void End() => _ended.SetResult();
 
@@ -118,11 +118,11 @@ public sealed class JobTurn
             return;
         }
 
-        _beside.Enqueue(
+        _background.Enqueue(
             Task.Run(
                 async () =>
                 {
-                    await Guard(work);
+                    await RunAndCatch(work);
                     if (key is not null)
                     {
                         _runner.BusyKeys.TryRemove(key, out _);
@@ -133,7 +133,7 @@ public sealed class JobTurn
         );
     }
 
-    private async Task<bool> Guard(Func<Task> work)
+    private async Task<bool> RunAndCatch(Func<Task> work)
     {
         try
         {

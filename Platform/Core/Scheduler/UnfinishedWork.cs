@@ -30,16 +30,16 @@ public sealed class UnfinishedWork(
     public bool IsRunningHere(string id) => _running.ContainsKey(id);
 
     /// <summary>Completes when all the work that this process has started has ended.</summary>
-    internal Task Idle() => Task.WhenAll(_running.Keys.Select(Finished));
+    internal Task Idle() => Task.WhenAll(_running.Keys.Select(WhenFinished));
 
-    private Task Finished(string id) =>
+    private Task WhenFinished(string id) =>
         _running.TryGetValue(id, out var run) ? Task.WhenAny(run.Value) : Task.CompletedTask;
 
     /// <summary>Stores the work and its input. Call it before the work is run or acknowledged.</summary>
     public async Task Record(JobInfo job, string id, Stream? input = null)
     {
         // Wait for an earlier attempt with this id, because it deletes the row when it ends.
-        await Finished(id);
+        await WhenFinished(id);
         var described = new NewMedia(Owner, null, MediaPurpose.Input, null, "application/octet-stream", 0, 0);
         var file = input is { Length: > 0 }
             ? await media.SaveAsync(described with { Max = input.Length }, input)
@@ -57,7 +57,7 @@ public sealed class UnfinishedWork(
     public Task Run(string id, Func<Task> work) => _running.GetOrAdd(id, new Lazy<Task>(() => Attempt(id, work))).Value;
 
     /// <summary>Runs the work in the background, for a request that does not wait for it.</summary>
-    public void Start(string id, Func<Task> work) => _ = Logged(Run(id, work), "Work that a person waits for");
+    public void Start(string id, Func<Task> work) => _ = LogFailure(Run(id, work), "Work that a person waits for");
 
     /// <summary>Claims and restarts the job's work whose heartbeat has stopped. Call it in each run.</summary>
     /// <param name="restart">Gets the id and the stored input file, if there is one.</param>
@@ -93,7 +93,7 @@ public sealed class UnfinishedWork(
             var working = HeavyWork.Run(work);
             while (await Task.WhenAny(working, Task.Delay(HeartbeatInterval, clock)) != working)
             {
-                await Logged(KeepAlive(id), "Recording that work goes on");
+                await LogFailure(KeepAlive(id), "Recording that work goes on");
             }
 
             await working;
@@ -110,7 +110,7 @@ public sealed class UnfinishedWork(
     private async Task KeepAlive(string id) =>
         await database.Execute($"update unfinished_work set alive_at = {clock.Now()} where id = {id}");
 
-    private async Task Logged(Task task, string doing)
+    private async Task LogFailure(Task task, string doing)
     {
         try
         {

@@ -13,20 +13,20 @@ public interface IBranchGrain : IGrainWithStringKey
     /// a lease of 30 seconds. Sending the full list repairs any update that was lost.
     /// </summary>
     [Alias("report"), AlwaysInterleave]
-    Task Report(string node, string[] online);
+    Task Report(string webNode, string[] online);
 
     /// <summary>Renews a web node's report with who has connected or disconnected since its last call.</summary>
-    /// <returns>False if the updated list does not have <paramref name="online"/> members. The caller must then send
+    /// <returns>False if the updated list does not have <paramref name="total"/> members. The caller must then send
     /// the full list with <see cref="Report"/>.</returns>
     [Alias("amend"), AlwaysInterleave]
-    Task<bool> Amend(string node, string[] came, string[] gone, int online);
+    Task<bool> Amend(string webNode, string[] connected, string[] disconnected, int total);
 
     /// <summary>Subscribes a web node for 30 seconds, or renews that lease, and returns the current state.</summary>
     [Alias("watch"), AlwaysInterleave]
-    Task<BranchLive> Watch(string node, IBranchObserver observer);
+    Task<BranchLive> Watch(string webNode, IBranchObserver observer);
 
     [Alias("unwatch"), AlwaysInterleave]
-    Task Unwatch(string node);
+    Task Unwatch(string webNode);
 
     /// <summary>
     /// Notifies the watchers that something on the branch's page has changed. Equal notices within a second are sent

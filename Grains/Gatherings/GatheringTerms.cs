@@ -1,0 +1,66 @@
+using Platform.Storage;
+using Platform.Storage.Journal;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// The part of a gathering's database row that changes during its life: its state, its times and its proceedings.
+/// <see cref="GatheringInfo"/> has the fixed part. Adding the terms to a turn's <see cref="Draft"/> updates the row.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("gathering-terms")]
+public sealed record GatheringTerms(
+    [property: Id(0)] GatheringState State,
+    [property: Id(1)] DateTimeOffset? OpenedAt,
+    [property: Id(2)] DateTimeOffset ClosesAt,
+    [property: Id(3)] DateTimeOffset? ClosedAt,
+    [property: Id(4)] int SlowSeconds
+) : IRoomWrite
+{
+    /// <summary>
+    /// How far the system clock has been set forward since the opening. The room keeps its own time
+    /// (<see cref="RoomClock"/>). Only <see cref="ClosesAt"/> follows the system clock, because people compare it with
+    /// their own clocks.
+    /// </summary>
+    [Id(5)]
+    public TimeSpan ClockSet { get; init; }
+
+    [Id(6)]
+    public Proceedings Proceedings { get; init; } = Proceedings.None;
+
+    /// <summary>Whether somebody who may chair the meeting has come.</summary>
+    [Id(7)]
+    public bool Chaired { get; init; }
+
+    /// <summary>
+    /// Whether the meeting was voided (作废): it took place, but is stored as not held. Only <c>MeetingVoids</c>
+    /// changes this.
+    /// </summary>
+    [Id(8)]
+    public bool Voided { get; init; }
+
+    /// <summary>Whether the roster is frozen. Until then, everybody who would be invited today counts.</summary>
+    public bool HasRoster() => OpenedAt is not null || Voided;
+
+    RowWrite IRoomWrite.Row(string gathering) =>
+        Sql.Must(
+            $"""
+            update gathering
+            set state = {State}, opened_at = {OpenedAt}, closes_at = {ClosesAt}, closed_at = {ClosedAt},
+                slow_seconds = {SlowSeconds},
+                clock_set = {(long)ClockSet.TotalMilliseconds}, proceedings = {Proceedings.ToJson()},
+                recorder = {Proceedings.Recorder?.Member}, chaired = {Chaired}
+            where id = {gathering}
+            """
+        );
+}
+
+/// <summary>The states of a gathering. The names are stored, so never rename one.</summary>
+public enum GatheringState
+{
+    Planned,
+    Open,
+    Closed,
+    Signed,
+    Cancelled,
+    NotHeld,
+}
