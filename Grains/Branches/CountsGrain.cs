@@ -5,48 +5,54 @@ using Platform.Storage;
 namespace Grains.Branches;
 
 /// <summary>
-/// Holds the tree's counts and brings them along the log of changes. Loses nothing by dying: it counts anew when it is
-/// called next. While the database is away it answers what it holds, with the time of which it is.
+/// Keeps the membership figures of every organisation (node) of the tree in memory, and updates them by applying the
+/// database's log of changes. There is one such grain. It stores nothing, and a new activation counts everything again.
+/// While the database is unavailable it returns the figures that it has, with the time at which they were current.
 /// </summary>
 [KeepAlive]
 internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock, ILogger<CountsGrain> log)
     : Grain,
         ICountsGrain
 {
-    private static readonly TimeSpan Every = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan PushInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
 
-    /// <summary>Nodes that a recount names; more are counted.</summary>
+    /// <summary>How many nodes with wrong figures a recount lists. Any further differences are only counted.</summary>
     private const int MaxNamed = 20;
 
-    /// <summary>Nodes watched at once; a page beyond them is read, and not pushed.</summary>
+    /// <summary>How many nodes can be watched at once. Pages of further nodes load, but get no pushes.</summary>
     private const int MaxWatched = 10_000;
 
-    /// <summary>Bytes of one node: its figures, its row, its place in the dictionary.</summary>
+    /// <summary>The estimated memory of one node: its figures, its row and its dictionary entry.</summary>
     private static readonly int NodeBytes = (Cells.All * sizeof(int)) + 320;
 
-    private Task _folding = Task.CompletedTask;
+    /// <summary>The running update of the tree. Calls and ticks interleave, so they wait for this task.</summary>
+    private Task _update = Task.CompletedTask;
     private readonly Dictionary<string, DateTimeOffset> _watched = new(StringComparer.Ordinal);
     private CountsTree _tree = null!;
+
+    /// <summary>The sequence number of the last change that the tree includes.</summary>
     private long _position;
     private DateTimeOffset _asOf;
-    private DateTimeOffset _toldAt;
+    private DateTimeOffset _pushedAt;
     private RecountState? _recount;
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        await Begin(cancellationToken);
+        await LoadTree(cancellationToken);
         this.RegisterGrainTimer(
             static (grain, stop) => grain.OnTick(stop),
             this,
-            new GrainTimerCreationOptions(Every, Every) { KeepAlive = true, Interleave = true }
+            new GrainTimerCreationOptions(TickInterval, TickInterval) { KeepAlive = true, Interleave = true }
         );
     }
 
     public Task<NodeCounts?> Read(string node, Line line) =>
         Task.FromResult(
-            _tree.Find(node) is { Row.Dissolved: false } found ? CountsReading.Get(_tree, found, line, Here()) : null
+            _tree.Find(node) is { Row.Dissolved: false } found
+                ? CountsReading.Get(_tree, found, line, CurrentPosition())
+                : null
         );
 
     public Task<bool> IsBelow(string node, string[] above, Line line)
@@ -65,7 +71,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         return Task.FromResult(false);
     }
 
-    public Task<CountsPosition> Where() => Task.FromResult(Here());
+    public Task<CountsPosition> Where() => Task.FromResult(CurrentPosition());
 
     public Task Watch(string node)
     {
@@ -78,7 +84,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         return Task.CompletedTask;
     }
 
-    public Task CatchUp() => Alone(() => Follow(CancellationToken.None));
+    public Task CatchUp() => RunExclusively(() => UpdateAndPush(CancellationToken.None));
 
     public Task<RecountState> Recount()
     {
@@ -93,16 +99,16 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
 
     public Task<RecountState?> Recounted() => Task.FromResult(_recount);
 
-    private async Task Begin(CancellationToken cancellation)
+    private async Task LoadTree(CancellationToken cancellation)
     {
         var now = clock.Now();
         var basis = await store.Basis(cancellation);
-        Take(new CountsTree(basis));
+        ReplaceTree(new CountsTree(basis));
         (_position, _asOf) = (basis.Position, now);
     }
 
-    // Whatever is watched may have changed by it.
-    private void Take(CountsTree tree)
+    // Any figure may differ in the new tree, so every watched node is marked as changed.
+    private void ReplaceTree(CountsTree tree)
     {
         _tree = tree;
         foreach (var node in _watched.Keys)
@@ -115,52 +121,53 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         }
     }
 
-    // One at a time; whoever comes while it folds finds its change folded by the next beat.
+    // Skip the tick while an update is running. The next tick applies whatever that update misses.
     private Task OnTick(CancellationToken cancellation) =>
-        _folding.IsCompleted ? Alone(() => Follow(cancellation)) : Task.CompletedTask;
+        _update.IsCompleted ? RunExclusively(() => UpdateAndPush(cancellation)) : Task.CompletedTask;
 
-    private async Task Follow(CancellationToken cancellation)
+    private async Task UpdateAndPush(CancellationToken cancellation)
     {
         try
         {
-            await Follow([], cancellation);
+            await ApplyLog([], cancellation);
             PushToWatchers();
         }
-        catch (Exception fault) when (IsAway(fault))
+        catch (Exception fault) when (IsDatabaseFailure(fault))
         {
             log.Fault(fault, $"Counting from position {_position}", LogLevel.Warning);
         }
     }
 
-    // All of a grain's code runs in turn: between the check and the new task nobody else comes.
-    private async Task Alone(Func<Task> work)
+    // An asynchronous lock. A grain is single-threaded, so no other call runs between the last check and the
+    // assignment.
+    private async Task RunExclusively(Func<Task> work)
     {
-        while (!_folding.IsCompleted)
+        while (!_update.IsCompleted)
         {
-            await _folding;
+            await _update;
         }
 
-        _folding = work();
-        await _folding;
+        _update = work();
+        await _update;
     }
 
-    private static bool IsAway(Exception fault) =>
+    private static bool IsDatabaseFailure(Exception fault) =>
         fault
             is System.Data.Common.DbException
                 or TimeoutException
                 or InvalidOperationException
                 or OperationCanceledException;
 
-    /// <summary>Folds all that there is, into the tree and those that go with it.</summary>
-    private async Task Follow(CountsTree[] beside, CancellationToken cancellation)
+    /// <summary>Applies the rest of the log to the tree, and to other trees at the same position.</summary>
+    private async Task ApplyLog(CountsTree[] otherTrees, CancellationToken cancellation)
     {
         while (true)
         {
             var now = clock.Now();
-            var step = await CountsFolder.Step(store, [_tree, .. beside], _position, cancellation);
+            var step = await CountsFolder.Step(store, [_tree, .. otherTrees], _position, cancellation);
             if (step.Recount)
             {
-                await Begin(cancellation);
+                await LoadTree(cancellation);
                 CountsMetrics.Recounted(0);
                 return;
             }
@@ -175,17 +182,18 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         }
     }
 
+    /// <summary>Counts everything from the database, and replaces the tree if its figures differ.</summary>
     private async Task RunRecount(RecountState state)
     {
         try
         {
-            // Read while the beats go on; only the comparison holds them up.
+            // The ticks go on during this long read. Only the comparison blocks them.
             var basis = await store.Basis(CancellationToken.None);
             var fresh = new CountsTree(basis);
             _recount = state with { Progress = 0.7, Nodes = fresh.Count };
-            await Alone(() => Compare(fresh, basis.Position, state));
+            await RunExclusively(() => Compare(fresh, basis.Position, state));
         }
-        catch (Exception fault) when (IsAway(fault))
+        catch (Exception fault) when (IsDatabaseFailure(fault))
         {
             log.Fault(fault, $"Counting from position {_position}", LogLevel.Warning);
             _recount = state with { EndedAt = clock.Now(), Progress = 1, Failed = true };
@@ -195,12 +203,12 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     private async Task Compare(CountsTree fresh, long position, RecountState state)
     {
         var tree = _tree;
-        var found = await Level(fresh, position) ? CountsReading.Differences(tree, fresh) : [];
+        var found = await AlignTrees(fresh, position) ? CountsReading.Differences(tree, fresh) : [];
         CountsMetrics.Recounted(found.Count);
         if (found.Count > 0)
         {
             LogDiffers(found.Count, _position);
-            Take(fresh);
+            ReplaceTree(fresh);
         }
 
         _recount = state with
@@ -216,25 +224,27 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     }
 
     /// <summary>
-    /// Brings both to one position at the end of the log; false where something in bulk came and all is counted anew.
+    /// Brings the fresh tree and the current one to the end of the log. Returns false if a bulk change in the log
+    /// forced a full reload, which leaves nothing to compare.
     /// </summary>
-    private async Task<bool> Level(CountsTree fresh, long position)
+    private async Task<bool> AlignTrees(CountsTree fresh, long position)
     {
         var tree = _tree;
-        if (await Bring(fresh, position, _position) && await Bring(tree, _position, position))
+        if (await AdvanceTree(fresh, position, _position) && await AdvanceTree(tree, _position, position))
         {
             _position = Math.Max(_position, position);
-            await Follow([fresh], CancellationToken.None);
+            await ApplyLog([fresh], CancellationToken.None);
         }
         else
         {
-            await Begin(CancellationToken.None);
+            await LoadTree(CancellationToken.None);
         }
 
         return ReferenceEquals(tree, _tree);
     }
 
-    private async Task<bool> Bring(CountsTree tree, long from, long to)
+    /// <summary>Applies the changes between two positions. Returns false if one needs a full reload.</summary>
+    private async Task<bool> AdvanceTree(CountsTree tree, long from, long to)
     {
         while (from < to)
         {
@@ -250,16 +260,16 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         return true;
     }
 
-    // Not awaited: a page that misses it reads the next change or the next reading.
+    // The notices are not awaited. A page that misses one catches up at the next change, or when it next loads.
     private void PushToWatchers()
     {
         var now = clock.Now();
-        if (now - _toldAt < PushInterval)
+        if (now - _pushedAt < PushInterval)
         {
             return;
         }
 
-        _toldAt = now;
+        _pushedAt = now;
         foreach (var (node, _) in _watched.Where(watch => watch.Value < now).ToList())
         {
             _watched.Remove(node);
@@ -277,7 +287,8 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         _tree.Dirty.Clear();
     }
 
-    private CountsPosition Here() => new(_position, _asOf, _tree.Count, (int)((long)_tree.Count * NodeBytes / 1024));
+    private CountsPosition CurrentPosition() =>
+        new(_position, _asOf, _tree.Count, (int)((long)_tree.Count * NodeBytes / 1024));
 
     [LoggerMessage(
         Level = LogLevel.Error,

@@ -2,24 +2,31 @@ using Platform.Storage;
 
 namespace Grains.Branches;
 
+/// <summary>
+/// Notifies officers that their worklist (待办) has changed, so that their open pages reload it. It holds no state. It
+/// is a grain so that a command can start the lookup after its commit without waiting for it.
+/// </summary>
 [StatelessWorker(1), GrainType("desk")]
 public sealed class WorklistGrain(HubDatabase database) : Grain, IWorklistGrain
 {
     /// <summary>
-    /// Everybody with a post at the node, and above it up to the nearest organisation that has somebody to keep files.
+    /// Notifies everybody who holds an office in the organisation <paramref name="node"/> or above it, up to and
+    /// including the nearest higher organisation that has a secretary or a deputy.
     /// </summary>
     public async Task Changed(string node)
     {
-        var line = NodePaths.Upwards(await database.First<string>($"select path from node where id = {node}") ?? "");
-        var posts = await database.Query<(string Member, string Node, Role Role)>(
-            $"select member, node, role from office where node in {line} and ended_at is null"
+        var ancestors = NodePaths.Upwards(
+            await database.First<string>($"select path from node where id = {node}") ?? ""
         );
-        var above = Array.FindIndex(line, id =>
+        var posts = await database.Query<(string Member, string Node, Role Role)>(
+            $"select member, node, role from office where node in {ancestors} and ended_at is null"
+        );
+        var lastLevel = Array.FindIndex(ancestors, id =>
             id != node && posts.Any(it => it.Node == id && it.Role is Role.Secretary or Role.Deputy)
         );
         foreach (
             var member in posts
-                .Where(it => above < 0 || Array.IndexOf(line, it.Node) <= above)
+                .Where(it => lastLevel < 0 || Array.IndexOf(ancestors, it.Node) <= lastLevel)
                 .Select(static it => it.Member)
                 .Distinct()
         )

@@ -4,8 +4,9 @@ using Platform.Storage;
 namespace Grains.Members;
 
 /// <summary>
-/// One member's ledger in memory: the head and the days that awards touch. Enters awards in one batch; whoever's
-/// batch is not done throws the ledger away and starts from the database again.
+/// The part of a member's points ledger that <see cref="MemberGrain"/> keeps in memory: the last sequence number (the
+/// head) and the entries of a few days. It turns awards into entries before they are committed, so after a failed
+/// commit the grain discards it and reads the database again.
 /// </summary>
 internal sealed class Ledger(
     string member,
@@ -20,8 +21,8 @@ internal sealed class Ledger(
     private DateOnly? _today;
 
     /// <summary>
-    /// Takes today's entries, among which sources that name today are then looked up. Should one stand under another day, the
-    /// database refuses it a second time.
+    /// Caches today's entries. An award whose source contains today's date is then checked for duplicates in this cache
+    /// alone. If a duplicate is stored under another day, the database's unique key rejects the new entry.
     /// </summary>
     public Ledger WithToday(LedgerDay today)
     {
@@ -29,7 +30,7 @@ internal sealed class Ledger(
         return this;
     }
 
-    /// <summary>The entries under an award's rule and source.</summary>
+    /// <summary>Returns the existing entries that have the award's rule and source, including reversals.</summary>
     public async Task<IReadOnlyList<LedgerEntry>> FindDuplicates(Award award) =>
         [
             .. !award.Reverses
@@ -43,85 +44,85 @@ internal sealed class Ledger(
                 .Where(e => e.Seq > 0 && e.Rule == award.Rule && e.Source == award.Source),
         ];
 
-    /// <summary>
-    /// Decides the awards in order; what comes of them is in the facts, and the pushes follow their commit.
-    /// </summary>
+    /// <summary>Turns the awards into entries. Returns the batch to commit and the pushes that follow it.</summary>
     public async Task<(LedgerWrites Facts, PointsPush[] Pushes)> Enter(IReadOnlyList<Award> awards)
     {
-        var facts = new List<LedgerEntry>();
+        var entries = new List<LedgerEntry>();
         var pushes = new List<PointsPush>();
         var start = _head;
         foreach (var award in awards)
         {
             var date = calendar.DateOf(award.At);
-            if (Caps.RuleOn(rules, award.Rule, date) is { } rule && await Decide(award, rule, date) is { } entry)
+            if (Caps.RuleOn(rules, award.Rule, date) is { } rule && await DecideEntry(award, rule, date) is { } entry)
             {
                 _head = entry.Seq;
-                facts.Add(entry);
-                (await Day(date)).Add(entry);
+                entries.Add(entry);
+                (await GetDay(date)).Add(entry);
                 pushes.Add(await ToPush(entry, rule, date));
             }
         }
 
-        return (new LedgerWrites(member, start) { Entries = facts }, [.. pushes]);
+        return (new LedgerWrites(member, start) { Entries = entries }, [.. pushes]);
     }
 
-    /// <summary>The push for an entry that is in the ledger: with the figures of its day as they are now.</summary>
+    /// <summary>Builds the push for a stored entry with its day's current totals, if its rule is known.</summary>
     public async Task<PointsPush?> Push(LedgerEntry entry) =>
         rules.FirstOrDefault(r => r.Id == entry.Rule && r.Version == entry.RuleVersion) is { } rule
             ? await ToPush(entry, rule, entry.LocalDate)
             : null;
 
-    private async Task<LedgerEntry?> Decide(Award award, PointRule rule, DateOnly date)
+    /// <summary>Returns the entry for an award, or null if it is a duplicate or has nothing to reverse.</summary>
+    private async Task<LedgerEntry?> DecideEntry(Award award, PointRule rule, DateOnly date)
     {
-        var day = await Day(date);
-        var same = await FindDuplicates(award);
-        if (same.Any(e => e.Reversal == award.Reverses))
+        var day = await GetDay(date);
+        var duplicates = await FindDuplicates(award);
+        if (duplicates.Any(e => e.Reversal == award.Reverses))
         {
             return null;
         }
 
         if (award.Reverses)
         {
-            var given = same.FirstOrDefault(e => !e.Reversal);
-            return given is null ? null : Make(award, rule.Version, -given.Points, given.LocalDate);
+            var given = duplicates.FirstOrDefault(e => !e.Reversal);
+            return given is null ? null : CreateEntry(award, rule.Version, -given.Points, given.LocalDate);
         }
 
-        var inGroup = rule.PerSource is null ? 0 : await InGroup(award);
-        return Make(award, rule.Version, Caps.Worth(rule, day, inGroup), date);
+        var inGroup = rule.PerSource is null ? 0 : await CountInGroup(award);
+        return CreateEntry(award, rule.Version, Caps.Worth(rule, day, inGroup), date);
     }
 
-    private LedgerEntry Make(Award award, int version, int points, DateOnly date) =>
+    private LedgerEntry CreateEntry(Award award, int version, int points, DateOnly date) =>
         new(member, _head + 1, award.Rule, version, award.Source, points, date, award.At, award.Reverses);
 
-    // The database knows what is committed; what this batch adds is counted on top.
-    private async Task<int> InGroup(Award award)
+    // Counts what the rule has awarded for one group of sources, such as one gathering: the stored entries plus those
+    // of this batch.
+    private async Task<int> CountInGroup(Award award)
     {
         var group = Caps.GroupOf(award.Source);
         var stored = await store.CountInGroup(member, award.Rule, group, CancellationToken.None);
         var uncommitted = _days
             .Values.SelectMany(d => d)
-            .Where(e => e.Seq > _committed && e.Rule == award.Rule && Caps.GroupOf(e.Source) == group)
+            .Where(e => e.Seq > _committedHead && e.Rule == award.Rule && Caps.GroupOf(e.Source) == group)
             .Sum(e => e.Reversal ? -1 : 1);
         return stored + uncommitted;
     }
 
-    private long _committed = head;
+    private long _committedHead = head;
 
-    /// <summary>The last batch is in the database.</summary>
-    public void Committed() => _committed = _head;
+    /// <summary>Notes that all entries so far are in the database.</summary>
+    public void Committed() => _committedHead = _head;
 
     private async Task<PointsPush> ToPush(LedgerEntry entry, PointRule rule, DateOnly date)
     {
-        var day = await Day(date);
+        var day = await GetDay(date);
         return new PointsPush(entry, rule.Zh, rule.En, Caps.Sum(day), Caps.Left(rule, day));
     }
 
-    private async Task<List<LedgerEntry>> Day(DateOnly date)
+    private async Task<List<LedgerEntry>> GetDay(DateOnly date)
     {
         if (!_days.TryGetValue(date, out var day))
         {
-            // Only the days around now are ever asked for again.
+            // Only recent days are needed again, so the cache stays small.
             if (_days.Count > 3)
             {
                 _days.Clear();

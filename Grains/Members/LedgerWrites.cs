@@ -5,17 +5,18 @@ using Platform.Storage.Journal;
 namespace Grains.Members;
 
 /// <summary>
-/// Entries of one member's ledger, numbered densely from <see cref="Head"/> + 1, and the day's participation.
-/// A second activation collides on (member, seq) or on the idempotency key and gets <see cref="Commit.Fenced"/>.
+/// What <see cref="MemberGrain"/> commits through the journal: new entries of one member's points ledger, numbered from
+/// <see cref="Head"/> + 1 without gaps, and participation events. If a second activation wrote first, the batch
+/// violates a unique key (the sequence number, or the rule and source) and gets <see cref="Commit.Fenced"/>.
 /// </summary>
 public sealed record LedgerWrites(string Member, long Head) : WriteBatch
 {
-    private static readonly RowStatement Enter = RowStatement.Insert(
+    private static readonly RowStatement InsertEntry = RowStatement.Insert(
         "ledger",
         "member, seq, rule, rule_version, source, points, local_date, at, reversal"
     );
 
-    private static readonly RowStatement Paid = new(
+    private static readonly RowStatement DeleteDueAward = new(
         "delete from award_due where member = $1 and rule = $2 and source = $3 and reverses = $4",
         """
         delete from award_due d
@@ -24,13 +25,13 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
         """
     );
 
-    private static readonly RowStatement Participate = RowStatement.Insert(
+    private static readonly RowStatement InsertParticipation = RowStatement.Insert(
         "participation",
         "member, kind, key, at",
         "on conflict do nothing"
     );
 
-    private static readonly RowStatement Due = new(
+    private static readonly RowStatement InsertDueAward = new(
         """
         insert into award_due (member, rule, source, reverses, gathering, at)
         select $1, $2, $3, $4, $5, $6
@@ -58,11 +59,12 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
     public override int Growth => Entries.Count;
 
     /// <summary>
-    /// Notes awards that a gathering gives; they stay due until the ledger of their member holds them.
+    /// Adds a gathering's awards to the outbox table <c>award_due</c>. The commit that enters an award in the member's
+    /// ledger deletes its row, so a crash between the two commits loses no points.
     /// </summary>
     public static void WriteDue(RowWriter writer, string gathering, IReadOnlyList<Award> awards)
     {
-        var due = writer.Rows(Due);
+        var due = writer.Rows(InsertDueAward);
         foreach (var award in awards)
         {
             due.Bind(award.Member)
@@ -75,7 +77,7 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
         }
     }
 
-    /// <summary>The same for awards that a statement selects: member, rule, source, reverses and at.</summary>
+    /// <summary>Like <see cref="WriteDue"/>, for a query that selects member, rule, source, reverses and at.</summary>
     public static Sql MakeDue(string gathering, Sql awards) =>
         $"""
             insert into award_due (member, rule, source, reverses, gathering, at)
@@ -94,7 +96,11 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
 
     public override void Write(RowWriter writer)
     {
-        var (entries, paid, events) = (writer.Rows(Enter), writer.Rows(Paid), writer.Rows(Participate));
+        var (entries, paid, events) = (
+            writer.Rows(InsertEntry),
+            writer.Rows(DeleteDueAward),
+            writer.Rows(InsertParticipation)
+        );
         foreach (var entry in Entries)
         {
             entries
@@ -122,6 +128,7 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
 }
 
 /// <summary>
-/// One raw participation event, kept as it happened (rules §5). <paramref name="Key"/> makes a retry harmless.
+/// One event of participation, such as a sign-in, stored as it happened. <paramref name="Key"/> makes the write
+/// idempotent.
 /// </summary>
 public sealed record ParticipationWrite(string Member, string Kind, string Key, DateTimeOffset At);

@@ -3,18 +3,21 @@ using Platform.Organisation;
 namespace Grains.Members;
 
 /// <summary>
-/// Keeps its state by its runtime: nobody queries it, and it hangs together with no fact. Beside <see cref="MemberGrain"/>,
-/// which thousands wake at once without asking for any of this.
+/// Holds what a member's devices share: unsent drafts, muted rooms, read positions in chats and the points already
+/// seen. It uses Orleans persistence, because no query reads this state and no other data must be committed with it. It
+/// is separate from <see cref="MemberGrain"/>, which thousands activate at once without needing any of this.
 /// </summary>
 [CollectionAgeLimit(Minutes = 5)]
-internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<OwnState> held, TimeProvider clock)
+internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<OwnState> store, TimeProvider clock)
     : Grain,
         IOwnStateGrain
 {
     private bool _hasUnstoredMarks;
 
-    public Task<OwnState> Read() => Task.FromResult(held.State with { Drafts = [.. Fresh(held.State.Drafts)] });
+    public Task<OwnState> Read() =>
+        Task.FromResult(store.State with { Drafts = [.. WithoutExpired(store.State.Drafts)] });
 
+    /// <summary>Saves the draft for the room with the id <paramref name="place"/>. An empty text deletes it.</summary>
     public Task<Refusal?> Draft(string place, string text)
     {
         var refusal =
@@ -23,18 +26,18 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             : null;
         if (
             refusal is not null
-            || text == (Fresh(held.State.Drafts).FirstOrDefault(draft => draft.Place == place)?.Text ?? "")
+            || text == (WithoutExpired(store.State.Drafts).FirstOrDefault(draft => draft.Place == place)?.Text ?? "")
         )
         {
             return Task.FromResult(refusal);
         }
 
-        var others = Fresh(held.State.Drafts).Where(draft => draft.Place != place);
+        var others = WithoutExpired(store.State.Drafts).Where(draft => draft.Place != place);
         var drafts =
             text.Length == 0
                 ? others
                 : others.Append(new OwnDraft(place, text, clock.Now())).TakeLast(OwnLimits.MaxDrafts);
-        return Keep(held.State with { Drafts = [.. drafts] }, "drafts");
+        return SaveAndNotify(store.State with { Drafts = [.. drafts] }, "drafts");
     }
 
     public Task<Refusal?> Mute(string place, bool muted)
@@ -47,11 +50,11 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             return Task.FromResult<Refusal?>(CommonRefusals.Invalid);
         }
 
-        var others = held.State.Muted.Where(id => id != place);
-        return held.State.Muted.Contains(place) == muted
+        var others = store.State.Muted.Where(id => id != place);
+        return store.State.Muted.Contains(place) == muted
             ? Task.FromResult<Refusal?>(null)
-            : Keep(
-                held.State with
+            : SaveAndNotify(
+                store.State with
                 {
                     Muted = muted ? [.. others.Append(place).TakeLast(OwnLimits.MaxMuted)] : [.. others],
                 },
@@ -60,8 +63,9 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
     }
 
     public async Task<Refusal?> Mark(string chat, long seq) =>
-        await Follow(chat, seq) ?? (_hasUnstoredMarks ? await Keep(held.State, "read") : null);
+        await Follow(chat, seq) ?? (_hasUnstoredMarks ? await SaveAndNotify(store.State, "read") : null);
 
+    /// <summary>Advances the read position in memory only. The next write or the deactivation stores it.</summary>
     public Task<Refusal?> Follow(string chat, long seq)
     {
         if (!RoomId.IsChat(chat))
@@ -69,10 +73,10 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             return Task.FromResult<Refusal?>(CommonRefusals.Invalid);
         }
 
-        if (!held.State.Read.Any(mark => mark.Place == chat && mark.Seq >= seq))
+        if (!store.State.Read.Any(mark => mark.Place == chat && mark.Seq >= seq))
         {
-            var others = held.State.Read.Where(mark => mark.Place != chat);
-            held.State = held.State with
+            var others = store.State.Read.Where(mark => mark.Place != chat);
+            store.State = store.State with
             {
                 Read = [.. others.Append(new OwnMark(chat, seq)).TakeLast(OwnLimits.MaxMarks)],
             };
@@ -84,24 +88,25 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
     }
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
-        _hasUnstoredMarks ? held.WriteStateAsync(cancellationToken) : Task.CompletedTask;
+        _hasUnstoredMarks ? store.WriteStateAsync(cancellationToken) : Task.CompletedTask;
 
     public Task<Refusal?> See(long points) =>
-        points <= held.State.Points
+        points <= store.State.Points
             ? Task.FromResult<Refusal?>(null)
-            : Keep(held.State with { Points = points }, "seen");
+            : SaveAndNotify(store.State with { Points = points }, "seen");
 
-    private async Task<Refusal?> Keep(OwnState next, string key)
+    /// <summary>Stores the state, and notifies the member's devices which part of it has changed.</summary>
+    private async Task<Refusal?> SaveAndNotify(OwnState next, string key)
     {
         try
         {
-            held.State = next;
+            store.State = next;
             _hasUnstoredMarks = false;
-            await held.WriteStateAsync();
+            await store.WriteStateAsync();
         }
         catch (Exception fault) when (fault is not OperationCanceledException)
         {
-            // What the database holds now is read by the next call.
+            // The write may or may not have happened. Deactivate, so that the next call reads what is stored.
             DeactivateOnIdle();
             return Platform.Storage.DiskSpace.IsExhausted(fault) ? CommonRefusals.DiskFull : CommonRefusals.Unavailable;
         }
@@ -110,7 +115,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         return null;
     }
 
-    private IEnumerable<OwnDraft> Fresh(OwnDraft[] drafts)
+    private IEnumerable<OwnDraft> WithoutExpired(OwnDraft[] drafts)
     {
         var oldest = clock.Now() - OwnLimits.DraftAge;
         return drafts.Where(draft => draft.At > oldest);

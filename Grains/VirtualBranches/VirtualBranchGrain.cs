@@ -5,8 +5,10 @@ using Platform.Organisation;
 namespace Grains.VirtualBranches;
 
 /// <summary>
-/// Decides one command after the other on its <see cref="VirtualBranchState"/>, and tells members and applicants what has
-/// changed. The state follows a command only after its commit, so a failure leaves nothing behind.
+/// Runs one virtual branch or life group, which members found themselves outside the formal organisation tree. It
+/// handles one command at a time: <see cref="VirtualRules"/> decides it, <see cref="CommandRunner"/> commits it, and
+/// members and applicants are notified. The cached <see cref="VirtualBranchState"/> changes only after the commit, so a
+/// failure needs no rollback.
 /// </summary>
 [PreferLocalPlacement]
 internal sealed class VirtualBranchGrain(
@@ -20,7 +22,7 @@ internal sealed class VirtualBranchGrain(
     IOptions<VirtualBranchOptions> options
 ) : Grain, IVirtualBranchGrain
 {
-    private static readonly VirtualPlace Nobody = new(false, false, 0, 0, 0, false);
+    private static readonly VirtualPlace NonMember = new(false, false, 0, 0, 0, false);
 
     private readonly VirtualBranchState _state = new($"{context.GrainId.Key}", queries);
 
@@ -40,7 +42,7 @@ internal sealed class VirtualBranchGrain(
         }
 
         return await commands.RunFor(actor.Member, command.RequestId, SubjectOf(Id, command), async now =>
-            Followed(await Decide(actor, command, now))
+            ApplyAfterCommit(await Decide(actor, command, now))
         );
     }
 
@@ -52,10 +54,10 @@ internal sealed class VirtualBranchGrain(
     {
         if (
             await _state.Current() is { IsRunning: true } row
-            && Rules(row, Nobody, [], clock.Now()).SeeSecretary(actor) is { } changes
+            && CreateRules(row, NonMember, [], clock.Now()).SeeSecretary(actor) is { } changes
         )
         {
-            await commands.Run(Followed(changes));
+            await commands.Run(ApplyAfterCommit(changes));
         }
     }
 
@@ -67,16 +69,17 @@ internal sealed class VirtualBranchGrain(
             return;
         }
 
-        var rules = Rules(row, Nobody, [], now);
+        var rules = CreateRules(row, NonMember, [], now);
         var changes = row.Election is { } election
             ? rules.Tick(await queries.Turnout(Id, election))
             : rules.Tick(row.Secretary is { } secretary ? await history.LastAttended(Id, secretary, row.SeenAt) : null);
-        // What is not committed stays due and comes again.
-        await commands.Run(Followed(changes));
+        // If the commit fails, the deadline stays in the database and the job calls again.
+        await commands.Run(ApplyAfterCommit(changes));
     }
 
     /// <summary>
-    /// A retry is recognised by its receipt: in the seal while the election runs, and for a day after it.
+    /// Casts a secret ballot. No command row is stored for it, so a retry is recognised by its receipt, which is kept
+    /// in the encrypted tally while the election runs, and for a day afterwards.
     /// </summary>
     private async Task<Refusal?> Vote(Actor actor, CastVote vote)
     {
@@ -90,7 +93,7 @@ internal sealed class VirtualBranchGrain(
             return CommonRefusals.NotFound;
         }
 
-        var rules = Rules(row, await queries.Place(Id, actor.Member), [], clock.Now());
+        var rules = CreateRules(row, await queries.Place(Id, actor.Member), [], clock.Now());
         if (rules.AuthorizeElector(actor) is { } refusal)
         {
             return await queries.LastElection(Id) is { } last && await boxes.HasTaken(last, actor.Member, request)
@@ -101,7 +104,7 @@ internal sealed class VirtualBranchGrain(
         var turnout = await queries.Turnout(Id, row.Election!);
         return turnout.Tally?.HasTaken(actor.Member, request) == true
             ? null
-            : await commands.Run(Followed(rules.Vote(actor, request, vote.Candidate ?? "", turnout)));
+            : await commands.Run(ApplyAfterCommit(rules.Vote(actor, request, vote.Candidate ?? "", turnout)));
     }
 
     private async Task<Changes> Decide(Actor actor, VirtualCommand command, DateTimeOffset now)
@@ -117,8 +120,8 @@ internal sealed class VirtualBranchGrain(
             return CommonRefusals.NotFound;
         }
 
-        // Some commands turn on how another member stands here.
-        var about = command switch
+        // Two commands depend on the status of another member instead of the actor's.
+        var concernedMember = command switch
         {
             AnswerRequest answer => answer.Member ?? "",
             OfferPost { Member: { } heir } => heir,
@@ -126,20 +129,22 @@ internal sealed class VirtualBranchGrain(
         };
         return command is MoveCounty { County: { } county } && !await service.IsCounty(county)
             ? VirtualRefusals.County
-            : Rules(row, await queries.Place(Id, about), await queries.Texts(now), now).Decide(actor, command);
+            : CreateRules(row, await queries.Place(Id, concernedMember), await queries.Texts(now), now)
+                .Decide(actor, command);
     }
 
-    private VirtualRules Rules(
+    private VirtualRules CreateRules(
         VirtualBranchRow row,
-        VirtualPlace place,
+        VirtualPlace status,
         IReadOnlyList<SignedText> texts,
         DateTimeOffset now
-    ) => new(row, _state.Applicants, place, texts, options.Value, now);
+    ) => new(row, _state.Applicants, status, texts, options.Value, now);
 
-    private Changes Followed(Changes changes) =>
+    /// <summary>Has the notifications sent and the cached state updated once the changes are committed.</summary>
+    private Changes ApplyAfterCommit(Changes changes) =>
         changes.AfterCommit(grains =>
         {
-            // First, because the applications end with the branch.
+            // Notify first, because Apply forgets the applicants of a branch that has ended.
             foreach (var saved in changes.Writes.OfType<BranchSaved>())
             {
                 VirtualNews.Notify(grains, saved.Before, saved.After, _state.Applicants);
@@ -148,6 +153,7 @@ internal sealed class VirtualBranchGrain(
             _state.Apply(changes.Writes);
         });
 
+    /// <summary>Names what a command is about, so that a request id reused for something else is refused.</summary>
     private static string SubjectOf(string id, VirtualCommand command) =>
         command switch
         {

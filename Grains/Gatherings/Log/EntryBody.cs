@@ -1,12 +1,10 @@
-using System.Text.Encodings.Web;
 using System.Text.Json;
-using System.Text.Json.Serialization;
-using System.Text.Unicode;
 
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The fields of an entry that no query asks for, as one JSON text. Names are stored: never rename one.
+/// The fields of a room's log <see cref="Entry"/> that have no database column of their own. They are stored as JSON in
+/// <c>message.body</c>, so never rename a property.
 /// </summary>
 public sealed record EntryBody(
     string? AuthorName,
@@ -58,62 +56,9 @@ public sealed record EntryBody(
             StoredJson.Compact.EntryBody
         );
 
-    /// <summary>The quote as it stands in the body of a reply.</summary>
+    /// <summary>Returns the JSON fragment that stores the quote in a reply's body, with a leading comma.</summary>
     public static string Field(Quote quote) =>
         $",\"quote\":{JsonSerializer.Serialize(quote, StoredJson.Compact.Quote)}";
 
     public static EntryBody Read(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.EntryBody)!;
-}
-
-/// <summary>JSON as stored: camelCase, nothing written for null, Chinese as it is.</summary>
-[JsonSerializable(typeof(EntryBody))]
-[JsonSerializable(typeof(MinutesBody))]
-[JsonSerializable(typeof(PollForm))]
-[JsonSerializable(typeof(Proceedings))]
-[JsonSerializable(typeof(GroupSeat[]))]
-[JsonSerializable(typeof(int[]))]
-public sealed partial class StoredJson : JsonSerializerContext
-{
-    public static StoredJson Compact { get; } =
-        new(
-            new JsonSerializerOptions
-            {
-                PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
-                DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-                Encoder = JavaScriptEncoder.Create(UnicodeRanges.All),
-                Converters =
-                {
-                    new JsonStringEnumConverter<Electorate>(),
-                    new JsonStringEnumConverter<ClipKind>(),
-                    new JsonStringEnumConverter<TakenBack>(),
-                    new JsonStringEnumConverter<ToAll>(),
-                    new JsonStringEnumConverter<VoteRule>(),
-                    new JsonStringEnumConverter<VoteMethod>(),
-                    new JsonStringEnumConverter<VoteState>(),
-                    new JsonStringEnumConverter<Presence>(),
-                    new JsonStringEnumConverter<Capacity>(),
-                    new JsonStringEnumConverter<GatheringType>(),
-                    // Proceedings go to clients as they are stored.
-                    new JsonStringEnumConverter<VoiceMode>(JsonNamingPolicy.CamelCase),
-                    new JsonStringEnumConverter<SplitBy>(JsonNamingPolicy.CamelCase),
-                    new JsonStringEnumConverter<RecordingState>(JsonNamingPolicy.CamelCase),
-                    new JsonStringEnumConverter<FilmQuality>(JsonNamingPolicy.CamelCase),
-                    new JsonStringEnumConverter<RoundStage>(JsonNamingPolicy.CamelCase),
-                    new JsonStringEnumConverter<ReplyKind>(),
-                    new JsonStringEnumConverter<PromiseOutcome>(),
-                },
-            }
-        );
-}
-
-/// <summary>Poll forms and lists of numbers as stored.</summary>
-internal static class PollJson
-{
-    public static string Write(PollForm form) => JsonSerializer.Serialize(form, StoredJson.Compact.PollForm);
-
-    public static PollForm Form(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.PollForm)!;
-
-    public static string Write(int[] numbers) => JsonSerializer.Serialize(numbers, StoredJson.Compact.Int32Array);
-
-    public static int[] Numbers(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.Int32Array)!;
 }

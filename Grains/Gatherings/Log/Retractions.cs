@@ -1,18 +1,18 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// What later entries did to earlier ones, as far as it may not be told any more: the text of a hidden message and of
-/// every edit and quote of it, and what an edit wrote over. Whoever tells entries anew, from a ring or a page, tells them through this.
-/// Not thread-safe: its owner is its guard.
+/// Tracks which messages of a room's append-only log were later hidden or edited, so that their old text is not sent
+/// again. That covers a hidden message with its edits and quotes, and text that an edit replaced. Code that sends old
+/// entries, from a buffer or from the database, must pass each through <see cref="Told"/>. It is not thread-safe.
 /// </summary>
 public sealed class Retractions
 {
     private readonly Dictionary<long, Entry> _hiddenBy = [];
     private readonly Dictionary<long, long> _restoredBy = [];
-    private readonly Dictionary<long, Entry> _latest = [];
-    private readonly Dictionary<long, List<long>> _about = [];
+    private readonly Dictionary<long, Entry> _latestEdit = [];
+    private readonly Dictionary<long, List<long>> _dependents = [];
 
-    /// <summary>Takes note of an entry; answers the earlier ones that are told otherwise from now on.</summary>
+    /// <summary>Records an entry, and returns the numbers of earlier ones whose redacted form it changes.</summary>
     public IReadOnlyList<long> Note(Entry entry)
     {
         if (entry.Target is not { } target)
@@ -23,26 +23,26 @@ public sealed class Retractions
         switch (entry.Kind)
         {
             case EntryKind.Hidden:
-                return _hiddenBy.TryAdd(target, entry) ? [target, .. About(target)] : [];
+                return _hiddenBy.TryAdd(target, entry) ? [target, .. GetDependents(target)] : [];
             case EntryKind.Restored:
                 _restoredBy[target] = entry.Seq;
-                return [target, .. About(target)];
+                return [target, .. GetDependents(target)];
             case EntryKind.Message:
-                About(target).Add(entry.Seq);
+                GetDependents(target).Add(entry.Seq);
                 return [];
             case EntryKind.Edited:
-                About(target).Add(entry.Seq);
+                GetDependents(target).Add(entry.Seq);
                 return NoteEdit(target, entry);
             default:
                 return [];
         }
     }
 
-    /// <summary>The entry as it may be told now.</summary>
+    /// <summary>Returns the entry as it may be sent now: without hidden content, and with its latest text.</summary>
     public Entry Told(Entry entry) =>
         entry.Kind switch
         {
-            EntryKind.Message when IsGone(entry.Seq) => Unquoted(entry) with
+            EntryKind.Message when IsHidden(entry.Seq) => WithoutHiddenQuote(entry) with
             {
                 Text = null,
                 Picture = null,
@@ -50,38 +50,38 @@ public sealed class Retractions
                 File = null,
                 TakenBack = _hiddenBy[entry.Seq].TakenBack,
             },
-            EntryKind.Question when IsGone(entry.Seq) => entry with { Text = null },
-            EntryKind.Message => Latest(Unquoted(entry), entry.Seq),
-            EntryKind.Restored when entry.Target is { } target => Latest(entry, target),
+            EntryKind.Question when IsHidden(entry.Seq) => entry with { Text = null },
+            EntryKind.Message => WithLatestEdit(WithoutHiddenQuote(entry), entry.Seq),
+            EntryKind.Restored when entry.Target is { } target => WithLatestEdit(entry, target),
             EntryKind.Edited
                 when entry.Target is { } target
-                    && (IsGone(target) || _latest.GetValueOrDefault(target)?.Seq > entry.Seq) => entry with
+                    && (IsHidden(target) || _latestEdit.GetValueOrDefault(target)?.Seq > entry.Seq) => entry with
             {
                 Text = null,
             },
             _ => entry,
         };
 
-    /// <summary>The entry that hid a message which has not been restored.</summary>
-    public Entry? HidingOf(long seq) => IsGone(seq) ? _hiddenBy[seq] : null;
+    /// <summary>Returns the entry that hid the message, or null if the message is not hidden now.</summary>
+    public Entry? HidingOf(long seq) => IsHidden(seq) ? _hiddenBy[seq] : null;
 
     public void Clear()
     {
         _hiddenBy.Clear();
         _restoredBy.Clear();
-        _latest.Clear();
-        _about.Clear();
+        _latestEdit.Clear();
+        _dependents.Clear();
     }
 
     private IReadOnlyList<long> NoteEdit(long target, Entry edit)
     {
-        var before = _latest.GetValueOrDefault(target);
+        var before = _latestEdit.GetValueOrDefault(target);
         if (before?.Seq > edit.Seq)
         {
             return [];
         }
 
-        _latest[target] = edit;
+        _latestEdit[target] = edit;
         return
         [
             target,
@@ -90,11 +90,12 @@ public sealed class Retractions
         ];
     }
 
-    // What was restored is never hidden again.
-    private bool IsGone(long seq) => _hiddenBy.ContainsKey(seq) && !_restoredBy.ContainsKey(seq);
+    // A restored message is never hidden again, so the order of the two entries does not matter.
+    private bool IsHidden(long seq) => _hiddenBy.ContainsKey(seq) && !_restoredBy.ContainsKey(seq);
 
-    // A quote goes with the hiding and stays away; one written after the restoring is a new one.
-    private Entry Unquoted(Entry reply) =>
+    // Hiding a message removes the earlier quotes of it for good. A reply written after it was restored keeps its
+    // quote.
+    private Entry WithoutHiddenQuote(Entry reply) =>
         reply.Target is { } target && _hiddenBy.TryGetValue(target, out var hidden) && reply.Seq < hidden.Seq
             ? reply with
             {
@@ -102,8 +103,10 @@ public sealed class Retractions
             }
             : reply;
 
-    private Entry Latest(Entry entry, long message) =>
-        _latest.TryGetValue(message, out var edit) ? entry.ChangedBy(edit) : entry;
+    private Entry WithLatestEdit(Entry entry, long message) =>
+        _latestEdit.TryGetValue(message, out var edit) ? entry.ChangedBy(edit) : entry;
 
-    private List<long> About(long target) => _about.TryGetValue(target, out var known) ? known : _about[target] = [];
+    /// <summary>Returns the mutable list of the replies to a message and its edits.</summary>
+    private List<long> GetDependents(long target) =>
+        _dependents.TryGetValue(target, out var known) ? known : _dependents[target] = [];
 }

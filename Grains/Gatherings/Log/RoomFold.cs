@@ -1,9 +1,10 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The mutable twin of <see cref="RoomState"/>: applies entries in constant time and gives out snapshots. It keeps the
-/// last <see cref="RoomLimits.SnapshotMessages"/> messages; what happens to an older one changes nothing here.
-/// Not thread-safe: its owner (a grain's turn, a relay's lock) is its guard.
+/// Builds a room's current state by applying (folding) its log entries in order. It is the mutable counterpart of
+/// <see cref="RoomState"/>, and applies an entry in constant time. It keeps only the last
+/// <see cref="RoomLimits.SnapshotMessages"/> messages and the pinned notices, and ignores changes to other messages. It
+/// is not thread-safe: a grain uses it within its turn, and a web node's relay under a lock.
 /// </summary>
 public sealed class RoomFold
 {
@@ -53,7 +54,7 @@ public sealed class RoomFold
 
     public MutedMember? Muted(string member) => _muted.GetValueOrDefault(member);
 
-    /// <summary>Applies one entry; one that was applied before is passed over.</summary>
+    /// <summary>Applies the next entry. An entry that was already applied is ignored.</summary>
     /// <exception cref="InvalidOperationException">The entry is not the next one.</exception>
     public void Apply(Entry entry)
     {
@@ -80,7 +81,7 @@ public sealed class RoomFold
                 Append(entry);
                 break;
             case EntryKind.Hidden:
-                Change(entry.Target, m =>
+                UpdateMessage(entry.Target, m =>
                     m with
                     {
                         Hidden = true,
@@ -88,10 +89,10 @@ public sealed class RoomFold
                         Entry = m.Entry with { TakenBack = entry.TakenBack },
                     }
                 );
-                Unquote(entry.Target);
+                RemoveQuotesOf(entry.Target);
                 if (entry is { TakenBack: not null, Target: { } gone } && _bySeq.TryGetValue(gone, out var reply))
                 {
-                    Change(reply.Value.Entry.Target, static m => m with { Replies = m.Replies - 1 });
+                    UpdateMessage(reply.Value.Entry.Target, static m => m with { Replies = m.Replies - 1 });
                 }
 
                 break;
@@ -99,13 +100,13 @@ public sealed class RoomFold
                 Rules = PostingRules.From(entry);
                 break;
             case EntryKind.Restored:
-                Change(entry.Target, static m => m with { Hidden = false, Why = null });
+                UpdateMessage(entry.Target, static m => m with { Hidden = false, Why = null });
                 break;
             case EntryKind.Edited:
-                Change(entry.Target, m => entry.Text is null ? m : m with { Entry = m.Entry.ChangedBy(entry) });
+                UpdateMessage(entry.Target, m => entry.Text is null ? m : m with { Entry = m.Entry.ChangedBy(entry) });
                 break;
             case EntryKind.Reactions:
-                Count(entry.Counters ?? []);
+                ApplyReactionCounts(entry.Counters ?? []);
                 break;
             case EntryKind.Muted:
                 _muted[entry.Subject!] = new MutedMember(entry.Subject!, entry.Text ?? "") { Why = entry.Why };
@@ -131,7 +132,7 @@ public sealed class RoomFold
         }
     }
 
-    /// <summary>The state as an immutable value.</summary>
+    /// <summary>Returns an immutable snapshot of the state.</summary>
     public RoomState ToState() =>
         new(
             Head,
@@ -160,7 +161,7 @@ public sealed class RoomFold
             _notices.Add(message);
         }
 
-        Change(entry.Target, m => m with { Replies = m.Replies + 1 });
+        UpdateMessage(entry.Target, m => m with { Replies = m.Replies + 1 });
         if (_messages.Count > RoomLimits.SnapshotMessages)
         {
             _bySeq.Remove(_messages.First!.Value.Entry.Seq);
@@ -168,17 +169,18 @@ public sealed class RoomFold
         }
     }
 
-    // What is hidden is not quoted any more either, not even where it is restored: those who follow live have dropped the quote.
-    private void Unquote(long? hidden)
+    // Removes the quotes of a hidden message. Restoring the message does not bring them back, because connected clients
+    // have dropped them.
+    private void RemoveQuotesOf(long? hidden)
     {
         var replies = _messages.Concat(_notices).Where(it => it.Entry.Quote is not null && it.Entry.Target == hidden);
         foreach (var reply in replies.ToList())
         {
-            Change(reply.Entry.Seq, static m => m with { Entry = m.Entry with { Quote = null } });
+            UpdateMessage(reply.Entry.Seq, static m => m with { Entry = m.Entry with { Quote = null } });
         }
     }
 
-    private void Change(long? seq, Func<RoomMessage, RoomMessage> change)
+    private void UpdateMessage(long? seq, Func<RoomMessage, RoomMessage> change)
     {
         if (seq is { } target && _bySeq.TryGetValue(target, out var node))
         {
@@ -191,11 +193,11 @@ public sealed class RoomFold
         }
     }
 
-    private void Count(ReactionCount[] counters)
+    private void ApplyReactionCounts(ReactionCount[] counters)
     {
         foreach (var counter in counters)
         {
-            Change(counter.Seq, m =>
+            UpdateMessage(counter.Seq, m =>
                 m with
                 {
                     Reactions =

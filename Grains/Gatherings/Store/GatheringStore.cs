@@ -5,11 +5,16 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>What a room starts from. Throws <see cref="DbException"/> while the database is away.</summary>
+/// <summary>
+/// The SQL implementation of <see cref="IGatheringStore"/>. It creates gatherings, freezes their rosters, and reads
+/// what a gathering's grain needs to load its room. The methods throw <see cref="DbException"/> while the database is
+/// unavailable.
+/// </summary>
 public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFeature
 {
     /// <summary>
-    /// Awards older than this are looked after by the clock; younger ones their gathering is paying now.
+    /// The background job picks up unpaid awards that are older than this. Newer ones are still being paid by their
+    /// gathering.
     /// </summary>
     private static readonly TimeSpan DueGrace = TimeSpan.FromSeconds(10);
 
@@ -27,7 +32,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
 
                 if (created && info.OpensAt > info.SummonedAt)
                 {
-                    await NoteUnits(transaction, info);
+                    await StoreUnits(transaction, info);
                 }
 
                 if (created && info.EarlierYear() is not null)
@@ -72,21 +77,22 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
     private static Sql Columns(string gathering) =>
         $"*, (select count(*) from late_entry l where l.gathering = {gathering}) as is_entered_late";
 
+    /// <summary>Raises the fencing token, so that activations which loaded earlier can no longer commit.</summary>
     private static Sql RaiseFence(string gathering) =>
         $"update gathering set fence = fence + 1 where id = {gathering} returning {Columns(gathering)}";
 
     public async Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
-        RowOf(await database.Returning<GatheringData>(RaiseFence(gathering), cancellation));
+        ToRow(await database.Returning<GatheringData>(RaiseFence(gathering), cancellation));
 
     public async Task<GatheringRow?> Read(string gathering, CancellationToken cancellation) =>
-        RowOf(
+        ToRow(
             await database.Query<GatheringData>(
                 $"select {Columns(gathering)} from gathering where id = {gathering}",
                 cancellation
             )
         );
 
-    private static GatheringRow? RowOf(IReadOnlyList<GatheringData> found) =>
+    private static GatheringRow? ToRow(IReadOnlyList<GatheringData> found) =>
         found is [var row]
             ? new GatheringRow(row.Info, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt, row.IsEnteredLate)
             : null;
@@ -104,7 +110,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
                     return false;
                 }
 
-                await NoteUnits(transaction, info);
+                await StoreUnits(transaction, info);
                 await transaction.Execute(InsertRoster(info));
                 return true;
             },
@@ -135,7 +141,8 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             cancellation
         );
 
-    private static async Task NoteUnits(DbTransaction transaction, GatheringInfo info)
+    /// <summary>For a gathering that spans several units, stores which organisations it covers now.</summary>
+    private static async Task StoreUnits(DbTransaction transaction, GatheringInfo info)
     {
         if (info.Type.SpansUnits())
         {
@@ -238,7 +245,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             )
         );
 
-    // What a message earned is in its author's ledger, or still due.
+    // The points that a message earned are either in its author's ledger or still in award_due.
     public Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation) =>
         database.Query<long>(
             $"""

@@ -6,14 +6,19 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Facts of one gathering. Written only where the stored row still has <see cref="Fence"/> and <see cref="Head"/>;
-/// the head then advances by the number of entries.
+/// Everything that one turn of a room commits through the journal. The room is a gathering, a chat, a breakout group or
+/// the thread of a study item. The batch is written only if the room's row still has this fencing token
+/// (<see cref="Fence"/>) and this last sequence number (<see cref="Head"/>), so an outdated activation cannot write.
+/// The head then advances by the number of entries.
 /// </summary>
+/// <remarks>
+/// Each <see cref="RowStatement"/> has a form for one row on SQLite, and a form for arrays of rows on PostgreSQL.
+/// </remarks>
 public sealed record GatheringWrites(string Gathering, long Fence, long Head, DateTimeOffset At) : WriteBatch
 {
     private const int FewArrivals = 16;
 
-    private static readonly RowStatement Advance = new(
+    private static readonly RowStatement AdvanceGathering = new(
         "update gathering set head = $4, alive_at = $5 where id = $1 and fence = $2 and head = $3",
         """
         update gathering g
@@ -57,13 +62,13 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
         must: true
     );
 
-    private static readonly RowStatement Message = RowStatement.Insert(
+    private static readonly RowStatement InsertMessage = RowStatement.Insert(
         "message",
         "gathering, seq, kind, at, author, client_id, target, body"
     );
 
-    // The order of the rows gives the ids, and the ids the order of marks within one millisecond.
-    private static readonly RowStatement Mark = new(
+    // Insert the rows in order, because their ids order the attendance marks within one millisecond.
+    private static readonly RowStatement InsertAttendanceMark = new(
         "insert into attendance_mark (gathering, member, inside, at) values ($1, $2, $3, $4)",
         """
         insert into attendance_mark (gathering, member, inside, at)
@@ -73,13 +78,13 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
         """
     );
 
-    private static readonly RowStatement React = RowStatement.Insert(
+    private static readonly RowStatement InsertReaction = RowStatement.Insert(
         "reaction",
         "gathering, seq, member, emoji, at",
         "on conflict do nothing"
     );
 
-    private static readonly RowStatement Withdraw = new(
+    private static readonly RowStatement DeleteReaction = new(
         "delete from reaction where gathering = $1 and seq = $2 and member = $3 and emoji = $4",
         """
         delete from reaction r
@@ -88,8 +93,8 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
         """
     );
 
-    // A secret ballot never takes the place of another: the counts would keep both.
-    private static readonly RowStatement Vote = RowStatement.Insert(
+    // A secret ballot, which has no stored choices, must never replace another, because the tally would count both.
+    private static readonly RowStatement UpsertBallot = RowStatement.Insert(
         "ballot",
         "gathering, poll, member, id, choices",
         """
@@ -99,23 +104,23 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
         must: true
     );
 
-    /// <summary>They are of the thread below a study item.</summary>
+    /// <summary>Whether the room is the comment thread of a study item.</summary>
     public bool BelowItem { get; init; }
     public IReadOnlyList<Entry> Entries { get; init; } = [];
     public IReadOnlyList<AttendanceMark> Marks { get; init; } = [];
     public IReadOnlyList<ReactionWrite> Reactions { get; init; } = [];
 
-    /// <summary>Awards that these facts earn; they stay due until the member's ledger holds them.</summary>
+    /// <summary>The awards earned. They stay in <c>award_due</c> until the member's ledger has them.</summary>
     public IReadOnlyList<Award> Awards { get; init; } = [];
     public IReadOnlyList<AuditWrite> Audit { get; init; } = [];
 
-    /// <summary>At most one per (poll, member). A secret one that exists already is a fault of the owner.</summary>
+    /// <summary>At most one per poll and member. A second secret ballot is a bug, and fails the commit.</summary>
     public IReadOnlyList<Ballot> Ballots { get; init; } = [];
 
-    /// <summary>Counts of anonymous polls, absolute; at most one a poll.</summary>
+    /// <summary>The total counts of anonymous polls, at most one for each poll.</summary>
     public IReadOnlyList<BallotCount> BallotCounts { get; init; } = [];
 
-    /// <summary>What happens now and then: terms, excuses, minutes, flags, posting rules ….</summary>
+    /// <summary>The infrequent writes, such as terms, excuses, minutes, flags and posting rules.</summary>
     public IReadOnlyList<IRoomWrite> Facts { get; init; } = [];
 
     /// <summary>What a vote changes outside the room.</summary>
@@ -143,7 +148,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
                 BelowItem ? AdvanceThread
                 : RoomId.IsChat(Gathering) ? AdvanceChat
                 : RoomId.IsGroup(Gathering) ? AdvanceGroup
-                : Advance
+                : AdvanceGathering
             )
             .Bind(Gathering)
             .Bind(Fence)
@@ -151,7 +156,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
             .Bind(Head + Entries.Count)
             .Bind(At)
             .Add();
-        var messages = writer.Rows(Message);
+        var messages = writer.Rows(InsertMessage);
         foreach (var entry in Entries)
         {
             messages
@@ -166,7 +171,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
                 .Add();
         }
 
-        var marks = writer.Rows(Mark);
+        var marks = writer.Rows(InsertAttendanceMark);
         foreach (var mark in Marks)
         {
             marks.Bind(Gathering).Bind(mark.Member).Bind(mark.Inside).Bind(mark.At).Add();
@@ -174,7 +179,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
 
         WriteReactions(writer);
         LedgerWrites.WriteDue(writer, Gathering, Awards);
-        var ballots = writer.Rows(Vote);
+        var ballots = writer.Rows(UpsertBallot);
         foreach (var ballot in Ballots)
         {
             ballots
@@ -213,7 +218,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
 
     public override void Committed(HubDatabase database)
     {
-        // What is said in a group stays there.
+        // What is said in a breakout group stays there, so it is not indexed for search.
         if (!RoomId.IsGroup(Gathering))
         {
             SearchUpdates.OnCommitted(database, Gathering, Entries);
@@ -232,14 +237,15 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
 
     private void WriteReactions(RowWriter writer)
     {
-        // Rows that are written together have no order. Where somebody withdraws one, each one's last word on it counts.
+        // Rows that are written together have no order. So if any reaction is withdrawn, write only the last change for
+        // each entry, member and emoji.
         var last = Reactions.All(static reaction => reaction.On)
             ? Reactions
             : Reactions.Reverse().DistinctBy(static reaction => (reaction.Seq, reaction.Member, reaction.Emoji));
         foreach (var reaction in last)
         {
             var row = writer
-                .Rows(reaction.On ? React : Withdraw)
+                .Rows(reaction.On ? InsertReaction : DeleteReaction)
                 .Bind(Gathering)
                 .Bind(reaction.Seq)
                 .Bind(reaction.Member)

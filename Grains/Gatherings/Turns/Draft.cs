@@ -4,16 +4,13 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>A rare fact of a gathering that stands beside its log: it knows the statement that stores it.</summary>
-public interface IRoomWrite
-{
-    public RowWrite Row(string gathering);
-}
-
 /// <summary>
-/// What a turn is about to commit. Filled while commands are decided, handed to the journal once, then dropped.
+/// The unit of work of one turn of a room's grain: everything to store, and everybody to notify afterwards. The parts
+/// of the room fill it while they decide commands. It is committed once through the journal, and then discarded.
 /// </summary>
-/// <param name="node">The web node whose commands are decided.</param>
+/// <param name="fence">The fencing token that the room was loaded with.</param>
+/// <param name="head">The sequence number of the last log entry before this turn.</param>
+/// <param name="node">The web node that sent the commands.</param>
 public sealed class Draft(string gathering, long fence, long head, DateTimeOffset at, string node = "")
 {
     private readonly List<Entry> _entries = [];
@@ -23,37 +20,41 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
     private readonly List<AuditWrite> _audit = [];
     private readonly Dictionary<(string Poll, string Member), Ballot> _ballots = [];
     private readonly Dictionary<string, Func<BallotCount>> _counts = [];
-    private readonly List<IRoomWrite> _facts = [];
-    private readonly List<(Changes Changes, string By)> _changes = [];
+    private readonly List<IRoomWrite> _writes = [];
+    private readonly List<(Changes Changes, string ActorId)> _changes = [];
 
     public DateTimeOffset At => at;
     public string Node => node;
 
     /// <summary>
-    /// In a trial nobody earns points, gets a notice that outlasts it, or stands in the audit for what was done in the room.
+    /// Whether the gathering is a practice run. In one, nobody earns points, gets a lasting notification, or is audited
+    /// for what they do in the room.
     /// </summary>
     public bool IsTrial { get; init; }
 
-    /// <summary>Relays are told of a beat even if it changes nothing.</summary>
+    /// <summary>Whether the timer started this turn. Web nodes then get a frame even without a change.</summary>
     public bool IsTick { get; set; }
     public IReadOnlyList<Entry> Entries => _entries;
 
-    /// <summary>The changed row (state, closing time, slow mode).</summary>
+    /// <summary>The gathering's new terms (state, closing time, slow mode), or null if they are unchanged.</summary>
     public GatheringTerms? Terms { get; set; }
 
-    /// <summary>To be announced once committed.</summary>
+    /// <summary>What to announce after the commit. See <see cref="GatheringNews"/>.</summary>
     public List<(string Kind, string[]? Only)> News { get; } = [];
 
-    /// <summary>Members whose own messages were judged.</summary>
+    /// <summary>The members whose message was hidden or whose appeal was decided. They are notified.</summary>
     public HashSet<string> Told { get; } = [];
 
-    /// <summary>Groups whose rows change, to be told once that is committed. Null in nearly every turn.</summary>
+    /// <summary>The breakout groups to refresh after the commit. It is null in nearly every turn.</summary>
     public HashSet<string>? ChangedGroups { get; set; }
 
-    /// <summary>Those who were put into another group. Null in nearly every turn.</summary>
+    /// <summary>The people who were moved to another breakout group. It is null in nearly every turn.</summary>
     public HashSet<string>? MovedPeople { get; set; }
 
-    /// <summary>Rows that lose their order once the turn's facts are written. Empty in nearly every turn.</summary>
+    /// <summary>
+    /// Rows to rewrite after the other writes, so that their physical order does not reveal when each was added. It is
+    /// empty in nearly every turn.
+    /// </summary>
     public (UnorderedTable Table, Sql Where)[] Rewrites { get; set; } = [];
 
     public bool IsEmpty =>
@@ -66,14 +67,17 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             + _ballots.Count
             + _counts.Count
             + _changes.Count
-            + _facts.Count
+            + _writes.Count
             + Rewrites.Length
             == 0
         && Terms is null;
 
-    /// <summary>The state has changed, or a flag or an appeal is new or decided.</summary>
+    /// <summary>
+    /// Whether the officers' worklist may change: the gathering's state or minutes changed, or a flag or an appeal is
+    /// new or decided.
+    /// </summary>
     public bool ChangesDesk =>
-        News.Count > 0 || _facts.Exists(static it => it is FlagWrite or FlagsSettled or AppealWrite or MinutesVersion);
+        News.Count > 0 || _writes.Exists(static it => it is FlagWrite or FlagsSettled or AppealWrite or MinutesVersion);
 
     public long NextSeq => head + _entries.Count + 1;
 
@@ -87,22 +91,23 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
 
     public void Add(Ballot ballot) => _ballots[(ballot.Poll, ballot.Member)] = ballot;
 
-    public void Add(IRoomWrite write) => _facts.Add(write);
+    public void Add(IRoomWrite write) => _writes.Add(write);
 
-    /// <summary>
-    /// Changes outside the room that must be committed with it, such as the standing that a vote decides.
-    /// </summary>
+    /// <summary>Adds changes outside the room to the same commit, such as an admission that was voted on.</summary>
     public void Add(Changes changes, string actorId) => _changes.Add((changes, actorId));
 
     public void Set(BallotCount count) => _counts[count.Poll] = () => count;
 
-    /// <summary>It is sealed as it stands at the end of the turn, once for all its ballots.</summary>
+    /// <summary>
+    /// Stores the tally of a secret vote. It is encrypted once, at the end of the turn, however many ballots the turn
+    /// adds.
+    /// </summary>
     public void Set(SecretTally tally) => _counts[tally.Poll] = tally.Seal;
 
     /// <inheritdoc cref="Set(SecretTally)"/>
     public void Set(string seal, Func<int[]> state) => _counts[seal] = () => new BallotCount(seal, state());
 
-    /// <summary>Destroys the seal, and with it the list of who voted.</summary>
+    /// <summary>Destroys the encrypted tally, and with it the list of who voted. Only the receipts are kept.</summary>
     public void End(SecretTally tally)
     {
         Set(new BallotCount(tally.Poll, Counts: null));
@@ -114,7 +119,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
 
     /// <summary>
     /// Call this after the commit. It pays the awards, and notifies the open pages of members who were moderated,
-    /// answered, mentioned or marked 现场.
+    /// replied to, mentioned, moved to another group or marked as on site (现场).
     /// </summary>
     public void NotifyMembers(IGrainFactory grains)
     {
@@ -124,8 +129,8 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             changes.Notify(grains);
         }
 
-        // Most messages concern nobody: they cost nothing here.
-        if (Told.Count + _facts.Count == 0)
+        // Most turns have nobody to notify, so skip the loops below.
+        if (Told.Count + _writes.Count == 0)
         {
             return;
         }
@@ -135,7 +140,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             grains.Notify(member, new Notice(NoticeKinds.Moderation, gathering));
         }
 
-        foreach (var mark in _facts.OfType<OnSiteMark>())
+        foreach (var mark in _writes.OfType<OnSiteMark>())
         {
             grains.Notify(mark.Member, new Notice(NoticeKinds.Seat, gathering));
         }
@@ -145,13 +150,13 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             grains.Notify(member, new Notice(NoticeKinds.Seat, gathering));
         }
 
-        foreach (var call in _facts.OfType<RosterCall>())
+        foreach (var call in _writes.OfType<RosterCall>())
         {
             var notice = new Notice(NoticeKinds.Answered, gathering);
             grains.NotifyEach(call.Absent.Select(member => new MemberNotice(member, notice)));
         }
 
-        foreach (var call in _facts.OfType<PersonalCall>().DistinctBy(static call => call.Member))
+        foreach (var call in _writes.OfType<PersonalCall>().DistinctBy(static call => call.Member))
         {
             grains.Notify(call.Member, new Notice(NoticeKinds.Answered, gathering));
         }
@@ -159,14 +164,14 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
 
     public void Audit(string actor, string action, string subject, string detail = "")
     {
-        // Posting rules are the organisation's, and hold after a trial too.
+        // Posting rules belong to the organisation and outlast a trial, so changing them is always audited.
         if (!IsTrial || action == RoomActions.PostingRules)
         {
             _audit.Add(new AuditWrite(at, actor, action, subject, detail));
         }
     }
 
-    /// <summary>What an officer ordered is on record.</summary>
+    /// <summary>Audits the entry that an officer's command added, and returns the answer to that command.</summary>
     public RoomAnswer Ordered(Entry entry, string action)
     {
         Audit(entry.Author!, action, gathering, entry.Subject ?? $"{entry.Target ?? entry.Value ?? entry.Seq}");
@@ -183,13 +188,15 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             Audit = _audit,
             Rewrites = Rewrites,
             Relations =
-                _changes.Count == 0 ? [] : [.. _changes.Select(one => one.Changes.Facts(one.By, command: null, at))],
-            // By member, so that rows do not lie in the order in which people voted.
+                _changes.Count == 0
+                    ? []
+                    : [.. _changes.Select(one => one.Changes.Facts(one.ActorId, command: null, at))],
+            // Sort by member, so that the order of the rows does not reveal the order in which people voted.
             Ballots = [.. _ballots.Values.OrderBy(static b => b.Member, StringComparer.Ordinal)],
             BallotCounts = [.. _counts.Values.Select(static seal => seal())],
             Facts =
             [
-                .. _facts,
+                .. _writes,
                 .. Told.Where(member => !IsTrial && !Guests.IsGuest(member) && !Bots.IsBot(member))
                     .Select(member => SqlWrite.May(new Notification(member, Urgency.Soon, at).Line)),
                 .. Terms is null ? [] : new IRoomWrite[] { Terms },
