@@ -75,14 +75,17 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
         return Task.CompletedTask;
     }
 
-    public Task<string[]> Online() => Task.FromResult(DistinctMembers().Order(StringComparer.Ordinal).ToArray());
+    public Task<string[]> Online()
+    {
+        RemoveExpired(_reports, r => r.RenewedAt);
+        return Task.FromResult(DistinctMembers().Order(StringComparer.Ordinal).ToArray());
+    }
 
     public Task<int> Count() => Task.FromResult(CountOnline());
 
-    /// <summary>Drops expired leases and pushes what has changed. It runs only while there are watchers.</summary>
+    /// <summary>Drops expired watchers and pushes what has changed. It runs only while there are watchers.</summary>
     private Task PushToWatchers()
     {
-        RemoveExpired(_reports, r => r.RenewedAt);
         RemoveExpired(_watchers, w => w.RenewedAt);
         if (_watchers.Count == 0)
         {
@@ -117,8 +120,11 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
 
     private BranchLive GetLiveState() => new(this.GetPrimaryKeyString(), CountOnline(), clock.Now());
 
-    private int CountOnline() =>
-        _cachedCount ??= _reports.Count == 1 ? _reports.Values.First().Online.Count : DistinctMembers().Count();
+    private int CountOnline()
+    {
+        RemoveExpired(_reports, r => r.RenewedAt);
+        return _cachedCount ??= _reports.Count == 1 ? _reports.Values.First().Online.Count : DistinctMembers().Count();
+    }
 
     // A member with devices on two web nodes counts once.
     private IEnumerable<string> DistinctMembers() => _reports.Values.SelectMany(r => r.Online).Distinct();

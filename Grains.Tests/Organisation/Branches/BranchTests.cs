@@ -41,6 +41,21 @@ public sealed class BranchTests(SqliteGrains hub) : IClassFixture<SqliteGrains>
         Assert.Equal(2, await branch.Count());
     }
 
+    [Fact]
+    public async Task The_members_of_a_web_node_that_stops_reporting_go_offline_although_nobody_watches()
+    {
+        var counted = hub.Grains.GetGrain<IBranchGrain>($"b-{Guid.NewGuid():N}");
+        var listed = hub.Grains.GetGrain<IBranchGrain>($"b-{Guid.NewGuid():N}");
+        await counted.Report("n-1", ["m-1"]);
+        await listed.Report("n-1", ["m-1"]);
+        Assert.Equal(1, await counted.Count());
+
+        hub.Clock.Elapse(TimeSpan.FromSeconds(31));
+
+        Assert.Equal(0, await counted.Count());
+        Assert.Empty(await listed.Online());
+    }
+
     private sealed class Page : IBranchObserver
     {
         public Channel<BranchLive> Told { get; } = Channel.CreateUnbounded<BranchLive>();
