@@ -260,7 +260,7 @@ public sealed class ResetTests : IAsyncLifetime
             stream
         )
         {
-            Caller = ("m-1", "s-1"),
+            Caller = new LiveCaller("m-1", "s-1", scopes: null),
         };
     }
 }

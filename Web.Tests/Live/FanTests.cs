@@ -128,7 +128,7 @@ public sealed class FanTests : IDisposable
         }
 
         Assert.InRange(outlet.Bytes - before, 1, 1_500);
-        Assert.InRange(longest, 0, LiveServices.KeepAlive.TotalSeconds);
+        Assert.InRange(longest, 0, LiveTransport.KeepAlive.TotalSeconds);
     }
 
     [Fact]

@@ -4,7 +4,7 @@ namespace Web.Live;
 /// Settings of the live path. Limits that a client must hold to are constants beside the code that enforces them.
 /// </summary>
 [Section("Live", Applies.AtOnce)]
-public sealed class LiveOptions
+public sealed class LiveOptions : ISocketOptions
 {
     /// <summary>
     /// Name of this web node among the gateways; unique in a cluster. Default: a fresh one each start.

@@ -18,13 +18,7 @@ namespace Web.Live;
 /// <summary>Wires the live path: everything between a grain's frame and a socket.</summary>
 public static class LiveServices
 {
-    public const int MaxInboundFrame = 32 * 1024;
     public static readonly TimeSpan MaxHandshake = TimeSpan.FromSeconds(15);
-    public static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(15);
-    public static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(30);
-
-    /// <summary>In a cluster no connection is left without a message for longer.</summary>
-    public static readonly TimeSpan Pulse = TimeSpan.FromSeconds(2);
 
     /// <summary>A socket that asks for nothing is closed after this; also between two requests.</summary>
     public static readonly TimeSpan MaxSilent = TimeSpan.FromSeconds(12);
@@ -72,7 +66,11 @@ public static class LiveServices
         services.AddSingleton<WebNodeFigures>();
         services.AddSingleton<GatewayListener>();
         services.AddSingleton<HubGuard>();
-        services.AddSingleton<LiveSockets>();
+        services.AddSingleton<ISocketOptions>(static p => p.GetRequiredService<LiveOptions>());
+        // The handler is resolved at the first connection and not at startup, because SignalR then compiles every hub method.
+        services.AddSingleton(static p => new LiveSockets(p.GetRequiredService<ISocketOptions>(), connection =>
+            p.GetRequiredService<HubConnectionHandler<ActivityHub>>().OnConnectedAsync(connection)
+        ));
         services.AddSingleton<LivePolls>();
         services.AddSingleton<SocketAdmission>();
         services.AddSingleton(static p =>
@@ -96,9 +94,9 @@ public static class LiveServices
             {
                 hub.EnableDetailedErrors = false;
                 hub.HandshakeTimeout = MaxHandshake;
-                hub.KeepAliveInterval = KeepAlive;
-                hub.ClientTimeoutInterval = MaxSilence;
-                hub.MaximumReceiveMessageSize = MaxInboundFrame;
+                hub.KeepAliveInterval = LiveTransport.KeepAlive;
+                hub.ClientTimeoutInterval = LiveTransport.MaxSilence;
+                hub.MaximumReceiveMessageSize = LiveTransport.MaxInboundFrame;
                 hub.MaximumParallelInvocationsPerClient = CallsAtOnce;
                 hub.StreamBufferCapacity = 1;
                 hub.DisableImplicitFromServicesParameters = true;
@@ -140,8 +138,12 @@ public static class LiveServices
             return Task.CompletedTask;
         }
 
-        return OwnOrigin.IsPoll(context.Request)
-            ? PollEndpoints.PollAsync(context)
-            : context.RequestServices.GetRequiredService<LiveSockets>().AcceptAsync(context);
+        if (OwnOrigin.IsPoll(context.Request))
+        {
+            return PollEndpoints.PollAsync(context);
+        }
+
+        var caller = new LiveCaller(user.Member(), user.Session(), context.Features.Get<ApiToken>()?.Scopes);
+        return context.RequestServices.GetRequiredService<LiveSockets>().AcceptAsync(context, caller);
     }
 }

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Logging;
 using Platform.Http;
@@ -97,8 +96,8 @@ public sealed partial class HubConnections(
     public override async Task OnConnectedAsync(HubConnectionContext connection)
     {
         ArgumentNullException.ThrowIfNull(connection);
-        var socket = connection.Features.GetRequiredFeature<LiveTransport>();
-        var (member, session) = socket.Caller;
+        var caller = LiveCaller.From(connection.Features);
+        var (member, session) = (caller.Member, caller.Session);
         var outlet = new HubOutlet(connection);
         Interlocked.Increment(ref _arriving);
         try
@@ -106,11 +105,11 @@ public sealed partial class HubConnections(
             // SignalR's handshake may come long after the socket's, and the session may have ended in between.
             // A token that has is found by the next comparison.
             if (
-                (socket.Scopes is not null || await sessions.FindAsync(session, CancellationToken.None) is not null)
+                (caller.Scopes is not null || await sessions.FindAsync(session, CancellationToken.None) is not null)
                 && await actors.Find(member) is { } actor
             )
             {
-                var live = new LiveConnection(outlet, session, actor, time) { Scopes = socket.Scopes };
+                var live = new LiveConnection(outlet, session, actor, time) { Scopes = caller.Scopes };
                 connection.Protocol = new WatchedProtocol(connection.Protocol, live, spent =>
                     Farewell(spent, ByeCode.TooManyErrors)
                 );

@@ -2,7 +2,6 @@ using System.IO.Pipelines;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
-using Platform.Organisation;
 
 namespace Web.Live;
 
@@ -14,14 +13,26 @@ public abstract class LiveTransport
         ITransferFormatFeature,
         IConnectionInherentKeepAliveFeature
 {
+    /// <summary>The size in bytes of the largest message that a client may send.</summary>
+    public const int MaxInboundFrame = 32 * 1024;
+
+    /// <summary>A client that has been sent nothing for this long is pinged.</summary>
+    public static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(15);
+
+    /// <summary>A client that has sent nothing for this long is disconnected.</summary>
+    public static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(30);
+
+    /// <summary>The longest time without a message to the client, where <see cref="PingsOften"/> is set.</summary>
+    public static readonly TimeSpan Pulse = TimeSpan.FromSeconds(2);
+
     /// <summary>Lets SignalR say goodbye first to the clients whose silence it does count.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
     private static readonly PipeOptions Inward = new(
         readerScheduler: PipeScheduler.Inline,
         writerScheduler: PipeScheduler.Inline,
-        pauseWriterThreshold: LiveServices.MaxInboundFrame * 2,
-        resumeWriterThreshold: LiveServices.MaxInboundFrame,
+        pauseWriterThreshold: MaxInboundFrame * 2,
+        resumeWriterThreshold: MaxInboundFrame,
         useSynchronizationContext: false
     );
 
@@ -30,7 +41,7 @@ public abstract class LiveTransport
     private int _silent;
     private long _heardAt = Environment.TickCount64;
 
-    private protected LiveTransport(string id, OutboundFrames frames)
+    protected LiveTransport(string id, OutboundFrames frames)
     {
         (ConnectionId, Frames, Transport) = (id, frames, this);
         Features = new OwnFeatures(this);
@@ -46,21 +57,18 @@ public abstract class LiveTransport
     public sealed override IDuplexPipe Transport { get; set; }
     public sealed override CancellationToken ConnectionClosed { get; set; }
 
-    /// <summary>Who was signed in at the handshake, and with which session.</summary>
-    public required (string Member, string Session) Caller { get; init; }
+    /// <summary>Whom the application authenticated at the handshake. The transport only carries this object.</summary>
+    public required object Caller { get; init; }
 
-    /// <summary>As in <see cref="LiveConnection.Scopes"/>.</summary>
-    public TokenScope[]? Scopes { get; init; }
-
-    /// <summary>The client hears something every <see cref="LiveServices.Pulse"/>. It needs a beat each second.</summary>
+    /// <summary>The client hears something every <see cref="Pulse"/>. It needs a beat each second.</summary>
     public bool PingsOften { get; init; }
     public OutboundFrames Frames { get; }
 
     /// <summary>When the client last sent anything, as <see cref="Environment.TickCount64"/>.</summary>
     public long HeardAt => Volatile.Read(ref _heardAt);
 
-    private protected Pipe Inbound { get; } = new(Inward);
-    private protected object Gate => _beats;
+    protected Pipe Inbound { get; } = new(Inward);
+    protected object Gate => _beats;
 
     PipeReader IDuplexPipe.Input => Inbound.Reader;
     PipeWriter IDuplexPipe.Output => Frames;
@@ -84,10 +92,7 @@ public abstract class LiveTransport
     public virtual void SendHeartbeat(int seconds = 1)
     {
         _silent = Frames.TakeSpoke() ? seconds - 1 : _silent + seconds;
-        if (
-            Frames.Begun
-            && _silent >= (PingsOften ? LiveServices.Pulse.TotalSeconds - 1 : LiveServices.KeepAlive.TotalSeconds)
-        )
+        if (Frames.Begun && _silent >= (PingsOften ? Pulse.TotalSeconds - 1 : KeepAlive.TotalSeconds))
         {
             _silent = 0;
             Frames.Ping();
@@ -103,13 +108,13 @@ public abstract class LiveTransport
     }
 
     /// <summary>False if it was ended, because it is silent or cannot be served. The others do not notice.</summary>
-    internal bool SendHeartbeatOrAbort(long now, int seconds = 1)
+    public bool SendHeartbeatOrAbort(long now, int seconds = 1)
     {
         try
         {
             SendHeartbeat(seconds);
             // SignalR counts a client's silence only from its first ping on.
-            if (now - HeardAt <= (LiveServices.MaxSilence + Grace).TotalMilliseconds)
+            if (now - HeardAt <= (MaxSilence + Grace).TotalMilliseconds)
             {
                 return true;
             }
@@ -123,5 +128,5 @@ public abstract class LiveTransport
         return false;
     }
 
-    private protected void Heard() => Volatile.Write(ref _heardAt, Environment.TickCount64);
+    protected void Heard() => Volatile.Write(ref _heardAt, Environment.TickCount64);
 }

@@ -146,7 +146,10 @@ public sealed class LivePolls(
 
     private async Task<LongPollAnswer> AnswerAsync(LongPollRequest request, CancellationToken gone)
     {
-        if (!_all.TryGetValue(request.Connection, out var connection) || connection.Caller.Session != request.Session)
+        if (
+            !_all.TryGetValue(request.Connection, out var connection)
+            || ((LiveCaller)connection.Caller).Session != request.Session
+        )
         {
             return request.Action == PollAction.Receive && TryOpen(request)
                 ? LongPollAnswer.Empty
@@ -180,8 +183,7 @@ public sealed class LivePolls(
 
         var connection = _all[id] = new PollConnection(id, new PollMailbox())
         {
-            Caller = (offer.Caller.Member, offer.Caller.Session),
-            Scopes = offer.Caller.Scopes,
+            Caller = new LiveCaller(offer.Caller.Member, offer.Caller.Session, offer.Caller.Scopes),
             PingsOften = options.IsInCluster,
         };
         // The connection must not keep this request's context alive.

@@ -4,10 +4,6 @@ using System.Security.Cryptography;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
-using Microsoft.AspNetCore.SignalR;
-using Microsoft.Extensions.DependencyInjection;
-using Platform.Http;
-using Platform.Organisation;
 
 namespace Web.Live;
 
@@ -16,7 +12,8 @@ namespace Web.Live;
 /// It stands where SignalR's own transports would: they copy each message through two more pipes and hand it from
 /// thread to thread, which costs more than all the rest of a small frame.
 /// </summary>
-public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
+/// <param name="serve">Runs SignalR on a connection until that ends.</param>
+public sealed class LiveSockets(ISocketOptions options, ConnectionDelegate serve)
 {
     /// <summary>A beat fetches every connection from memory, which is much of what a silent one costs.</summary>
     public int BeatSeconds => options.IsInCluster ? 1 : 3;
@@ -40,7 +37,8 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
     /// <summary>
     /// Answers a handshake. The request ends there; its connection is served afterwards (<see cref="SocketHandover"/>).
     /// </summary>
-    public async Task AcceptAsync(HttpContext context)
+    /// <param name="caller">Becomes the connection's <see cref="LiveTransport.Caller"/>.</param>
+    public async Task AcceptAsync(HttpContext context, object caller)
     {
         if (
             !context.WebSockets.IsWebSocketRequest
@@ -52,14 +50,12 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
         }
 
         var handover = context.Features.GetRequiredFeature<SocketHandover>();
-        var caller = (context.User.Member(), context.User.Session());
-        var scopes = context.Features.Get<ApiToken>()?.Scopes;
         // What guards a page (its content policy alone is a kilobyte) says nothing to a socket.
         context.Response.Headers.Clear();
         var deflates = options.Compression && PerMessageDeflate.Agree(context);
         // This WebSocket belongs to the request and is never used. Disposing of it would cut the connection.
         _ = await context.WebSockets.AcceptWebSocketAsync(Plain);
-        handover.To(transport => ServeAsync(transport, caller, scopes, deflates));
+        handover.To(transport => ServeAsync(transport, caller, deflates));
     }
 
     /// <summary>To be called every <see cref="BeatSeconds"/>. Who cannot be served any more is ended; the others do not notice.</summary>
@@ -83,12 +79,7 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
         }
     }
 
-    private async Task ServeAsync(
-        ConnectionContext transport,
-        (string Member, string Session) caller,
-        TokenScope[]? scopes,
-        bool deflates
-    )
+    private async Task ServeAsync(ConnectionContext transport, object caller, bool deflates)
     {
         var stream = SocketStream.Over(transport, batches: options.IoUring);
         stream.Frames.Deflates = deflates;
@@ -108,7 +99,6 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
         )
         {
             Caller = caller,
-            Scopes = scopes,
             PingsOften = options.IsInCluster,
         };
         _all[connection.ConnectionId] = connection;
@@ -117,8 +107,7 @@ public sealed class LiveSockets(IServiceProvider services, LiveOptions options)
         var reading = connection.ReadAsync();
         try
         {
-            // Not asked for at the start, because SignalR then compiles a call for every method of the hub.
-            await services.GetRequiredService<HubConnectionHandler<ActivityHub>>().OnConnectedAsync(connection);
+            await serve(connection);
         }
         finally
         {

@@ -37,7 +37,7 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
     public bool Begun { get; private set; }
 
     /// <summary>Neither the close has gone out nor is the socket closed.</summary>
-    /// <remarks>It reads each object that a write will need, which <see cref="RelayFan"/> relies on for its speed.</remarks>
+    /// <remarks>It reads each object that a write will need, which a broadcast relies on for its speed.</remarks>
     public bool IsOpen =>
         !_closed
         && (
@@ -143,14 +143,7 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
         if (Volatile.Read(ref _tail) is null or { IsCompleted: true })
         {
             // Who does not get it is gone, and the end of the connection tells.
-            _ = SendAsync(Pings.Frame)
-                .AsTask()
-                .ContinueWith(
-                    static t => t.Exception,
-                    CancellationToken.None,
-                    TaskContinuationOptions.OnlyOnFaulted,
-                    TaskScheduler.Default
-                );
+            SendAsync(Pings.Frame).AsTask().ObserveFault();
         }
     }
 

@@ -7,12 +7,12 @@ namespace Web.Live;
 /// Gathers what one thread writes to many sockets, and hands it to the kernel together. That costs a quarter less than a
 /// system call for each. Where there is no <see cref="SendRing"/>, every write goes out by itself.
 /// </summary>
-internal sealed class SendBatch
+public sealed class SendBatch
 {
     /// <summary>A larger frame goes out by itself.</summary>
     public const int MaxFrame = 16 * 1024;
 
-    /// <summary>Opened at the first use, so that a hub with <see cref="LiveOptions.IoUring"/> off never asks for a ring.</summary>
+    /// <summary>Opened at the first use, so that a hub with <see cref="ISocketOptions.IoUring"/> off never asks for a ring.</summary>
     private static readonly Lazy<ConcurrentQueue<SendBatch>> Idle = new(static () =>
         new(
             Enumerable

@@ -8,7 +8,7 @@ namespace Web.Live;
 /// after the other instead of all failing together. What all share is spent by members alone: who has no session spends
 /// what the own address has.
 /// </summary>
-public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
+public sealed class SocketAdmission(ISocketOptions options, TimeProvider time)
 {
     /// <summary>Handshakes of one address in a second whose session is not known, or not yet.</summary>
     public const int MaxStrangers = 200;
@@ -19,9 +19,9 @@ public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
     private readonly Lock _gate = new();
     private readonly Dictionary<string, int> _addresses = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _strangers = new(StringComparer.Ordinal);
-    private long _second = time.Milliseconds();
+    private long _second = Now(time);
     private double _spent;
-    private long _filledAt = time.Milliseconds();
+    private long _filledAt = Now(time);
 
     /// <summary>
     /// Whether it is worth finding out who knocks; false: the node has no handshake left, or the address is a flood of
@@ -31,7 +31,7 @@ public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
     {
         lock (_gate)
         {
-            var now = time.Milliseconds();
+            var now = Now(time);
             if (now - _second >= SecondMilliseconds)
             {
                 _strangers.Clear();
@@ -57,7 +57,7 @@ public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
         lock (_gate)
         {
             _strangers[address] = Math.Max(0, _strangers.GetValueOrDefault(address) - 1);
-            if (IsSpent(time.Milliseconds()))
+            if (IsSpent(Now(time)))
             {
                 return false;
             }
@@ -101,6 +101,8 @@ public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
     /// </summary>
     public static TimeSpan RetryAfter() =>
         TimeSpan.FromSeconds(RandomNumberGenerator.GetInt32(MinRetrySeconds, MaxRetrySeconds + 1));
+
+    private static long Now(TimeProvider time) => (long)time.GetElapsedTime(0).TotalMilliseconds;
 
     // What was spent comes back with time.
     private bool IsSpent(long now)

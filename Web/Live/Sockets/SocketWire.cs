@@ -56,7 +56,7 @@ public sealed class SocketWire : NetworkStream
         if (!unsent.IsEmpty)
         {
             _restOfBatched = WriteAfterAsync(Task.CompletedTask, unsent.ToArray(), CancellationToken.None).AsTask();
-            _restOfBatched.Ignore();
+            _restOfBatched.ObserveFault();
         }
 
         // Last: a writer that finds no batch must find the rest.

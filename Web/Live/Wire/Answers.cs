@@ -229,7 +229,7 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
     /// <summary>What the page read a moment before it connected still holds.</summary>
     public bool Calm { get; init; }
 
-    /// <summary>The node keeps to <see cref="LiveServices.Pulse"/>.</summary>
+    /// <summary>The node keeps to <see cref="LiveTransport.Pulse"/>.</summary>
     public bool HasPulse { get; init; }
 
     public void WriteTo(Utf8JsonWriter writer)
@@ -249,7 +249,7 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
 
         if (HasPulse)
         {
-            writer.WriteNumber("pulseMs"u8, (int)LiveServices.Pulse.TotalMilliseconds);
+            writer.WriteNumber("pulseMs"u8, (int)LiveTransport.Pulse.TotalMilliseconds);
         }
 
         writer.WriteStartArray("points"u8);
