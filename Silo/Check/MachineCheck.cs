@@ -5,6 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 using Microsoft.Extensions.Logging.Abstractions;
 using Modules.Admin;
 using Platform.Core;
+using Platform.Sockets;
 using Platform.Storage;
 using Silo.Commands;
 using Silo.Hosting;

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Modules.Admin;
 using Platform.Core;
 using Platform.Http;
+using Platform.Sockets;
 using Web.Hosting;
 using Web.Live;
 

@@ -11,6 +11,7 @@ using Modules.Admin;
 using Platform.Core;
 using Platform.Http;
 using Platform.Organisation;
+using Platform.Sockets;
 using Platform.Storage;
 using Silo.Commands;
 using Silo.Settings;

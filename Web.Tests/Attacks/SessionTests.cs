@@ -4,6 +4,7 @@ using Dapper;
 using Microsoft.Extensions.DependencyInjection;
 using Platform.Core;
 using Platform.Organisation;
+using Platform.Sockets;
 using Platform.Storage;
 using Platform.Storage.Postgres;
 using Platform.Storage.Sqlite;

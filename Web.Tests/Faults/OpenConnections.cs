@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Live;
+using Platform.Sockets;
 using Web.Tests.Support;
 
 namespace Web.Tests.Faults;

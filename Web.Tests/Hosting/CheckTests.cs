@@ -4,11 +4,11 @@ using Demo.Simulate;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Platform.Core;
+using Platform.Sockets;
 using Platform.Storage;
 using Silo.Check;
 using Silo.Commands;
 using Silo.Hosting;
-using Web.Live;
 using Web.Tests.Support;
 using ClockWatch = Modules.Admin.ClockWatch;
 

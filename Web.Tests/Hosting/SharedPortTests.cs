@@ -6,8 +6,8 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Logging;
+using Platform.Sockets;
 using Web.Hosting;
-using Web.Live;
 
 namespace Web.Tests.Hosting;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Sockets;
 using Web.Live;
 using Web.Tests.Support;
 

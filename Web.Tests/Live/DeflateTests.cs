@@ -1,7 +1,7 @@
 using System.Net.WebSockets;
 using System.Text;
 using Microsoft.AspNetCore.Http;
-using Web.Live;
+using Platform.Sockets;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;

@@ -7,6 +7,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Platform.Core;
 using Platform.Http;
 using Platform.Organisation;
+using Platform.Sockets;
 using Web.Live;
 
 namespace Web.Tests.Live;

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Grains.Gatherings;
 using Platform.Http;
+using Platform.Sockets;
 using Web.Live;
 
 namespace Web.Tests.Live;

@@ -3,6 +3,7 @@ using System.Threading.Tasks.Sources;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Platform.Http;
+using Platform.Sockets;
 using Web.Live;
 
 namespace Web.Tests.Live;

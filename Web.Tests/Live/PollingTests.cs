@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.DependencyInjection;
 using Platform.Core;
 using Platform.Http;
+using Platform.Sockets;
 using Web.Live;
 using Web.Tests.Support;
 

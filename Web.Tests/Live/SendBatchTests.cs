@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Web.Live;
+using Platform.Sockets;
 
 namespace Web.Tests.Live;
 

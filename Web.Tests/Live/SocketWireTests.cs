@@ -3,7 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
-using Web.Live;
+using Platform.Sockets;
 
 namespace Web.Tests.Live;
 

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
+using Platform.Sockets;
 using Web.Live;
 
 namespace Web.Tests.Live;

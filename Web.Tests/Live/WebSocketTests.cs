@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
+using Platform.Sockets;
 using Web.Live;
 using Web.Tests.Support;
 

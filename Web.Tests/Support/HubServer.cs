@@ -12,10 +12,10 @@ using Modules;
 using Platform.Core;
 using Platform.Http;
 using Platform.Organisation;
+using Platform.Sockets;
 using Platform.Storage;
 using Silo.Hosting;
 using Web.Hosting;
-using Web.Live;
 
 namespace Web.Tests.Support;
 

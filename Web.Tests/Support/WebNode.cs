@@ -10,6 +10,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Modules;
+using Platform.Sockets;
 using Platform.Storage;
 using Web.Hosting;
 using Web.Live;

@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 using Platform.Http;
 using Platform.Organisation;
+using Platform.Sockets;
 using Platform.Storage;
 
 namespace Web.Live;

@@ -3,6 +3,7 @@ using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Platform.Core;
 using Platform.Http;
+using Platform.Sockets;
 using Web.Live;
 
 namespace Web.Tests.Live;

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Platform.Http;
+using Platform.Sockets;
 using Web.Hosting;
 
 namespace Web.Live;

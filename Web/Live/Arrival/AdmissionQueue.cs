@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Platform.Sockets;
 
 namespace Web.Live;
 

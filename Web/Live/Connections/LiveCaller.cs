@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http.Features;
 using Platform.Organisation;
+using Platform.Sockets;
 
 namespace Web.Live;
 

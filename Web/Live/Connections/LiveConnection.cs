@@ -1,4 +1,5 @@
 using Platform.Organisation;
+using Platform.Sockets;
 
 namespace Web.Live;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Platform.Sockets;
 
 namespace Web.Live;
 

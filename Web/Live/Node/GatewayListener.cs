@@ -2,6 +2,7 @@ using Grains.Gatherings;
 using Modules.Cases;
 using Modules.Meetings;
 using Platform.Organisation;
+using Platform.Sockets;
 
 namespace Web.Live;
 

@@ -2,6 +2,7 @@ using System.Runtime;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Platform.Http;
+using Platform.Sockets;
 using Platform.Storage;
 
 namespace Web.Live;

@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Platform.Http;
 using Platform.Organisation;
+using Platform.Sockets;
 
 namespace Web.Live;
 

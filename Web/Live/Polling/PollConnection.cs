@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Connections;
+using Platform.Sockets;
 
 namespace Web.Live;
 

@@ -1,3 +1,5 @@
+using Platform.Sockets;
+
 namespace Web.Live;
 
 /// <summary>

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using Grains.Gatherings;
+using Platform.Sockets;
 
 namespace Web.Live;
 

@@ -1,3 +1,5 @@
+using Platform.Sockets;
+
 namespace Web.Live;
 
 /// <summary>Roster changes for the officers who watch: rare, few readers, at most once a second.</summary>

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Platform.Http;
+using Platform.Sockets;
 
 namespace Web.Live;
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Modules.Study;
+using Platform.Sockets;
 
 namespace Web.Live;
 

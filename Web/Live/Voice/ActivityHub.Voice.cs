@@ -2,6 +2,7 @@ using System.Buffers.Text;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http.Features;
 using Platform.Http;
+using Platform.Sockets;
 
 namespace Web.Live;
 

@@ -1,4 +1,5 @@
 using Grains.Gatherings;
+using Platform.Sockets;
 
 namespace Web.Live;
 

@@ -1,3 +1,5 @@
+using Platform.Sockets;
+
 namespace Web.Live;
 
 /// <summary>Packets in each form that somebody needs, alone or with a frame of entries. Each is encoded once.</summary>

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Grains.Gatherings;
 using Modules.Meetings;
 using Platform.Organisation;
+using Platform.Sockets;
 
 namespace Web.Live;
 

@@ -6,6 +6,7 @@ using Modules.Meetings;
 using Modules.Study;
 using Platform.Http;
 using Platform.Organisation;
+using Platform.Sockets;
 
 namespace Web.Live;
 

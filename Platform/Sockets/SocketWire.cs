@@ -2,7 +2,7 @@ using System.Net.Sockets;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// The shortest way to a client: a system call on the thread that writes, so that what thousands get is copied once, into

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// Linux's io_uring, reduced to one use: many sends in one system call, none of which waits for room. Numbers and layouts are

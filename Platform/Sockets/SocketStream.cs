@@ -2,7 +2,7 @@ using System.Net.Security;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// What the framework's WebSocket stands on. It reads the connection, and what it writes by itself, an answer to a ping

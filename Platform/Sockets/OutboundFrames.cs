@@ -2,7 +2,7 @@ using System.Buffers;
 using System.IO.Pipelines;
 using System.Net.Sockets;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// Everything that goes out on one WebSocket, in one line. SignalR writes its answers here and each flush becomes one

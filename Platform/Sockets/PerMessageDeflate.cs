@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Net.WebSockets;
 using Microsoft.AspNetCore.Http;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// WebSocket compression (RFC 7692) without a compressor for each connection. A message refers at most to the compressed

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>Tries io_uring, because the kernel's version doesn't tell whether a sysctl or a container forbids it.</summary>
 public static class IoUringProbe

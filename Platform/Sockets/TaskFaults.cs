@@ -1,4 +1,4 @@
-namespace Web.Live;
+namespace Platform.Sockets;
 
 internal static class TaskFaults
 {

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// A message of the hub as the WebSocket frame that carries it: encoded once, shared by every connection that gets it,

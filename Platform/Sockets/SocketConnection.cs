@@ -1,7 +1,7 @@
 using System.Net.WebSockets;
 using Microsoft.AspNetCore.Connections;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// One WebSocket as SignalR wants it. What goes out goes to the kernel at once (<see cref="OutboundFrames"/>), on the way

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// How many handshakes a node takes on: so many a second, so many at once of one address. Whoever is too many is told

@@ -1,4 +1,4 @@
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>The application's settings for the transport. They are read at each use, so a change needs no restart.</summary>
 public interface ISocketOptions

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// The WebSockets of this node: opens them for SignalR, lets time pass for each, and closes them at the end.

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// Gathers what one thread writes to many sockets, and hands it to the kernel together. That costs a quarter less than a

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>A client's connection as SignalR wants it, whether a WebSocket or long polling carries it.</summary>
 public abstract class LiveTransport

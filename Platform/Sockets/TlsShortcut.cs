@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// Stands below the server's TLS. While a connection speaks HTTP, it passes the records on to the server. Once it is a

@@ -1,7 +1,7 @@
 using System.Collections;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Web.Live;
+namespace Platform.Sockets;
 
 /// <summary>
 /// The features of a connection that implements them all itself, without a dictionary for each of thousands.
