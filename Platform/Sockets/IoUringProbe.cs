@@ -4,12 +4,15 @@ using System.Runtime.InteropServices;
 
 namespace Platform.Sockets;
 
-/// <summary>Tries io_uring, because the kernel's version doesn't tell whether a sysctl or a container forbids it.</summary>
+/// <summary>
+/// Finds out whether Linux's io_uring works here by sending one byte through it. The kernel's version doesn't show
+/// whether a sysctl or a container forbids it.
+/// </summary>
 public static class IoUringProbe
 {
     private static readonly Lazy<bool> Result = new(SendOneByte);
 
-    /// <summary>Tried once, since a ring lives as long as the process.</summary>
+    /// <summary>The probe runs only once, because a ring lives as long as the process.</summary>
     public static bool Works => Result.Value;
 
     private static bool SendOneByte()

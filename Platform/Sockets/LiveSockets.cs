@@ -8,20 +8,23 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Platform.Sockets;
 
 /// <summary>
-/// The WebSockets of this node: opens them for SignalR, lets time pass for each, and closes them at the end.
-/// It stands where SignalR's own transports would: they copy each message through two more pipes and hand it from
-/// thread to thread, which costs more than all the rest of a small frame.
+/// Accepts this server's WebSockets, hands each to SignalR, sends their heartbeats and closes them at shutdown. It
+/// replaces SignalR's own WebSocket transport, which copies each message through two more pipes and passes it between
+/// threads. That costs more than all other work on a small frame.
 /// </summary>
-/// <param name="serve">Runs SignalR on a connection until that ends.</param>
+/// <param name="serve">Runs SignalR on a connection until the connection ends.</param>
 public sealed class LiveSockets(ISocketOptions options, ConnectionDelegate serve)
 {
-    /// <summary>A beat fetches every connection from memory, which is much of what a silent one costs.</summary>
-    public int BeatSeconds => options.IsInCluster ? 1 : 3;
+    /// <summary>
+    /// The seconds between heartbeats. Each one loads every connection from memory, which is much of what an idle
+    /// connection costs.
+    /// </summary>
+    public int HeartbeatSeconds => options.IsInCluster ? 1 : 3;
 
     /// <summary>How long a client may take to answer the close.</summary>
     private static readonly TimeSpan MaxClose = TimeSpan.FromSeconds(1);
 
-    // Pinging and compression are this node's matter.
+    // This project does its own pinging and compression, so the framework's are turned off.
     private static readonly WebSocketAcceptContext Plain = new() { KeepAliveInterval = TimeSpan.Zero };
     private const int IdBytes = 16;
 
@@ -31,11 +34,12 @@ public sealed class LiveSockets(ISocketOptions options, ConnectionDelegate serve
 
     public int Count => _all.Count;
 
-    /// <summary>The share of them that this node encrypts itself.</summary>
+    /// <summary>The share of the connections, from 0 to 1, for which this server does the TLS itself.</summary>
     public double Encrypted => Math.Min(1, Volatile.Read(ref _encrypted) / (double)Math.Max(1, Count));
 
     /// <summary>
-    /// Answers a handshake. The request ends there; its connection is served afterwards (<see cref="SocketHandover"/>).
+    /// Completes a WebSocket handshake. The HTTP request ends there, and the connection is served afterwards (see
+    /// <see cref="SocketHandover"/>).
     /// </summary>
     /// <param name="caller">Becomes the connection's <see cref="LiveTransport.Caller"/>.</param>
     public async Task AcceptAsync(HttpContext context, object caller)
@@ -50,15 +54,18 @@ public sealed class LiveSockets(ISocketOptions options, ConnectionDelegate serve
         }
 
         var handover = context.Features.GetRequiredFeature<SocketHandover>();
-        // What guards a page (its content policy alone is a kilobyte) says nothing to a socket.
+        // The security headers of a page mean nothing to a socket, and the content policy alone is a kilobyte.
         context.Response.Headers.Clear();
-        var deflates = options.Compression && PerMessageDeflate.Agree(context);
+        var deflates = options.Compression && PerMessageDeflate.Negotiate(context);
         // This WebSocket belongs to the request and is never used. Disposing of it would cut the connection.
         _ = await context.WebSockets.AcceptWebSocketAsync(Plain);
         handover.To(transport => ServeAsync(transport, caller, deflates));
     }
 
-    /// <summary>To be called every <see cref="BeatSeconds"/>. Who cannot be served any more is ended; the others do not notice.</summary>
+    /// <summary>
+    /// Call this every <see cref="HeartbeatSeconds"/> seconds. A connection that is silent or fails is aborted without
+    /// affecting the others.
+    /// </summary>
     public void SendHeartbeats() => SendHeartbeats(Environment.TickCount64);
 
     internal void SendHeartbeats(long now)
@@ -66,11 +73,11 @@ public sealed class LiveSockets(ISocketOptions options, ConnectionDelegate serve
         using var batch = SendBatch.Gather();
         foreach (var (_, connection) in _all)
         {
-            connection.SendHeartbeatOrAbort(now, BeatSeconds);
+            connection.SendHeartbeatOrAbort(now, HeartbeatSeconds);
         }
     }
 
-    /// <summary>Ends what is left at the stop of the node.</summary>
+    /// <summary>Aborts the connections that are still open when the server stops.</summary>
     public void CloseAll()
     {
         foreach (var (_, connection) in _all)

@@ -5,7 +5,11 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Platform.Sockets;
 
-/// <summary>A client's connection as SignalR wants it, whether a WebSocket or long polling carries it.</summary>
+/// <summary>
+/// A client's connection in the form that SignalR expects, whether a WebSocket or long polling carries it. SignalR
+/// reads from an inbound pipe and writes to <see cref="Frames"/>, where the application can also send messages that are
+/// already encoded.
+/// </summary>
 public abstract class LiveTransport
     : ConnectionContext,
         IDuplexPipe,
@@ -25,7 +29,9 @@ public abstract class LiveTransport
     /// <summary>The longest time without a message to the client, where <see cref="PingsOften"/> is set.</summary>
     public static readonly TimeSpan Pulse = TimeSpan.FromSeconds(2);
 
-    /// <summary>Lets SignalR say goodbye first to the clients whose silence it does count.</summary>
+    /// <summary>
+    /// Added to <see cref="MaxSilence"/>, so that SignalR first closes the silent clients that it times out itself.
+    /// </summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
     private static readonly PipeOptions Inward = new(
@@ -36,10 +42,10 @@ public abstract class LiveTransport
         useSynchronizationContext: false
     );
 
-    private readonly List<(Action<object> Act, object State)> _beats = new(1);
+    private readonly List<(Action<object> Act, object State)> _heartbeatCallbacks = new(1);
     private IDictionary<object, object?>? _items;
     private int _silent;
-    private long _heardAt = Environment.TickCount64;
+    private long _lastReceivedAt = Environment.TickCount64;
 
     protected LiveTransport(string id, OutboundFrames frames)
     {
@@ -60,39 +66,43 @@ public abstract class LiveTransport
     /// <summary>Whom the application authenticated at the handshake. The transport only carries this object.</summary>
     public required object Caller { get; init; }
 
-    /// <summary>The client hears something every <see cref="Pulse"/>. It needs a beat each second.</summary>
+    /// <summary>
+    /// Whether the client is sent something at least every <see cref="Pulse"/>. This needs a heartbeat every second.
+    /// </summary>
     public bool PingsOften { get; init; }
     public OutboundFrames Frames { get; }
 
     /// <summary>When the client last sent anything, as <see cref="Environment.TickCount64"/>.</summary>
-    public long HeardAt => Volatile.Read(ref _heardAt);
+    public long LastReceivedAt => Volatile.Read(ref _lastReceivedAt);
 
     protected Pipe Inbound { get; } = new(Inward);
-    protected object Gate => _beats;
+    protected object Gate => _heartbeatCallbacks;
 
     PipeReader IDuplexPipe.Input => Inbound.Reader;
     PipeWriter IDuplexPipe.Output => Frames;
     TransferFormat ITransferFormatFeature.SupportedFormats => TransferFormat.Text;
     TransferFormat ITransferFormatFeature.ActiveFormat { get; set; } = TransferFormat.Text;
 
-    // SignalR would ping who gets nothing from itself, and it knows nothing of the live path: Beat() pings.
+    // SignalR would ping clients that get only messages sent past it, so SendHeartbeat does the pinging instead.
     bool IConnectionInherentKeepAliveFeature.HasInherentKeepAlive => true;
 
     public void OnHeartbeat(Action<object> action, object state)
     {
         lock (Gate)
         {
-            _beats.Add((action, state));
+            _heartbeatCallbacks.Add((action, state));
         }
     }
 
     /// <summary>
-    /// Some seconds went by: who got nothing for long is pinged, and SignalR gives up who does not answer.
+    /// Pings the client if it has been sent nothing for too long, and runs SignalR's heartbeat callbacks, which time
+    /// out a silent client.
     /// </summary>
+    /// <param name="seconds">The time since the last heartbeat.</param>
     public virtual void SendHeartbeat(int seconds = 1)
     {
-        _silent = Frames.TakeSpoke() ? seconds - 1 : _silent + seconds;
-        if (Frames.Begun && _silent >= (PingsOften ? Pulse.TotalSeconds - 1 : KeepAlive.TotalSeconds))
+        _silent = Frames.TakeHasSent() ? seconds - 1 : _silent + seconds;
+        if (Frames.HasBegun && _silent >= (PingsOften ? Pulse.TotalSeconds - 1 : KeepAlive.TotalSeconds))
         {
             _silent = 0;
             Frames.Ping();
@@ -100,33 +110,36 @@ public abstract class LiveTransport
 
         lock (Gate)
         {
-            foreach (var (act, state) in _beats)
+            foreach (var (act, state) in _heartbeatCallbacks)
             {
                 act(state);
             }
         }
     }
 
-    /// <summary>False if it was ended, because it is silent or cannot be served. The others do not notice.</summary>
+    /// <summary>
+    /// Sends a heartbeat. Returns false if the connection was aborted instead, because the client is silent or the
+    /// heartbeat threw.
+    /// </summary>
     public bool SendHeartbeatOrAbort(long now, int seconds = 1)
     {
         try
         {
             SendHeartbeat(seconds);
             // SignalR counts a client's silence only from its first ping on.
-            if (now - HeardAt <= (MaxSilence + Grace).TotalMilliseconds)
+            if (now - LastReceivedAt <= (MaxSilence + Grace).TotalMilliseconds)
             {
                 return true;
             }
         }
         catch (Exception)
         {
-            // It is ended below.
+            // The connection is aborted below.
         }
 
         Abort();
         return false;
     }
 
-    protected void Heard() => Volatile.Write(ref _heardAt, Environment.TickCount64);
+    protected void MarkReceived() => Volatile.Write(ref _lastReceivedAt, Environment.TickCount64);
 }

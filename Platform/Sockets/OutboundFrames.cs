@@ -5,13 +5,16 @@ using System.Net.Sockets;
 namespace Platform.Sockets;
 
 /// <summary>
-/// Everything that goes out on one WebSocket, in one line. SignalR writes its answers here and each flush becomes one
-/// text frame; the live path hands over frames that are ready, the WebSocket its pongs and its close. Frames go out whole
-/// and in the order in which they were handed over; where the client does not keep up, those behind wait for the one
-/// under way. Writing allocates nothing while it keeps up; a buffer is held only while it does not. Where the client is
-/// gone a write says so to who awaits it, and a flush that nobody reads on; nothing here throws.
+/// The single ordered output of one WebSocket. SignalR writes its responses here, and each flush becomes one text
+/// frame. The application adds frames that are already encoded, and the framework's WebSocket adds its pongs and its
+/// close. Frames go out whole and in order, so later ones wait if the client is slow.
 /// </summary>
-/// <param name="shortcut">Where the wire encrypts, what lies below it.</param>
+/// <remarks>
+/// While the client keeps up, writing allocates nothing and holds no buffer. No method throws: if the client is gone, a
+/// send returns a faulted task and a flush reports that the reader has completed.
+/// </remarks>
+/// <param name="wire">The stream that leads to the client.</param>
+/// <param name="shortcut">The layer below <paramref name="wire"/>, if that is a TLS stream.</param>
 public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : PipeWriter
 {
     private const int MinMessage = 512;
@@ -22,22 +25,27 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
     private int _length;
     private Action? _flushed;
 
-    // What the last of the frames that wait is about: complete, or null, while the client keeps up.
+    // The write of the last frame that had to wait. It is null or complete while the client keeps up.
     private Task? _tail;
     private bool _closed;
-    private volatile bool _spoke;
+    private volatile bool _hasSent;
 
-    /// <summary>The shared message that was compressed last for this client; empty after one of its own.</summary>
+    /// <summary>
+    /// The shared message that was last compressed for this client. It is empty after a message that only this client
+    /// got.
+    /// </summary>
     private ReadOnlyMemory<byte> _window;
 
-    /// <summary>The client has agreed on <see cref="PerMessageDeflate"/>.</summary>
+    /// <summary>Whether the client has negotiated <see cref="PerMessageDeflate"/>.</summary>
     public bool Deflates { get; set; }
 
-    /// <summary>SignalR has answered the handshake: messages may follow.</summary>
-    public bool Begun { get; private set; }
+    /// <summary>Whether SignalR has responded to its handshake, after which other messages may be sent.</summary>
+    public bool HasBegun { get; private set; }
 
-    /// <summary>Neither the close has gone out nor is the socket closed.</summary>
-    /// <remarks>It reads each object that a write will need, which a broadcast relies on for its speed.</remarks>
+    /// <summary>False once the close frame has been sent or the socket is closed.</summary>
+    /// <remarks>
+    /// It touches each object that a write will need. Broadcasts rely on that to load them into the processor's cache.
+    /// </remarks>
     public bool IsOpen =>
         !_closed
         && (
@@ -46,12 +54,12 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
                 : wire.CanWrite && !shortcut.IsClosed
         );
 
-    /// <summary>Whether anything went out since this was last asked.</summary>
-    public bool TakeSpoke()
+    /// <summary>Returns whether anything was sent since the last call.</summary>
+    public bool TakeHasSent()
     {
-        var spoke = _spoke;
-        _spoke = false;
-        return spoke;
+        var hasSent = _hasSent;
+        _hasSent = false;
+        return hasSent;
     }
 
     public override void Advance(int bytes) => _length += bytes;
@@ -77,11 +85,14 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
     public override Span<byte> GetSpan(int sizeHint = 0) => GetMemory(sizeHint).Span;
 
     /// <summary>
-    /// Has something done once what is being written is handed over: from then on nothing overtakes it.
+    /// Runs the action once the message that is being written has been queued, so that nothing it sends can overtake
+    /// that message.
     /// </summary>
     public void AfterFlush(Action act) => _flushed = act;
 
-    /// <summary>Sends what was written as one frame. Incomplete while the client's buffer is full.</summary>
+    /// <summary>
+    /// Sends what was written as one frame. The task stays incomplete while the socket's send buffer is full.
+    /// </summary>
     public override ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken = default)
     {
         if (_message is not { } message || _length == 0)
@@ -92,7 +103,7 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
         var from = ReadyMessage.MaxHeader - ReadyMessage.HeaderSize(_length);
         ReadyMessage.WriteHeader(message.AsSpan(from), _length);
         var frame = message.AsMemory(from, ReadyMessage.MaxHeader + _length - from);
-        (_message, _length, Begun) = (null, 0, true);
+        (_message, _length, HasBegun) = (null, 0, true);
         var sending =
             Deflates && frame.Length >= PerMessageDeflate.MinOwn ? SendDeflated(frame, message) : Send(frame, message);
         var flushed = _flushed;
@@ -110,16 +121,18 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
             }
             catch (Exception gone) when (gone is IOException or SocketException or ObjectDisposedException)
             {
-                // Nobody reads any more. SignalR would log an exception as an error, with its whole trace.
+                // The client is gone. SignalR would log an exception as an error, with its whole stack trace.
                 return new FlushResult(isCanceled: false, isCompleted: true);
             }
         }
     }
 
-    /// <summary>Sends a whole frame as it is, without a copy. Incomplete while the client's buffer is full.</summary>
+    /// <summary>
+    /// Sends a whole frame without copying it. The task stays incomplete while the socket's send buffer is full.
+    /// </summary>
     public ValueTask SendAsync(ReadOnlyMemory<byte> frame) => Send(frame, pooled: null);
 
-    /// <summary>The same for a message, which is compressed if the client takes that.</summary>
+    /// <summary>Sends a message, compressed if the client has negotiated that.</summary>
     public ValueTask SendAsync(ReadyMessage message)
     {
         if (Deflates)
@@ -137,28 +150,30 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
         return SendAsync(message.Frame);
     }
 
-    /// <summary>SignalR's own ping; nothing where a write is under way, which tells as much.</summary>
+    /// <summary>Sends SignalR's ping message, unless a write is in progress, which serves the same purpose.</summary>
     public void Ping()
     {
         if (Volatile.Read(ref _tail) is null or { IsCompleted: true })
         {
-            // Who does not get it is gone, and the end of the connection tells.
+            // A failure means that the client is gone, and the end of the connection reports that.
             SendAsync(Pings.Frame).AsTask().ObserveFault();
         }
     }
 
     public override void CancelPendingFlush()
     {
-        // Nobody waits for a flush but SignalR's own write, which the connection's end releases.
+        // Only SignalR's own write waits for a flush, and the end of the connection releases it.
     }
 
-    /// <summary>The connection ends it, not its writer.</summary>
+    /// <summary>
+    /// Does nothing, because the output ends with the connection and not when one of its writers is done.
+    /// </summary>
     public override void Complete(Exception? exception = null) { }
 
     private ValueTask SendDeflated(ReadOnlyMemory<byte> plain, byte[] pooled)
     {
         var frame = PerMessageDeflate.Frame(ReadyMessage.PayloadOf(plain.Span), before: []);
-        GiveBack(pooled);
+        ReturnToPool(pooled);
         lock (_gate)
         {
             _window = default;
@@ -166,14 +181,14 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
         }
     }
 
-    // Takes a pooled buffer over: it goes back when its bytes are with the kernel.
+    // Takes ownership of the pooled buffer, and returns it to the pool once the kernel has its bytes.
     private ValueTask Send(ReadOnlyMemory<byte> frame, byte[]? pooled)
     {
         lock (_gate)
         {
             if (!_closed)
             {
-                (_closed, _spoke) = (ReadyMessage.IsClose(frame.Span), true);
+                (_closed, _hasSent) = (ReadyMessage.IsClose(frame.Span), true);
                 if (_tail is { IsCompleted: false } tail)
                 {
                     return new ValueTask(_tail = SendAfter(tail, frame, pooled));
@@ -189,7 +204,7 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
             }
         }
 
-        GiveBack(pooled);
+        ReturnToPool(pooled);
         return default;
     }
 
@@ -205,7 +220,7 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
         }
     }
 
-    // Where the one before did not get through, this one does not either.
+    // If the earlier write failed, this one fails too.
     private async Task SendAfter(Task before, ReadOnlyMemory<byte> frame, byte[]? pooled)
     {
         try
@@ -215,7 +230,7 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
         }
         finally
         {
-            GiveBack(pooled);
+            ReturnToPool(pooled);
         }
     }
 
@@ -227,11 +242,11 @@ public sealed class OutboundFrames(Stream wire, TlsShortcut? shortcut = null) : 
         }
         finally
         {
-            GiveBack(pooled);
+            ReturnToPool(pooled);
         }
     }
 
-    private static void GiveBack(byte[]? pooled)
+    private static void ReturnToPool(byte[]? pooled)
     {
         if (pooled is not null)
         {

@@ -4,7 +4,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Platform.Sockets;
 
 /// <summary>
-/// The features of a connection that implements them all itself, without a dictionary for each of thousands.
+/// The feature collection of a connection that implements all its features itself. It saves a dictionary for each of
+/// thousands of connections.
 /// </summary>
 internal sealed class OwnFeatures(object connection) : IFeatureCollection
 {

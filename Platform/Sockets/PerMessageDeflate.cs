@@ -5,27 +5,36 @@ using Microsoft.AspNetCore.Http;
 namespace Platform.Sockets;
 
 /// <summary>
-/// WebSocket compression (RFC 7692) without a compressor for each connection. A message refers at most to the compressed
-/// message before it, so all who got the same two share one frame. No message carries a credential that its length could betray.
+/// WebSocket compression (RFC 7692) without a compressor for each connection. A message refers back at most to the
+/// compressed message before it, so all clients that got the same two messages share one frame. Messages must carry no
+/// credentials, because their compressed length could reveal them.
 /// </summary>
 public static class PerMessageDeflate
 {
-    /// <summary>Shorter messages go as they are, and leave the client's window untouched.</summary>
+    /// <summary>
+    /// The size in bytes from which a shared message is compressed. Shorter ones are sent as they are, and leave the
+    /// client's window unchanged.
+    /// </summary>
     public const int MinShared = 256;
 
-    /// <summary>The same for what only one client gets.</summary>
+    /// <summary>The size in bytes from which a message for one client, or for only a few, is compressed.</summary>
     public const int MinOwn = 8_192;
 
     private const string Name = "permessage-deflate";
     private const byte CompressedBit = 0x40;
 
-    /// <summary>A flush ends with these bytes, which the client adds again.</summary>
+    /// <summary>
+    /// The number of fixed bytes that end a flush. They are not sent, and the client adds them again.
+    /// </summary>
     private const int FlushTail = 4;
 
     public static WebSocketDeflateOptions Options { get; } = new() { ClientContextTakeover = false };
 
-    /// <summary>Accepts an offer that asks nothing of the server, as browsers make it.</summary>
-    public static bool Agree(HttpContext context)
+    /// <summary>
+    /// Accepts the client's offer of compression if it puts no conditions on the server, as is true of browsers.
+    /// Returns whether it did.
+    /// </summary>
+    public static bool Negotiate(HttpContext context)
     {
         var headers = context.Request.Headers;
         if (
@@ -40,8 +49,8 @@ public static class PerMessageDeflate
         return true;
     }
 
-    /// <summary>A whole frame of text.</summary>
-    /// <param name="before">What the client has inflated last, or nothing.</param>
+    /// <summary>Compresses the payload into a whole text frame.</summary>
+    /// <param name="before">The message that the client decompressed last, or empty.</param>
     public static byte[] Frame(ReadOnlySpan<byte> payload, ReadOnlySpan<byte> before)
     {
         using var output = new MemoryStream();

@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace Platform.Sockets;
 
 /// <summary>
-/// A message of the hub as the WebSocket frame that carries it: encoded once, shared by every connection that gets it,
-/// and never changed.
+/// A SignalR message, already encoded as the WebSocket frame that carries it. Its bytes never change, so every
+/// connection that gets the message shares one instance.
 /// </summary>
 public sealed class ReadyMessage
 {
@@ -13,22 +13,24 @@ public sealed class ReadyMessage
         Close = 0x88;
     private const int MaxShort = 125;
 
-    /// <summary>Compressed forms of one message, each after another message.</summary>
+    /// <summary>
+    /// How many compressed forms of one message are cached. Each depends on the message that the client got before.
+    /// </summary>
     private const int MaxForms = 8;
 
-    /// <summary>A short message is worth compressing only if more than so many get it.</summary>
+    /// <summary>A short message is worth compressing only if more clients than this get it.</summary>
     internal const int FewReaders = 8;
 
-    /// <summary>The longest header of a frame that the hub sends.</summary>
+    /// <summary>The size in bytes of the longest header that a server's frame can have.</summary>
     public const int MaxHeader = 10;
 
     private readonly byte[] _bytes;
     private readonly int _header;
     private readonly bool _isOneFrame;
     private (ReadOnlyMemory<byte> Before, byte[] Frame)[] _deflated = [];
-    private int _askedFor;
+    private int _readers;
 
-    /// <param name="payload">A whole message of SignalR's protocol, its end included.</param>
+    /// <param name="payload">A whole message of SignalR's protocol, including its record separator.</param>
     public ReadyMessage(ReadOnlySpan<byte> payload)
     {
         (_header, _isOneFrame) = (HeaderSize(payload.Length), true);
@@ -39,15 +41,19 @@ public sealed class ReadyMessage
 
     private ReadyMessage(byte[] frames, int header) => (_bytes, _header) = (frames, header);
 
-    /// <summary>Bytes that are no message of SignalR's, for a WebSocket whose client has asked for them.</summary>
-    public static ReadyMessage OfBytes(ReadOnlySpan<byte> payload)
+    /// <summary>
+    /// Creates a binary frame outside SignalR's protocol, for a WebSocket client that has requested such frames.
+    /// </summary>
+    public static ReadyMessage FromBytes(ReadOnlySpan<byte> payload)
     {
         var message = new ReadyMessage(payload);
         message._bytes[0] = Binary;
         return message;
     }
 
-    /// <summary>Both in one write. Two of text become one frame, so that long polling can carry them too.</summary>
+    /// <summary>
+    /// Joins two messages for one write. Two text messages become one frame, so that long polling can carry them too.
+    /// </summary>
     public ReadyMessage Then(ReadyMessage next) =>
         _bytes[0] == Text && next._bytes[0] == Text
             ? new ReadyMessage([.. Payload.Span, .. next.Payload.Span])
@@ -60,15 +66,15 @@ public sealed class ReadyMessage
     public ReadOnlyMemory<byte> Payload => _bytes.AsMemory(_header);
 
     /// <summary>
-    /// The compressed frame for a client that has inflated <paramref name="before"/> last; null if it goes as it is. Threads that
-    /// race here only compress twice.
+    /// Returns the compressed frame for a client that last decompressed <paramref name="before"/>, or null if the
+    /// message is to be sent uncompressed. It takes no lock, because threads that race here only compress twice.
     /// </summary>
     public byte[]? Deflated(ReadOnlyMemory<byte> before)
     {
         if (
             !_isOneFrame
             || _bytes[0] != Text
-            || _bytes.Length < (++_askedFor > FewReaders ? PerMessageDeflate.MinShared : PerMessageDeflate.MinOwn)
+            || _bytes.Length < (++_readers > FewReaders ? PerMessageDeflate.MinShared : PerMessageDeflate.MinOwn)
         )
         {
             return null;
@@ -101,7 +107,7 @@ public sealed class ReadyMessage
             _ => MaxHeader,
         };
 
-    /// <summary>What a whole frame of the hub's carries.</summary>
+    /// <summary>Returns the payload of a whole unmasked frame.</summary>
     public static ReadOnlySpan<byte> PayloadOf(ReadOnlySpan<byte> frame) =>
         frame[1] switch
         {
@@ -110,7 +116,7 @@ public sealed class ReadyMessage
             _ => frame[MaxHeader..],
         };
 
-    /// <summary>Whether a frame is the last of its connection.</summary>
+    /// <summary>Returns whether this is a close frame, which is the last of its connection.</summary>
     public static bool IsClose(ReadOnlySpan<byte> frame) => frame[0] == Close;
 
     /// <summary>

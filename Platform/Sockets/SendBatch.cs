@@ -4,15 +4,18 @@ using System.Runtime.InteropServices;
 namespace Platform.Sockets;
 
 /// <summary>
-/// Gathers what one thread writes to many sockets, and hands it to the kernel together. That costs a quarter less than a
-/// system call for each. Where there is no <see cref="SendRing"/>, every write goes out by itself.
+/// Collects what one thread writes to many sockets, and hands it to the kernel in one system call. That costs a quarter
+/// less than a call for each socket. Where no <see cref="SendRing"/> is available, every write is sent by itself.
 /// </summary>
 public sealed class SendBatch
 {
-    /// <summary>A larger frame goes out by itself.</summary>
+    /// <summary>The size in bytes of the largest frame that joins a batch.</summary>
     public const int MaxFrame = 16 * 1024;
 
-    /// <summary>Opened at the first use, so that a hub with <see cref="ISocketOptions.IoUring"/> off never asks for a ring.</summary>
+    /// <summary>
+    /// The batches that no thread is using. They are opened at first use, so that a server with
+    /// <see cref="ISocketOptions.IoUring"/> off never requests a ring.
+    /// </summary>
     private static readonly Lazy<ConcurrentQueue<SendBatch>> Idle = new(static () =>
         new(
             Enumerable
@@ -37,11 +40,13 @@ public sealed class SendBatch
 
     private SendBatch(SendRing ring) => _ring = ring;
 
-    /// <summary>Null unless this thread is gathering and a ring is free.</summary>
+    /// <summary>
+    /// This thread's batch, or null if the thread is outside <see cref="Gather"/> or no ring is free.
+    /// </summary>
     public static SendBatch? Current =>
         _current ??= _isGathering && Idle.Value.TryDequeue(out var batch) ? batch : null;
 
-    /// <summary>Gathers this thread's writes. They are sent by the end of the scope.</summary>
+    /// <summary>Starts collecting this thread's writes. They are all sent by the time the scope is disposed.</summary>
     public static Scope Gather()
     {
         var scope = new Scope(isOutermost: !_isGathering);
@@ -49,7 +54,10 @@ public sealed class SendBatch
         return scope;
     }
 
-    /// <summary>Copies the frame, unless it equals the last one. A wire has at most one frame here.</summary>
+    /// <summary>
+    /// Adds a write, and copies the frame unless it equals the previous one. A socket has at most one frame in the
+    /// batch.
+    /// </summary>
     public void Add(SocketWire wire, ReadOnlySpan<byte> frame)
     {
         lock (_gate)
@@ -70,7 +78,10 @@ public sealed class SendBatch
         }
     }
 
-    /// <summary>Sends everything now. Any thread that has more for one of the wires calls it, to keep the order.</summary>
+    /// <summary>
+    /// Sends everything now. A thread that has another frame for one of the sockets calls this first, to keep the
+    /// order.
+    /// </summary>
     public void Flush()
     {
         Span<bool> held = stackalloc bool[SendRing.Size];
@@ -99,7 +110,10 @@ public sealed class SendBatch
         }
     }
 
-    /// <summary>Holds the descriptor, or it could be closed and given to another client before the kernel sends.</summary>
+    /// <summary>
+    /// Queues a write and holds its socket's descriptor, which could otherwise be closed and reused for another client
+    /// before the kernel sends.
+    /// </summary>
     private bool HoldAndQueue(int index)
     {
         var (wire, frame) = _writes[index];
@@ -118,7 +132,9 @@ public sealed class SendBatch
         return isHeld;
     }
 
-    /// <summary>A ref struct, so that the compiler refuses an await inside it.</summary>
+    /// <summary>
+    /// The scope of <see cref="Gather"/>. It is a ref struct, so that the compiler refuses an await inside it.
+    /// </summary>
     public readonly ref struct Scope(bool isOutermost)
     {
         public void Dispose()

@@ -11,7 +11,7 @@ namespace Platform.Sockets;
 /// </remarks>
 internal sealed class SendRing
 {
-    /// <summary>A power of two.</summary>
+    /// <summary>The most sends in one system call. It must be a power of two.</summary>
     public const int Size = 128;
 
     private const int SetupCall = 425,
@@ -37,7 +37,7 @@ internal sealed class SendRing
     private SendRing(int descriptor, Parameters layout, nint rings, nint submissions) =>
         (_descriptor, _layout, _rings, _submissions) = (descriptor, layout, rings, submissions);
 
-    /// <summary>Null where the system has no io_uring or forbids it.</summary>
+    /// <summary>Returns null if the system has no io_uring or forbids it.</summary>
     public static SendRing? TryOpen()
     {
         var layout = new Parameters(SubmitAll);
@@ -59,7 +59,9 @@ internal sealed class SendRing
         return rings == MapFailed || submissions == MapFailed ? null : new(descriptor, layout, rings, submissions);
     }
 
-    /// <summary>The socket and the bytes must stay where they are until <see cref="Submit"/> returns.</summary>
+    /// <summary>
+    /// Queues a send. The socket must stay open and the bytes pinned until <see cref="Submit"/> returns.
+    /// </summary>
     public void Queue(int tag, nint socket, nint bytes, int length)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(_queued, Size);

@@ -3,60 +3,61 @@ using System.Security.Cryptography;
 namespace Platform.Sockets;
 
 /// <summary>
-/// How many handshakes a node takes on: so many a second, so many at once of one address. Whoever is too many is told
-/// when to try again, at a random moment, before anything is read for them: thousands who come back after a restart come in one
-/// after the other instead of all failing together. What all share is spent by members alone: who has no session spends
-/// what the own address has.
+/// Limits the handshakes that a server accepts per second, and the connections that one IP address holds. A client over
+/// a limit is rejected before anything is read for it, and retries after a random delay. Thousands that reconnect after
+/// a restart thus come in one after another instead of all failing together. Only authenticated clients use up the
+/// server's shared rate; the others count only against their own address.
 /// </summary>
 public sealed class SocketAdmission(ISocketOptions options, TimeProvider time)
 {
-    /// <summary>Handshakes of one address in a second whose session is not known, or not yet.</summary>
-    public const int MaxStrangers = 200;
+    /// <summary>The handshakes per second from one address that are not authenticated, or not yet.</summary>
+    public const int MaxUnauthenticated = 200;
     private const long SecondMilliseconds = 1_000;
     private const int MinRetrySeconds = 1,
         MaxRetrySeconds = 10;
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, int> _addresses = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, int> _strangers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _unauthenticated = new(StringComparer.Ordinal);
     private long _second = Now(time);
     private double _spent;
     private long _filledAt = Now(time);
 
     /// <summary>
-    /// Whether it is worth finding out who knocks; false: the node has no handshake left, or the address is a flood of
-    /// strangers.
+    /// Counts a handshake before it is authenticated. Returns false if the server's rate is used up, or if the address
+    /// has sent too many unauthenticated handshakes.
     /// </summary>
-    public bool TryKnock(string address)
+    public bool TryBeginHandshake(string address)
     {
         lock (_gate)
         {
             var now = Now(time);
             if (now - _second >= SecondMilliseconds)
             {
-                _strangers.Clear();
+                _unauthenticated.Clear();
                 _second = now;
             }
 
-            var strangers = _strangers.GetValueOrDefault(address);
-            if ((options.HandshakesPerCore > 0 && strangers >= MaxStrangers) || IsSpent(now))
+            var unauthenticated = _unauthenticated.GetValueOrDefault(address);
+            if ((options.HandshakesPerCore > 0 && unauthenticated >= MaxUnauthenticated) || IsSpent(now))
             {
                 return false;
             }
 
-            _strangers[address] = strangers + 1;
+            _unauthenticated[address] = unauthenticated + 1;
             return true;
         }
     }
 
     /// <summary>
-    /// Takes a handshake of this second for a member, who is no stranger any more; false: there is none left.
+    /// Moves a handshake that has been authenticated from its address's count to the server's shared rate. Returns
+    /// false if that rate is used up.
     /// </summary>
-    public bool TryTake(string address)
+    public bool TryAdmitAuthenticated(string address)
     {
         lock (_gate)
         {
-            _strangers[address] = Math.Max(0, _strangers.GetValueOrDefault(address) - 1);
+            _unauthenticated[address] = Math.Max(0, _unauthenticated.GetValueOrDefault(address) - 1);
             if (IsSpent(Now(time)))
             {
                 return false;
@@ -68,7 +69,8 @@ public sealed class SocketAdmission(ISocketOptions options, TimeProvider time)
     }
 
     /// <summary>
-    /// Takes one of an address's connections; false: it has as many as it may. Give it back with <see cref="Leave"/>.
+    /// Counts a connection for an address, until <see cref="Leave"/> is called. Returns false if the address is at its
+    /// limit.
     /// </summary>
     public bool TryEnter(string address)
     {
@@ -96,15 +98,13 @@ public sealed class SocketAdmission(ISocketOptions options, TimeProvider time)
         }
     }
 
-    /// <summary>
-    /// When to try again: a whole second at random, so that those turned away do not return together.
-    /// </summary>
+    /// <summary>Returns a random delay in whole seconds, so that rejected clients do not all retry together.</summary>
     public static TimeSpan RetryAfter() =>
         TimeSpan.FromSeconds(RandomNumberGenerator.GetInt32(MinRetrySeconds, MaxRetrySeconds + 1));
 
     private static long Now(TimeProvider time) => (long)time.GetElapsedTime(0).TotalMilliseconds;
 
-    // What was spent comes back with time.
+    // This is a token bucket: it first refills for the time that has passed.
     private bool IsSpent(long now)
     {
         var rate = options.HandshakesPerCore * Environment.ProcessorCount;

@@ -4,10 +4,10 @@ using Microsoft.AspNetCore.Connections;
 namespace Platform.Sockets;
 
 /// <summary>
-/// One WebSocket as SignalR wants it. What goes out goes to the kernel at once (<see cref="OutboundFrames"/>), on the way
-/// in stand the framework's WebSocket and one pipe, and a silent connection holds no buffer at all: that is what
-/// thousands of them cost. What goes wrong with it stays with it: whoever beats, writes to or ends many of them is never
-/// thrown at.
+/// One WebSocket as a SignalR connection. Output goes straight to the kernel through <see cref="OutboundFrames"/>, and
+/// input passes through the framework's WebSocket and one pipe. An idle connection holds no buffer, which keeps
+/// thousands of them cheap. Its failures are never thrown at code that pings, writes to or closes many connections in a
+/// loop.
 /// </summary>
 public sealed class SocketConnection : LiveTransport
 {
@@ -16,7 +16,7 @@ public sealed class SocketConnection : LiveTransport
     private readonly SocketStream _stream;
     private bool _ended;
 
-    /// <param name="socket">Stands on <paramref name="stream"/>.</param>
+    /// <param name="socket">The framework's WebSocket over <paramref name="stream"/>.</param>
     public SocketConnection(string id, ConnectionContext transport, WebSocket socket, SocketStream stream)
         : base(id, stream.Frames)
     {
@@ -30,10 +30,10 @@ public sealed class SocketConnection : LiveTransport
         base.SendHeartbeat(seconds);
     }
 
-    /// <summary>Ends it at once, whatever is under way; nothing where it has ended.</summary>
+    /// <summary>Ends the connection at once, even during a write. Does nothing if it has already ended.</summary>
     public override void Abort(ConnectionAbortedException abortReason)
     {
-        // The server's connection is not to be touched once it is given back.
+        // Kestrel's connection must not be touched after it has been handed back.
         lock (Gate)
         {
             if (!_ended)
@@ -43,13 +43,14 @@ public sealed class SocketConnection : LiveTransport
         }
     }
 
-    /// <summary>Reads until the client closes or is gone, and hands on what it sends. Never throws.</summary>
+    /// <summary>Passes what the client sends to SignalR, until the client closes or is gone. Never throws.</summary>
     public async Task ReadAsync()
     {
         var unwanted = 0;
         try
         {
-            // Waits without a buffer. The WebSocket is asked, not what it stands on: it may hold the next frame already.
+            // The empty read waits without a buffer. It goes to the WebSocket and not to the stream below, because the
+            // WebSocket may already hold the next frame.
             while (
                 (await _socket.ReceiveAsync(Memory<byte>.Empty, CancellationToken.None)).MessageType
                     != WebSocketMessageType.Close
@@ -58,10 +59,10 @@ public sealed class SocketConnection : LiveTransport
                     is { MessageType: not WebSocketMessageType.Close } part
             )
             {
-                _stream.Carried(part.Count);
-                Heard();
+                _stream.CountPayload(part.Count);
+                MarkReceived();
                 Inbound.Writer.Advance(part.Count);
-                // What SignalR does not want any more is read away until the client closes, or has sent too much of it.
+                // Once SignalR has stopped reading, input is discarded until the client closes or has sent too much.
                 if ((await Inbound.Writer.FlushAsync()).IsCompleted && (unwanted += part.Count) > SocketStream.MaxEmpty)
                 {
                     break;
@@ -70,20 +71,20 @@ public sealed class SocketConnection : LiveTransport
         }
         catch (Exception)
         {
-            // Gone, or not the protocol, and told so; the end of the input says it.
+            // The client is gone, or broke the protocol and was sent a close frame. Completing the pipe tells SignalR.
         }
 
         await Inbound.Writer.CompleteAsync();
     }
 
     /// <summary>
-    /// SignalR is done with it: says goodbye and gives the client until <paramref name="max"/> to say it too. Whatever
-    /// happens meanwhile, nothing of it is left. Never throws.
+    /// Sends the close frame after SignalR has finished, and aborts the connection if the client has not closed within
+    /// <paramref name="max"/>. Never throws.
     /// </summary>
     public async Task CloseAsync(Task reading, TimeSpan max)
     {
         await Inbound.Reader.CompleteAsync();
-        var done = Task.WhenAll(reading, SayGoodbyeAsync());
+        var done = Task.WhenAll(reading, SendCloseAsync());
         await done.WaitAsync(max).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!done.IsCompleted)
         {
@@ -97,7 +98,7 @@ public sealed class SocketConnection : LiveTransport
         }
     }
 
-    // A client that reads nothing does not get it.
-    private async Task SayGoodbyeAsync() =>
+    // This may never complete if the client reads nothing.
+    private async Task SendCloseAsync() =>
         await _socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, CancellationToken.None);
 }

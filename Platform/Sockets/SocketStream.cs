@@ -5,27 +5,29 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Platform.Sockets;
 
 /// <summary>
-/// What the framework's WebSocket stands on. It reads the connection, and what it writes by itself, an answer to a ping
-/// or to a close, is one whole frame a write, which takes its turn among all others in <see cref="OutboundFrames"/>.
-/// Of bytes that carry nothing (headers, pings, empty frames) only so many are read; more end the connection.
+/// The stream below the framework's WebSocket. The WebSocket itself only writes replies to pings and closes, one whole
+/// frame per write, and these are queued with all other frames in <see cref="OutboundFrames"/>. Reading fails once the
+/// client has sent too many bytes without payload, such as headers, pings and empty frames.
 /// </summary>
-/// <param name="server">Where the client's bytes come from.</param>
-/// <param name="wire">Where the bytes for the client go.</param>
-/// <param name="shortcut">Where the wire encrypts, what lies below it.</param>
+/// <param name="server">The stream of the client's bytes.</param>
+/// <param name="wire">The stream that leads to the client.</param>
+/// <param name="shortcut">The layer below <paramref name="wire"/>, if that is a TLS stream.</param>
 public sealed class SocketStream(Stream server, Stream wire, TlsShortcut? shortcut = null) : Stream
 {
     /// <summary>
-    /// Bytes that may have come in and carried nothing: so many at once, and so many more each second.
+    /// The bytes without payload that a client may send: <c>MaxEmpty</c> in a burst, and <c>EmptyASecond</c> more each
+    /// second.
     /// </summary>
     public const int MaxEmpty = 16 * 1024,
         EmptyASecond = 2 * 1024;
 
-    /// <summary>Answering a ping costs about as much as reading so many bytes of them, and counts so.</summary>
+    /// <summary>Replying to a ping costs about as much as reading this many bytes, so it counts as that many.</summary>
     private const int PongBytes = 256;
 
-    // Each is written by one thread at a time: by who reads, by who takes what was read, and by the beat.
+    // Each has one writer at a time: the reader of the stream, the reader of the WebSocket, and the heartbeat, in this
+    // order.
     private long _read;
-    private long _carried;
+    private long _payload;
     private long _forgiven;
 
     public OutboundFrames Frames { get; } = new(wire, shortcut);
@@ -40,25 +42,28 @@ public sealed class SocketStream(Stream server, Stream wire, TlsShortcut? shortc
         );
 
     /// <summary>
-    /// Past the server, which goes on reading and closes the socket. Null where it encrypts: see <see cref="TlsShortcut"/>.
+    /// Returns a stream that writes past Kestrel, which still reads and closes the socket. Returns null if the client
+    /// is gone or the connection uses TLS (see <see cref="TlsShortcut"/>).
     /// </summary>
     public static SocketWire? DirectWire(IFeatureCollection connection, bool batches = true) =>
         connection.Get<ITlsConnectionFeature>() is null ? SocketWire.From(connection, batches) : null;
 
-    /// <summary>So many of the bytes that came in were a message's.</summary>
-    public void Carried(int bytes) => _carried += bytes;
+    /// <summary>Records that this many of the bytes read were payload.</summary>
+    public void CountPayload(int bytes) => _payload += bytes;
 
-    /// <summary>So many seconds went by.</summary>
+    /// <summary>Refills the allowance of bytes without payload for the seconds that have passed.</summary>
     public void SendHeartbeat(int seconds) =>
-        _forgiven = Math.Min(_read - _carried, _forgiven + (seconds * EmptyASecond));
+        _forgiven = Math.Min(_read - _payload, _forgiven + (seconds * EmptyASecond));
 
-    /// <summary>Without a buffer it waits until there is something to read, and holds nothing meanwhile.</summary>
+    /// <summary>
+    /// With an empty buffer, this waits until there is something to read and holds no memory meanwhile.
+    /// </summary>
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
         buffer.IsEmpty
             ? server.ReadAsync(buffer, cancellationToken)
             : CountAsync(server.ReadAsync(buffer, cancellationToken));
 
-    /// <summary>The WebSocket writes while it reads, and only to answer.</summary>
+    /// <summary>The WebSocket calls this only to reply to a ping or a close.</summary>
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
         _read += PongBytes;
@@ -89,7 +94,7 @@ public sealed class SocketStream(Stream server, Stream wire, TlsShortcut? shortc
 
     protected override void Dispose(bool disposing)
     {
-        // The server ends its own TLS.
+        // Kestrel disposes of its own TLS stream.
         if (disposing && wire is not SslStream)
         {
             wire.Dispose();
@@ -102,7 +107,7 @@ public sealed class SocketStream(Stream server, Stream wire, TlsShortcut? shortc
     {
         var got = await reading;
         _read += got;
-        return _read - _carried - _forgiven <= MaxEmpty
+        return _read - _payload - _forgiven <= MaxEmpty
             ? got
             : throw new IOException("The client sends frames without end that carry nothing.");
     }

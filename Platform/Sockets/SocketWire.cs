@@ -5,11 +5,13 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Platform.Sockets;
 
 /// <summary>
-/// The shortest way to a client: a system call on the thread that writes, so that what thousands get is copied once, into
-/// each socket's own buffer. Only what does not fit there waits. One write at a time; the socket stays the server's.
+/// Writes to a client's socket with a system call on the calling thread, so a message for thousands is copied only into
+/// each socket's send buffer. A write waits only for what does not fit there. It allows one write at a time, and
+/// Kestrel still owns the socket.
 /// </summary>
 /// <remarks>
-/// A write that joins a <see cref="SendBatch"/> counts as done. If the client doesn't take it, the next write waits or fails.
+/// A write that joins a <see cref="SendBatch"/> counts as done. If the client doesn't take it, the next write waits or
+/// fails.
 /// </remarks>
 public sealed class SocketWire : NetworkStream
 {
@@ -24,7 +26,7 @@ public sealed class SocketWire : NetworkStream
         socket.Blocking = false;
     }
 
-    /// <summary>Null where the client is gone already.</summary>
+    /// <summary>Returns null if the client has already disconnected.</summary>
     public static SocketWire? From(IFeatureCollection connection, bool batches) =>
         connection.Get<IConnectionSocketFeature>()?.Socket is { Connected: true } socket ? new(socket, batches) : null;
 
@@ -50,7 +52,9 @@ public sealed class SocketWire : NetworkStream
 
     internal void WaitIn(SendBatch batch) => _waitsIn = batch;
 
-    /// <summary>What the batch could not send takes the ordinary way, which also finds out why.</summary>
+    /// <summary>
+    /// Writes what the batch could not send in the ordinary way, which also reports the error if there is one.
+    /// </summary>
     internal void LeaveBatch(ReadOnlySpan<byte> unsent)
     {
         if (!unsent.IsEmpty)
@@ -59,7 +63,7 @@ public sealed class SocketWire : NetworkStream
             _restOfBatched.ObserveFault();
         }
 
-        // Last: a writer that finds no batch must find the rest.
+        // This comes last, because a writer that sees no batch must see the pending write.
         _waitsIn = null;
     }
 

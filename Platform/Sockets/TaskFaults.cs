@@ -1,5 +1,6 @@
 namespace Platform.Sockets;
 
+/// <summary>Helps with writes that are started and not awaited.</summary>
 internal static class TaskFaults
 {
     /// <summary>Keeps the failure of a task that nobody may await from being reported as an unobserved exception.</summary>

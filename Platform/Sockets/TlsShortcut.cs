@@ -6,8 +6,9 @@ using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 namespace Platform.Sockets;
 
 /// <summary>
-/// Stands below the server's TLS. While a connection speaks HTTP, it passes the records on to the server. Once it is a
-/// WebSocket, they go to a <see cref="SocketWire"/> as plain frames do, which spares two pipes and shares system calls.
+/// A pipe below Kestrel's TLS. While a connection speaks HTTP, it passes the encrypted records on to Kestrel. Once the
+/// connection is a WebSocket, they go straight to a <see cref="SocketWire"/> as unencrypted frames do, which saves two
+/// pipes and lets sends share a system call.
 /// </summary>
 public sealed class TlsShortcut(IDuplexPipe server) : PipeWriter, IDuplexPipe
 {
@@ -20,7 +21,7 @@ public sealed class TlsShortcut(IDuplexPipe server) : PipeWriter, IDuplexPipe
 
     public bool IsClosed => _wire is { Socket.SafeHandle.IsClosed: true };
 
-    /// <summary>To be called right before TLS is added to an address.</summary>
+    /// <summary>Adds the shortcut to a Kestrel endpoint. Call it right before TLS is added.</summary>
     public static void Offer(IConnectionBuilder listen) =>
         listen.Use(static tls =>
             connection =>
@@ -32,7 +33,10 @@ public sealed class TlsShortcut(IDuplexPipe server) : PipeWriter, IDuplexPipe
             }
         );
 
-    /// <summary>The stream that encrypts and sends. Null where the connection has no shortcut.</summary>
+    /// <summary>
+    /// Switches the connection to direct writes and returns its TLS stream. Returns null if it has no shortcut or the
+    /// client is gone.
+    /// </summary>
     public static Stream? Take(IFeatureCollection connection, bool batches)
     {
         if (
@@ -48,7 +52,7 @@ public sealed class TlsShortcut(IDuplexPipe server) : PipeWriter, IDuplexPipe
         return tls.SslStream;
     }
 
-    /// <summary>The only way in which TLS writes.</summary>
+    /// <summary>The TLS stream writes only through this method.</summary>
     public override ValueTask<FlushResult> WriteAsync(
         ReadOnlyMemory<byte> source,
         CancellationToken cancellationToken = default

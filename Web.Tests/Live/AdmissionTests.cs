@@ -37,14 +37,14 @@ public sealed class AdmissionTests(HubServer server) : IClassFixture<HubServer>
         for (var address = 0; address < 10; address++)
         {
             Assert.Equal(
-                SocketAdmission.MaxStrangers,
-                Enumerable.Range(0, 1_000).Count(_ => admission.TryKnock($"{address}"))
+                SocketAdmission.MaxUnauthenticated,
+                Enumerable.Range(0, 1_000).Count(_ => admission.TryBeginHandshake($"{address}"))
             );
         }
 
         Assert.Equal(max, Members(admission, max * 2));
         clock.Advance(TimeSpan.FromSeconds(1));
-        Assert.True(admission.TryKnock("0"));
+        Assert.True(admission.TryBeginHandshake("0"));
     }
 
     [Fact]
@@ -128,5 +128,5 @@ public sealed class AdmissionTests(HubServer server) : IClassFixture<HubServer>
 
     // How many of so many are taken on.
     private static int Members(SocketAdmission admission, int come) =>
-        Enumerable.Range(0, come).Count(_ => admission.TryKnock("a") && admission.TryTake("a"));
+        Enumerable.Range(0, come).Count(_ => admission.TryBeginHandshake("a") && admission.TryAdmitAuthenticated("a"));
 }

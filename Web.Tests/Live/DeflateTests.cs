@@ -24,7 +24,7 @@ public sealed class DeflateTests(HubServer server) : IClassFixture<HubServer>
             Request = { Headers = { SecWebSocketExtensions = offer, UserAgent = browser } },
         };
 
-        Assert.Equal(answer == Agreed, PerMessageDeflate.Agree(context));
+        Assert.Equal(answer == Agreed, PerMessageDeflate.Negotiate(context));
         Assert.Equal(answer, $"{context.Response.Headers.SecWebSocketExtensions}");
     }
 
@@ -90,7 +90,7 @@ public sealed class DeflateTests(HubServer server) : IClassFixture<HubServer>
 
         Assert.Same(second.Deflated(first.Payload), second.Deflated(first.Payload));
         Assert.True(second.Deflated(first.Payload)!.Length < second.Deflated(default)!.Length / 10);
-        Assert.Null(ReadyMessage.OfBytes(text).Deflated(default));
+        Assert.Null(ReadyMessage.FromBytes(text).Deflated(default));
     }
 
     [Fact]

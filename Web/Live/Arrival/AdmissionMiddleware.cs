@@ -33,7 +33,7 @@ public sealed class AdmissionMiddleware(
         {
             await TurnAway(context, "cut-off");
         }
-        else if (!admission.TryKnock(address))
+        else if (!admission.TryBeginHandshake(address))
         {
             await TurnAway(context, "rate");
         }
@@ -46,7 +46,7 @@ public sealed class AdmissionMiddleware(
             try
             {
                 // Authentication further on finds the answer here.
-                if ((await context.AuthenticateAsync()).Succeeded && !admission.TryTake(address))
+                if ((await context.AuthenticateAsync()).Succeeded && !admission.TryAdmitAuthenticated(address))
                 {
                     await TurnAway(context, "rate");
                     return;

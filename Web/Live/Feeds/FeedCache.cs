@@ -44,7 +44,7 @@ internal sealed class FeedCache(Feed feed)
         if (header.IsKey)
         {
             Volatile.Write(ref _keyAt, now);
-            (_frames, _wantsKey) = ([new CachedFrame(header.Number, ReadyMessage.OfBytes(frame), 0)], false);
+            (_frames, _wantsKey) = ([new CachedFrame(header.Number, ReadyMessage.FromBytes(frame), 0)], false);
             return;
         }
 
@@ -52,7 +52,11 @@ internal sealed class FeedCache(Feed feed)
             frames is [.., { Through: < MaxBytes } last]
             && frames.Length < MaxFrames
             && last.Number + 1 == header.Number
-                ? [.. frames, new CachedFrame(header.Number, ReadyMessage.OfBytes(frame), last.Through + frame.Length)]
+                ?
+                [
+                    .. frames,
+                    new CachedFrame(header.Number, ReadyMessage.FromBytes(frame), last.Through + frame.Length),
+                ]
                 : [];
     }
 

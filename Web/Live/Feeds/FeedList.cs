@@ -34,6 +34,6 @@ internal sealed class FeedList(OpenFeeds feeds, bool camerasPaused, bool isBehin
             Behind = isBehind ? true : (bool?)null,
         };
         var header = default(FrameHeader) with { Traits = FrameTraits.List };
-        return ReadyMessage.OfBytes(header.Before(JsonSerializer.SerializeToUtf8Bytes(list, ApiJson.Options)));
+        return ReadyMessage.FromBytes(header.Before(JsonSerializer.SerializeToUtf8Bytes(list, ApiJson.Options)));
     }
 }

@@ -82,7 +82,7 @@ public sealed class GatewayNode(
             // New items and reflections reach their readers within a second. A look at the latter may cost a send to thousands.
             below = below.IsCompleted && turn % 3 == 0 ? Try("reflections", reflections.Look) : below;
             reading = reading.IsCompleted && turn % 2 == 0 ? Try("study", study.Look) : reading;
-            if (turn % (TurnsASecond * sockets.BeatSeconds) == 0)
+            if (turn % (TurnsASecond * sockets.HeartbeatSeconds) == 0)
             {
                 Try("beat", sockets.SendHeartbeats);
                 pace.Encrypted = sockets.Encrypted;

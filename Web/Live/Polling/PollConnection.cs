@@ -32,7 +32,7 @@ internal sealed class PollConnection(string id, PollMailbox mailbox) : LiveTrans
             return LongPollAnswer.Conflict;
         }
 
-        Heard();
+        MarkReceived();
         using var watch = gone.Register(Abort);
         await KeepGapAsync();
         await mailbox.Filled.WaitAsync(MaxHold, gone).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

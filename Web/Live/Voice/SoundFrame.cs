@@ -12,7 +12,7 @@ internal sealed class SoundFrame(byte[] packets)
     public int Bytes => packets.Length;
 
     public ReadyMessage Alone(SoundForm form) =>
-        form == SoundForm.Binary ? _binary ??= ReadyMessage.OfBytes(packets) : _text ??= Events.Sound(packets);
+        form == SoundForm.Binary ? _binary ??= ReadyMessage.FromBytes(packets) : _text ??= Events.Sound(packets);
 
     public ReadyMessage With(ReadyMessage frame, SoundForm form)
     {
