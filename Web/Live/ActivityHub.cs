@@ -1,306 +1,174 @@
 using Grains.Gatherings;
 using Microsoft.AspNetCore.SignalR;
-using Modules.Meetings;
 using Platform.Http;
-using Platform.Notifications;
-using Platform.Organisation;
 
 namespace Web.Live;
 
 /// <summary>
-/// The hub's methods (protocol §3): each checks the shape of what it is told, asks the grain, and answers. A refusal
-/// is an answer, never an exception; what fails inside is answered as busy by <see cref="HubGuard"/>, without detail.
+/// The SignalR hub at <c>/hub</c>, through which clients take part in gatherings and chats (docs/api/protocol.md). Each method
+/// passes its call to a service, most of them as a command for the room's grain, which decides who may do what. A refusal is
+/// returned as an answer and never thrown; <see cref="HubGuard"/> turns any exception into a refusal without details.
 /// </summary>
-public sealed partial class ActivityHub(
-    HubConnections connections,
-    RelayDirectory relays,
-    ActorReader actors,
-    WaitingLine line,
-    Pace pace,
-    Departures departures,
-    RunningGatheringsCache running,
-    BranchWatches branches,
-    ILiveGrains grains,
-    AttachmentValidator pictures,
-    SharedHighlights highlights,
-    RoundReader rounds,
-    LiveMeter meter,
-    ReadingReports reading,
-    ReflectionWatches reflections,
-    InboxService inbox,
-    UnnamedParts unnamed,
-    LiveOptions options,
-    TimeProvider time
+/// <remarks>
+/// The events are declared in <see cref="Events"/>. They are encoded once and written straight to the connections,
+/// so <see cref="Hub.Clients"/> and <see cref="Hub.Groups"/> are not supported.
+/// </remarks>
+public sealed class ActivityHub(
+    ArrivalService arrival,
+    RoomService rooms,
+    RoundService rounds,
+    VoiceService voice,
+    PageService pages
 ) : Hub
 {
-    /// <summary>Entries that one Replay answers.</summary>
-    public const int MaxReplay = 300;
+    private LiveConnection Caller => LiveCaller.From(Context.Features).Connection ?? throw new HubException();
 
-    public async Task<IHubAnswer> Hello(HelloRequest? request)
-    {
-        var me = Me();
-        var actor = await actors.Get(me);
-        var missed = request?.PointsSeq is { } seq and >= 0 ? await grains.Member(me.Member).Replay(seq) : [];
-        return new Welcome(actor, time.GetUtcNow(), missed, await running.For(actor))
-        {
-            Calm = connections.IsCalm,
-            HasPulse = options.IsInCluster,
-        };
-    }
+    // Connecting, joining and leaving (docs/api/rooms.md)
+
+    public Task<IHubAnswer> Hello(HelloRequest? request) => arrival.Greet(Caller, request);
+
+    /// <summary>Does <see cref="Hello"/>, <see cref="Join"/> and <see cref="Listen"/> in one call.</summary>
+    public Task<IHubAnswer> Arrive(string? gathering, ArriveRequest? request) =>
+        arrival.Arrive(Caller, gathering, request);
 
     public Task<IHubAnswer> Join(string? gathering, string? epoch, long? lastSeq) =>
-        Me().Move(() => Enter(gathering, epoch, lastSeq, watching: false));
+        arrival.Join(Caller, gathering, epoch, lastSeq, watching: false);
 
-    /// <summary>As <see cref="Join"/>, for officers who follow from the console.</summary>
+    /// <summary>Like <see cref="Join"/>, for officers who follow the room from the console.</summary>
     public Task<IHubAnswer> Watch(string? gathering, string? epoch, long? lastSeq) =>
-        Me().Move(() => Enter(gathering, epoch, lastSeq, watching: true));
+        arrival.Join(Caller, gathering, epoch, lastSeq, watching: true);
 
-    public Task<IHubAnswer> Leave(string? gathering) => Me().Move(() => Exit(gathering));
+    public Task<IHubAnswer> Leave(string? gathering) => arrival.Leave(Caller, gathering);
 
-    private async Task<IHubAnswer> Enter(string? gathering, string? epoch, long? lastSeq, bool watching)
-    {
-        var me = Me();
-        if (!Shape.Id(gathering) || epoch?.Length > Shape.MaxId)
-        {
-            return new Joined { Refusal = CommonRefusals.Invalid };
-        }
+    // Reading a room
 
-        if (me.Seats.Count >= LiveConnection.MaxRooms && me.Seats.Find(gathering) is null)
-        {
-            return new Joined { Refusal = CommonRefusals.TooMany };
-        }
+    public Task<IHubAnswer> Replay(string? gathering, long after, int count) =>
+        rooms.Replay(Caller, gathering, after, count);
 
-        var actor = await actors.Get(me);
-        var entered = await relays
-            .Gate(gathering)
-            .Submit(new Enter(actor, me.Id, watching) { IsProgram = me.IsProgram, Session = me.Session });
-        if (entered.Refusal is not null || entered.Entrance is not { } you)
-        {
-            return new Joined { Refusal = entered.Refusal ?? CommonRefusals.Busy };
-        }
+    public Task<IHubAnswer> Highlights(string? gathering) => rooms.GetHighlights(Caller, gathering);
 
-        for (var attempt = 0; attempt < 2 && !me.Gone; attempt++)
-        {
-            if (await relays.Open(gathering) is not { } relay)
-            {
-                return new Joined { Refusal = GatheringRefusals.NotOpen };
-            }
+    public Task<IHubAnswer> WatchRoster(string? gathering, bool on) => rooms.WatchRoster(Caller, gathering, on);
 
-            var withheld = await unnamed.For(relay.Room.Info!, relay.Room.Proceedings, actor);
-            if (await relay.Join(me, you, epoch, lastSeq, watching, withheld) is { } joined)
-            {
-                // Rights may have changed while there was no seat to review.
-                joined.Seat!.GivenTo = actor;
-                relay.Review.Follow(joined.Seat);
-                // Who went away meanwhile was not seen by the disconnect.
-                if (me.Gone)
-                {
-                    connections.Vacate(me);
-                }
+    public Task<IHubAnswer> FindGroup(string? gathering) => rooms.FindGroup(Caller, gathering);
 
-                return joined;
-            }
-        }
+    // Messages and questions
 
-        return new Joined { Refusal = CommonRefusals.Busy };
-    }
-
-    private async Task<IHubAnswer> Exit(string? gathering)
-    {
-        var me = Me();
-        if (!Shape.Id(gathering))
-        {
-            return new Done(GatheringRefusals.NotInside);
-        }
-
-        if (me.Seats.Take(gathering) is not { } seat)
-        {
-            return new Done(await departures.LeaveAsync(me, gathering));
-        }
-
-        relays.Find(gathering)?.Leave(seat);
-        await relays.Gate(gathering).Submit(new Exit(me.Actor, me.Id, Lost: false));
-        return new Done();
-    }
-
-    public async Task<IHubAnswer> Post(string? gathering, PostRequest? message)
-    {
-        if (
-            message is null
-            || !Shape.ClientId(message.ClientId)
-            || !RequestShape.Picture(message.Picture)
-            || !RequestShape.Clip(message.Clip)
-            || !RequestShape.Meant(gathering, message.Meant)
-            || !RequestShape.Extras(gathering, message)
-        )
-        {
-            return new Ack(
-                Shape.ClientId(message?.ClientId) ? CommonRefusals.Invalid : PostRefusals.ClientId,
-                ClientId: message?.ClientId
-            );
-        }
-
-        var started = time.GetTimestamp();
-        var picture = message.Picture is { } p ? new PictureRef(p.Media!, p.Width, p.Height) : null;
-        if (
-            picture is not null
-            && await pictures.ValidatePostAsync(gathering ?? "", Me().Member, picture, Context.ConnectionAborted)
-                is { } refusal
-        )
-        {
-            return new Ack(refusal, ClientId: message.ClientId);
-        }
-
-        var clip = message.Clip is { } c
-            ? new ClipRef(c.Media!, c.Kind == "voice" ? ClipKind.Voice : ClipKind.Video, c.Seconds, c.Bytes)
-            : null;
-        if (
-            clip is not null
-            && await pictures.ValidateClipAsync(gathering ?? "", Me().Member, clip, Context.ConnectionAborted)
-                is { } wrong
-        )
-        {
-            return new Ack(wrong, ClientId: message.ClientId);
-        }
-
-        var file = message.File is { } media
-            ? await pictures.FileAsync(gathering!, Me().Member, media, Context.ConnectionAborted)
-            : null;
-        if (message.File is not null && file is null)
-        {
-            return new Ack(PostRefusals.File, ClientId: message.ClientId);
-        }
-
-        DateTimeOffset? until = message.Until is { } last ? DateTimeOffset.FromUnixTimeMilliseconds(last) : null;
-        var ack = await Command(
-            gathering,
-            me => new Post(
-                me,
-                message.ClientId,
-                Shape.Short(message.Text),
-                message.ReplyTo,
-                picture,
-                clip,
-                file,
-                until,
-                message.Good
-            )
-            {
-                Meant = message.Meant?.OfType<string>().ToArray(),
-            },
-            message.ClientId,
-            inside: true
-        );
-        if (ack.Refusal is null)
-        {
-            meter.Post(time.GetElapsedTime(started));
-        }
-
-        return ack;
-    }
+    public Task<IHubAnswer> Post(string? gathering, PostRequest? message) =>
+        rooms.Post(Caller, gathering, message, Context.ConnectionAborted);
 
     public Task<IHubAnswer> Edit(string? gathering, long seq, string? clientId, string? text) =>
-        Once(gathering, clientId, (me, id) => new Edit(me, seq, id, Shape.Short(text)), inside: true);
-
-    public Task<IHubAnswer> React(string? gathering, long seq, string? emoji, bool on) =>
-        Command(gathering, me => new React(me, seq, Shape.Short(emoji), on), inside: true);
-
-    public Task<IHubAnswer> Hide(string? gathering, long seq, string? reason) =>
-        Command(gathering, me => new Hide(me, seq, Shape.Short(reason)));
-
-    /// <param name="reason">A text mutes, and null ends it.</param>
-    public Task<IHubAnswer> Mute(string? gathering, string? member, string? reason) =>
-        Command(gathering, me => new Mute(me, Shape.Short(member), Shape.Short(reason)));
-
-    public Task<IHubAnswer> SlowMode(string? gathering, int seconds) =>
-        Command(gathering, me => new SetSlowMode(me, seconds));
-
-    public Task<IHubAnswer> Extend(string? gathering, int minutes) => Command(gathering, me => new Extend(me, minutes));
-
-    public Task<IHubAnswer> Decide(string? gathering, string? clientId, string? text) =>
-        Once(gathering, clientId, (me, id) => new Decide(me, id, Shape.Short(text)));
-
-    public Task<IHubAnswer> Excuse(string? gathering, string? member, string? reason) =>
-        Command(gathering, me => new ExcuseMember(me, Shape.Short(member), Shape.Short(reason)));
-
-    public Task<IHubAnswer> SummonAgain(string? gathering) => Command(gathering, static me => new SummonAgain(me));
-
-    public Task<IHubAnswer> Remind(string? gathering, string? member) =>
-        Command(gathering, me => new Remind(me, Shape.Short(member)));
-
-    public Task<IHubAnswer> Close(string? gathering) => Command(gathering, static me => new Close(me));
-
-    /// <summary>
-    /// A page has shown the summons, so the phone need not ring. Thousands say so within seconds, and a request each
-    /// would fill the processor.
-    /// </summary>
-    public async Task<IHubAnswer> Shown(string? gathering, long until) =>
-        new Done(
-            Shape.Id(gathering) && Moments.Is(until)
-                ? await inbox.Read(Me().Member, gathering, DateTimeOffset.FromUnixTimeMilliseconds(until))
-                : CommonRefusals.Invalid
+        rooms.SendOnce(
+            Caller,
+            gathering,
+            clientId,
+            (actor, id) => new Edit(actor, seq, id, Shape.Short(text)),
+            needsSeat: true
         );
 
-    /// <summary>
-    /// The page of an item is looked at, or <paramref name="heard"/>: its sound or video plays. Answers the same
-    /// whatever the item is.
-    /// </summary>
-    public async Task<IHubAnswer> Reading(string? item, bool heard)
-    {
-        if (!Shape.Id(item))
-        {
-            return new Done(CommonRefusals.Invalid);
-        }
+    public Task<IHubAnswer> React(string? gathering, long seq, string? emoji, bool on) =>
+        rooms.Send(Caller, gathering, actor => new React(actor, seq, Shape.Short(emoji), on), needsSeat: true);
 
-        await reading.RecordHeartbeat(Me(), item, heard);
-        return new Done();
-    }
+    /// <summary>Removes the caller's own message from a room, or their reflection from a study item.</summary>
+    public Task<IHubAnswer> TakeBack(string? item, long seq) =>
+        rooms.Send(Caller, item, actor => new TakeBack(actor, seq));
 
-    /// <summary>Tells what is written below an item from here on, for as long as its page is open.</summary>
-    public async Task<IHubAnswer> WatchItem(string? item, bool on)
-    {
-        var me = Me();
-        if (!Shape.Id(item))
-        {
-            return new Done(CommonRefusals.Invalid);
-        }
+    public Task<IHubAnswer> Ask(string? gathering, string? clientId, string? text) =>
+        rooms.SendOnce(
+            Caller,
+            gathering,
+            clientId,
+            (actor, id) => new AskQuestion(actor, id, Shape.Short(text)),
+            needsSeat: true
+        );
 
-        if (on)
-        {
-            return new Done(await reflections.Watch(me, await actors.Get(me), item));
-        }
+    public Task<IHubAnswer> MergeQuestion(string? gathering, long seq, long into) =>
+        rooms.Send(Caller, gathering, actor => new MergeQuestion(actor, seq, into));
 
-        reflections.Unwatch(me, item);
-        return new Done();
-    }
+    public Task<IHubAnswer> AnswerQuestion(string? gathering, long seq, string? text) =>
+        rooms.Send(Caller, gathering, actor => new AnswerQuestion(actor, seq, Shape.Short(text)));
 
-    /// <summary>For pages that change with other people's taps: <see cref="OpenPages"/>.</summary>
-    public Task<IHubAnswer> WatchPages(bool on)
-    {
-        Me().WatchesPages = on;
-        return Task.FromResult<IHubAnswer>(new Done());
-    }
+    // Moderation
 
-    /// <summary>The author removes a message or a reflection.</summary>
-    public Task<IHubAnswer> TakeBack(string? item, long seq) => Command(item, me => new TakeBack(me, seq));
+    public Task<IHubAnswer> Hide(string? gathering, long seq, string? reason) =>
+        rooms.Send(Caller, gathering, actor => new Hide(actor, seq, Shape.Short(reason)));
 
-    public async Task<IHubAnswer> PreparePoll(string? gathering, PollRequest? poll) =>
+    /// <param name="reason">A text mutes the member, and null unmutes them.</param>
+    public Task<IHubAnswer> Mute(string? gathering, string? member, string? reason) =>
+        rooms.Send(Caller, gathering, actor => new Mute(actor, Shape.Short(member), Shape.Short(reason)));
+
+    public Task<IHubAnswer> SlowMode(string? gathering, int seconds) =>
+        rooms.Send(Caller, gathering, actor => new SetSlowMode(actor, seconds));
+
+    public Task<IHubAnswer> Pin(string? gathering, long seq, bool on) =>
+        rooms.Send(Caller, gathering, actor => new PinMessage(actor, seq, on));
+
+    public Task<IHubAnswer> PauseWriting(string? gathering, bool on) =>
+        rooms.Send(Caller, gathering, actor => new PauseWriting(actor, on));
+
+    public Task<IHubAnswer> SetPostingRules(string? gathering, string? text) =>
+        rooms.Send(Caller, gathering, actor => new SetPostingRules(actor, Shape.Short(text)));
+
+    public Task<IHubAnswer> AcceptRules(string? gathering, int version) =>
+        rooms.Send(Caller, gathering, actor => new AcceptRules(actor, version));
+
+    public Task<IHubAnswer> Flag(string? gathering, long seq, string? reason) =>
+        rooms.Send(Caller, gathering, actor => new Flag(actor, seq, Shape.Short(reason)), needsSeat: true);
+
+    public Task<IHubAnswer> DismissFlags(string? gathering, long seq) =>
+        rooms.Send(Caller, gathering, actor => new DismissFlags(actor, seq));
+
+    public Task<IHubAnswer> Appeal(string? gathering, long seq, string? text) =>
+        rooms.Send(Caller, gathering, actor => new Appeal(actor, seq, Shape.Short(text)));
+
+    public Task<IHubAnswer> DecideAppeal(string? gathering, long seq, bool restore, string? note) =>
+        rooms.Send(Caller, gathering, actor => new DecideAppeal(actor, seq, restore, Shape.Short(note)));
+
+    // Running a meeting
+
+    public Task<IHubAnswer> Extend(string? gathering, int minutes) =>
+        rooms.Send(Caller, gathering, actor => new Extend(actor, minutes));
+
+    public Task<IHubAnswer> Decide(string? gathering, string? clientId, string? text) =>
+        rooms.SendOnce(Caller, gathering, clientId, (actor, id) => new Decide(actor, id, Shape.Short(text)));
+
+    public Task<IHubAnswer> Excuse(string? gathering, string? member, string? reason) =>
+        rooms.Send(Caller, gathering, actor => new ExcuseMember(actor, Shape.Short(member), Shape.Short(reason)));
+
+    public Task<IHubAnswer> SummonAgain(string? gathering) =>
+        rooms.Send(Caller, gathering, static actor => new SummonAgain(actor));
+
+    public Task<IHubAnswer> Remind(string? gathering, string? member) =>
+        rooms.Send(Caller, gathering, actor => new Remind(actor, Shape.Short(member)));
+
+    public Task<IHubAnswer> Close(string? gathering) => rooms.Send(Caller, gathering, static actor => new Close(actor));
+
+    // Polls and formal votes
+
+    public Task<IHubAnswer> PreparePoll(string? gathering, PollRequest? poll) =>
         RequestShape.Poll(poll) is { } form
-            ? await Command(gathering, me => new PreparePoll(me, form))
-            : new Ack(PollRefusals.Form);
+            ? rooms.Send(Caller, gathering, actor => new PreparePoll(actor, form))
+            : Completed(new Ack(PollRefusals.Form));
 
     public Task<IHubAnswer> DropPoll(string? gathering, string? poll) =>
-        Command(gathering, me => new DropPoll(me, Shape.Short(poll)));
+        rooms.Send(Caller, gathering, actor => new DropPoll(actor, Shape.Short(poll)));
 
     public Task<IHubAnswer> OpenPoll(string? gathering, string? poll) =>
-        Command(gathering, me => new OpenPoll(me, Shape.Short(poll)));
+        rooms.Send(Caller, gathering, actor => new OpenPoll(actor, Shape.Short(poll)));
 
     public Task<IHubAnswer> ClosePoll(string? gathering, string? poll) =>
-        Command(gathering, me => new ClosePoll(me, Shape.Short(poll)));
+        rooms.Send(Caller, gathering, actor => new ClosePoll(actor, Shape.Short(poll)));
 
+    /// <summary>Answers a poll.</summary>
     public Task<IHubAnswer> Vote(string? gathering, string? poll, string? clientId, int[]? choices) =>
-        Once(gathering, clientId, (me, id) => new Vote(me, Shape.Short(poll), id, choices ?? []), inside: true);
+        rooms.SendOnce(
+            Caller,
+            gathering,
+            clientId,
+            (actor, id) => new Vote(actor, Shape.Short(poll), id, choices ?? []),
+            needsSeat: true
+        );
 
+    /// <summary>Casts a ballot in a formal vote.</summary>
     public Task<IHubAnswer> Cast(
         string? gathering,
         string? vote,
@@ -308,9 +176,9 @@ public sealed partial class ActivityHub(
         int[]? choices,
         string?[]? writeIns
     ) =>
-        Once(gathering, clientId, (me, id) =>
+        rooms.SendOnce(Caller, gathering, clientId, (actor, id) =>
             new CastBallot(
-                me,
+                actor,
                 Shape.Short(vote),
                 id,
                 [.. (choices ?? []).Select(static c => (Choice)c)],
@@ -318,166 +186,120 @@ public sealed partial class ActivityHub(
             )
         );
 
-    public Task<IHubAnswer> SetPostingRules(string? gathering, string? text) =>
-        Command(gathering, me => new SetPostingRules(me, Shape.Short(text)));
-
-    public Task<IHubAnswer> AcceptRules(string? gathering, int version) =>
-        Command(gathering, me => new AcceptRules(me, version));
-
-    public Task<IHubAnswer> Flag(string? gathering, long seq, string? reason) =>
-        Command(gathering, me => new Flag(me, seq, Shape.Short(reason)), inside: true);
-
-    public Task<IHubAnswer> DismissFlags(string? gathering, long seq) =>
-        Command(gathering, me => new DismissFlags(me, seq));
-
-    public Task<IHubAnswer> Appeal(string? gathering, long seq, string? text) =>
-        Command(gathering, me => new Appeal(me, seq, Shape.Short(text)));
-
-    public Task<IHubAnswer> DecideAppeal(string? gathering, long seq, bool restore, string? note) =>
-        Command(gathering, me => new DecideAppeal(me, seq, restore, Shape.Short(note)));
+    // The floor, which is the right to speak
 
     public Task<IHubAnswer> RaiseHand(string? gathering, bool order) =>
-        Command(gathering, me => new RaiseHand(me, order), inside: true);
+        rooms.Send(Caller, gathering, actor => new RaiseHand(actor, order), needsSeat: true);
 
     public Task<IHubAnswer> LowerHand(string? gathering, string? member) =>
-        Command(gathering, me => new LowerHand(me, Shape.Short(member)));
+        rooms.Send(Caller, gathering, actor => new LowerHand(actor, Shape.Short(member)));
 
     public Task<IHubAnswer> GiveFloor(string? gathering, string? member) =>
-        Command(gathering, me => new GiveFloor(me, Shape.Short(member)));
+        rooms.Send(Caller, gathering, actor => new GiveFloor(actor, Shape.Short(member)));
 
-    public Task<IHubAnswer> ClearQueue(string? gathering) => Command(gathering, static me => new LowerAllHands(me));
+    public Task<IHubAnswer> InviteToSpeak(string? gathering, string? member) =>
+        rooms.Send(Caller, gathering, actor => new GiveFloor(actor, Shape.Short(member)) { IsInvitation = true });
 
-    public Task<IHubAnswer> EndFloor(string? gathering) => Command(gathering, static me => new EndFloor(me));
+    public Task<IHubAnswer> ClearQueue(string? gathering) =>
+        rooms.Send(Caller, gathering, static actor => new LowerAllHands(actor));
 
-    public Task<IHubAnswer> PauseFloor(string? gathering, bool on) => Command(gathering, me => new PauseFloor(me, on));
+    public Task<IHubAnswer> EndFloor(string? gathering) =>
+        rooms.Send(Caller, gathering, static actor => new EndFloor(actor));
+
+    public Task<IHubAnswer> PauseFloor(string? gathering, bool on) =>
+        rooms.Send(Caller, gathering, actor => new PauseFloor(actor, on));
 
     public Task<IHubAnswer> FloorRules(string? gathering, bool fair, int seconds) =>
-        Command(gathering, me => new SetFloorRules(me, fair, seconds));
+        rooms.Send(Caller, gathering, actor => new SetFloorRules(actor, fair, seconds));
 
-    public Task<IHubAnswer> Ask(string? gathering, string? clientId, string? text) =>
-        Once(gathering, clientId, (me, id) => new AskQuestion(me, id, Shape.Short(text)), inside: true);
+    // Rounds (大家说), in which everybody writes an opinion and judges those of others (docs/api/rounds.md)
 
-    public Task<IHubAnswer> MergeQuestion(string? gathering, long seq, long into) =>
-        Command(gathering, me => new MergeQuestion(me, seq, into));
+    public Task<IHubAnswer> OpenRound(string? gathering, string? clientId, string? question, int? minutes) =>
+        rooms.SendOnce(Caller, gathering, clientId, (actor, id) =>
+            new OpenRound(actor, id, Shape.Short(question), minutes ?? RoundLimits.DefaultMinutes)
+        );
 
-    public Task<IHubAnswer> AnswerQuestion(string? gathering, long seq, string? text) =>
-        Command(gathering, me => new AnswerQuestion(me, seq, Shape.Short(text)));
+    public Task<IHubAnswer> ExtendRound(string? gathering, int round, int minutes) =>
+        rooms.Send(Caller, gathering, actor => new ExtendRound(actor, round, minutes));
 
-    public async Task<IHubAnswer> WatchRoster(string? gathering, bool on)
+    public Task<IHubAnswer> EndWriting(string? gathering, int round) =>
+        rooms.Send(Caller, gathering, actor => new AdvanceRound(actor, round, RoundStage.Judging));
+
+    public Task<IHubAnswer> CloseRound(string? gathering, int round) =>
+        rooms.Send(Caller, gathering, actor => new AdvanceRound(actor, round, RoundStage.Closed));
+
+    public Task<IHubAnswer> PublishRound(string? gathering, int round) =>
+        rooms.Send(Caller, gathering, actor => new AdvanceRound(actor, round, RoundStage.Published));
+
+    public Task<IHubAnswer> ReadRound(string? gathering, int round) => rounds.Read(Caller, gathering, round);
+
+    public Task<IHubAnswer> FindOpinion(string? gathering, string? opinion) =>
+        rounds.FindOpinion(Caller, gathering, opinion);
+
+    public Task<IHubAnswer> LookAtRound(string? gathering, int round, string? typed) =>
+        rounds.Send(Caller, gathering, actor => new ViewRound(actor, round, Shape.Short(typed)));
+
+    public Task<IHubAnswer> GiveOpinion(string? gathering, int round, string? key, string? text, bool named) =>
+        rounds.Send(Caller, gathering, actor => new GiveOpinion(
+            actor,
+            round,
+            Shape.Short(key),
+            Shape.Short(text),
+            named
+        ));
+
+    public Task<IHubAnswer> JoinOpinion(string? gathering, int round, string? opinion) =>
+        rounds.Send(Caller, gathering, actor => new JoinOpinion(actor, round, Shape.Short(opinion)));
+
+    public Task<IHubAnswer> WithdrawOpinion(string? gathering, int round, string? opinion) =>
+        rounds.Send(Caller, gathering, actor => new WithdrawOpinion(actor, round, Shape.Short(opinion)));
+
+    public Task<IHubAnswer> DealOpinion(string? gathering, int round, bool more) =>
+        rounds.Send(Caller, gathering, actor => new DealOpinion(actor, round, more));
+
+    public Task<IHubAnswer> JudgeOpinion(string? gathering, int round, string? opinion, string? stance, bool more) =>
+        RequestShape.ParseStance(stance) is { } known
+            ? rounds.Send(Caller, gathering, actor => new JudgeOpinion(actor, round, Shape.Short(opinion), known, more))
+            : Completed(new Dealt(CommonRefusals.Invalid));
+
+    // Listening and speaking (docs/api/voice.md)
+
+    /// <param name="form"><c>binary</c>, <c>text</c> or <c>silent</c>, or null to stop listening.</param>
+    public Task<IHubAnswer> Listen(string? gathering, string? form) =>
+        Completed(new Done(voice.Listen(Caller, gathering, form)));
+
+    /// <summary>Confirms that this many more bytes of sound have reached the client.</summary>
+    public Task<IHubAnswer> Heard(int bytes)
     {
-        var me = Me();
-        if (!Shape.Id(gathering) || me.Seats.Find(gathering) is not { } seat || relays.Find(gathering) is not { } relay)
-        {
-            return new Done(GatheringRefusals.NotInside);
-        }
-
-        var actor = await actors.Get(me);
-        if (relay.Room.AuthorizeRoster(actor) is { } notYours)
-        {
-            return new Done(notYours);
-        }
-
-        if (seat.WatchesRoster != on)
-        {
-            seat.RosterCursor = relay.Room.Watch(on);
-            seat.WatchesRoster = on;
-        }
-
-        return new Done();
+        Caller.Voice?.Listening?.Ear?.Confirm(bytes);
+        return Completed(new Done());
     }
 
-    public async Task<IHubAnswer> WatchBranch(string? node, bool on)
+    public Task<IHubAnswer> OpenMicrophone(string? gathering, string? clientId, bool resume) =>
+        voice.OpenMicrophone(Caller, gathering, clientId, resume);
+
+    public Task<IHubAnswer> CloseMicrophone(string? gathering, int number) =>
+        rooms.Send(Caller, gathering, actor => new CloseMicrophone(actor, number));
+
+    /// <summary>Sends sound packets, in base64. Success means that they reached this server, not that anybody heard them.</summary>
+    public Task<IHubAnswer> Sound(string? packets) => Completed(new Done(voice.ForwardSound(Caller, packets)));
+
+    // Pages outside a room
+
+    public Task<IHubAnswer> WatchBranch(string? node, bool on) => pages.WatchBranch(Caller, node, on);
+
+    public Task<IHubAnswer> WatchItem(string? item, bool on) => pages.WatchStudyItem(Caller, item, on);
+
+    /// <summary>Subscribes to the notices of <see cref="OpenPages"/>, for pages that change with what other people do.</summary>
+    public Task<IHubAnswer> WatchPages(bool on)
     {
-        var me = Me();
-        if (!Shape.Id(node))
-        {
-            return new BranchWatched(null) { Refusal = CommonRefusals.Invalid };
-        }
-
-        if (!on)
-        {
-            branches.Unwatch(me, node);
-            return new BranchWatched(new BranchLive(node, 0, time.GetUtcNow()));
-        }
-
-        var live = await branches.Watch(me, await actors.Get(me), node);
-        // Who has just founded or joined something looks at its page before the standing read before has aged.
-        if (live is null && OutsideTree.IsId(node) && await actors.Again(me.Member) is { } fresh)
-        {
-            live = await branches.Watch(me, me.Actor = fresh, node);
-        }
-
-        return live is not null
-            ? new BranchWatched(live)
-            : new BranchWatched(null) { Refusal = CommonRefusals.NotFound };
+        Caller.WatchesPages = on;
+        return Completed(new Done());
     }
 
-    public async Task<IHubAnswer> Replay(string? gathering, long after, int count)
-    {
-        if (
-            !Shape.Id(gathering)
-            || Me().Seats.Find(gathering) is not { } seat
-            || relays.Find(gathering) is not { } relay
-        )
-        {
-            return new Replayed { Refusal = GatheringRefusals.NotInside };
-        }
+    public Task<IHubAnswer> Shown(string? gathering, long until) => pages.MarkSummonsShown(Caller, gathering, until);
 
-        return await relay.Replay(seat, after, Math.Clamp(count, 1, MaxReplay))
-            ?? new Replayed { Refusal = CommonRefusals.NotFound };
-    }
+    public Task<IHubAnswer> Reading(string? item, bool heard) => pages.RecordReading(Caller, item, heard);
 
-    /// <summary>A command that its sender named, so that sent again it is done once.</summary>
-    private Task<IHubAnswer> Once(
-        string? gathering,
-        string? clientId,
-        Func<Actor, string, RoomCommand> command,
-        bool inside = false
-    ) =>
-        Shape.ClientId(clientId)
-            ? Command(gathering, me => command(me, clientId), clientId, inside)
-            : Task.FromResult<IHubAnswer>(new Ack(PostRefusals.ClientId, ClientId: clientId));
-
-    private async Task<IHubAnswer> Command(
-        string? gathering,
-        Func<Actor, RoomCommand> command,
-        string? clientId = null,
-        bool inside = false
-    )
-    {
-        var me = Me();
-        if (!Shape.Id(gathering))
-        {
-            return new Ack(CommonRefusals.Invalid, ClientId: clientId);
-        }
-
-        // Below a study item and in a topic, whoever may read it is in.
-        if (inside && !RoomId.IsThread(gathering) && me.Seats.Find(gathering) is null)
-        {
-            return new Ack(GatheringRefusals.NotInside, ClientId: clientId);
-        }
-
-        using var activity = LiveMeter.Source.StartActivity("command");
-        var requested = command(await actors.Get(me));
-        var answer = await relays.Gate(gathering).Submit(requested);
-        if (
-            answer.Refusal?.Rule == GatheringRefusals.NotInside.Rule
-            && !me.IsProgram
-            && me.Seats.Find(gathering) is { Watching: false } seat
-            && relays.Find(gathering) is { } relay
-        )
-        {
-            await relay.Review.Remind(seat);
-            answer = await relays.Gate(gathering).Submit(requested);
-        }
-
-        activity
-            ?.SetTag("gathering", gathering)
-            .SetTag("command", requested.GetType().Name)
-            .SetTag("seq", answer.Seq)
-            .SetTag("refusal", answer.Refusal?.Rule);
-        return Ack.From(answer, clientId);
-    }
-
-    private LiveConnection Me() => connections.Find(Context.ConnectionId) ?? throw new HubException();
+    private static Task<IHubAnswer> Completed(IHubAnswer answer) => Task.FromResult(answer);
 }

@@ -67,6 +67,11 @@ public static class LiveServices
         services.AddSingleton<WebNodeFigures>();
         services.AddSingleton<GatewayListener>();
         services.AddSingleton<HubGuard>();
+        services.AddSingleton<ArrivalService>();
+        services.AddSingleton<RoomService>();
+        services.AddSingleton<RoundService>();
+        services.AddSingleton<VoiceService>();
+        services.AddSingleton<PageService>();
         services.AddSingleton<ISocketOptions>(static p => p.GetRequiredService<LiveOptions>());
         // The handler is resolved at the first connection and not at startup, because SignalR then compiles every hub method.
         services.AddSingleton(static p => new LiveSockets(p.GetRequiredService<ISocketOptions>(), connection =>

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Logging;
 using Platform.Http;
 using Platform.Organisation;
+using Platform.Sockets;
 using Platform.Storage;
 
 namespace Web.Live;
@@ -109,10 +110,15 @@ public sealed partial class HubConnections(
                 && await actors.Find(member) is { } actor
             )
             {
-                var live = new LiveConnection(outlet, session, actor, time) { Scopes = caller.Scopes };
+                var live = new LiveConnection(outlet, session, actor, time)
+                {
+                    Scopes = caller.Scopes,
+                    IsWebSocket = connection.Features.Get<SocketConnection>() is not null,
+                };
                 connection.Protocol = new WatchedProtocol(connection.Protocol, live, spent =>
                     Farewell(spent, ByeCode.TooManyErrors)
                 );
+                caller.Connection = live;
                 Add(live);
                 return;
             }
@@ -134,6 +140,7 @@ public sealed partial class HubConnections(
     public override Task OnDisconnectedAsync(HubConnectionContext connection)
     {
         ArgumentNullException.ThrowIfNull(connection);
+        LiveCaller.From(connection.Features).Connection = null;
         if (_all.TryRemove(connection.ConnectionId, out var live))
         {
             Remove(live);

@@ -16,6 +16,9 @@ public sealed class LiveCaller(string member, string session, TokenScope[]? scop
     public string Session => session;
     public TokenScope[]? Scopes => scopes;
 
+    /// <summary>Set by <see cref="HubConnections"/> while it holds the connection, and null before and after that.</summary>
+    public LiveConnection? Connection { get; set; }
+
     public static LiveCaller From(IFeatureCollection connection) =>
         (LiveCaller)connection.GetRequiredFeature<LiveTransport>().Caller;
 }

@@ -48,6 +48,9 @@ public sealed class LiveConnection
     /// <summary>Set for a program. <see cref="Session"/> is then the id of its token.</summary>
     public TokenScope[]? Scopes { get; init; }
 
+    /// <summary>False for long polling, which cannot carry binary messages.</summary>
+    public bool IsWebSocket { get; init; }
+
     /// <summary>A program is not its owner: it makes nobody online or present, and hears nothing private.</summary>
     public bool IsProgram => Scopes is not null;
 

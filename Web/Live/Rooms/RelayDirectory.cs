@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
+using Platform.Http;
 
 namespace Web.Live;
 
@@ -57,6 +58,12 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatche
         _relays.TryGetValue(gathering, out var lazy)
         && lazy is { IsValueCreated: true, Value: { IsCompletedSuccessfully: true } started }
             ? started.Result
+            : null;
+
+    /// <summary>Returns the connection's seat in a room with the room's relay, or null if the connection has not joined it.</summary>
+    public (RelaySeat Seat, GatheringRelay Relay)? FindSeat(LiveConnection connection, string? gathering) =>
+        Shape.Id(gathering) && connection.Seats.Find(gathering) is { } seat && Find(gathering) is { } relay
+            ? (seat, relay)
             : null;
 
     /// <summary>Ends relays and gates that nobody needs any more.</summary>

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
 using Modules.Meetings;
+using Platform.Http;
 using Platform.Organisation;
 using Platform.Sockets;
 
@@ -293,4 +294,28 @@ public sealed record BranchWatched(BranchLive? Live) : IHubAnswer
 public sealed record Done(Refusal? Refusal = null) : IHubAnswer
 {
     public void WriteTo(Utf8JsonWriter writer) { }
+}
+
+/// <param name="Group">Null for somebody who stays in the hall.</param>
+public sealed record GroupFound(Refusal? Refusal, string? Group) : IHubAnswer
+{
+    public void WriteTo(Utf8JsonWriter writer)
+    {
+        writer.WriteBoolean("ok"u8, true);
+        if (Group is not null)
+        {
+            writer.WriteString("group"u8, Group);
+        }
+    }
+}
+
+/// <summary>The answer to every move in a round.</summary>
+public sealed record Dealt(Refusal? Refusal, RoundHand? Hand = null) : IHubAnswer
+{
+    public void WriteTo(Utf8JsonWriter writer)
+    {
+        writer.WriteBoolean("ok"u8, true);
+        writer.WritePropertyName("hand"u8);
+        JsonSerializer.Serialize(writer, Hand, ApiJson.Options);
+    }
 }

@@ -47,4 +47,15 @@ public static class RequestShape
                 electorate
             )
             : null;
+
+    public static Stance? ParseStance(string? stance) =>
+        stance switch
+        {
+            "agree" => Stance.Agree,
+            "disagree" => Stance.Disagree,
+            "skip" => Stance.Skip,
+            _ => null,
+        };
+
+    public static bool IsSoundForm(string? form) => form is null or "silent" or "text" or "binary";
 }

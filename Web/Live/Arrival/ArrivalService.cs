@@ -1,0 +1,168 @@
+using Grains.Gatherings;
+using Modules.Meetings;
+using Platform.Http;
+using Platform.Organisation;
+
+namespace Web.Live;
+
+/// <summary>
+/// Greets a new connection, and takes it into and out of rooms, for <see cref="ActivityHub"/>. Joining has two steps: the room's
+/// grain admits the member, and then this server's relay of the room gives the connection a seat, to which it sends frames.
+/// </summary>
+public sealed class ArrivalService(
+    HubConnections connections,
+    RelayDirectory relays,
+    ActorReader actors,
+    WaitingLine line,
+    Pace pace,
+    Departures departures,
+    RunningGatheringsCache running,
+    UnnamedParts unnamed,
+    VoiceService voice,
+    ILiveGrains grains,
+    LiveOptions options,
+    TimeProvider time
+)
+{
+    /// <summary>Returns the study points that the client has missed, and the member's open gatherings.</summary>
+    public async Task<IHubAnswer> Greet(LiveConnection caller, HelloRequest? request)
+    {
+        var actor = await actors.Get(caller);
+        var missed = request?.PointsSeq is { } seq and >= 0 ? await grains.Member(caller.Member).Replay(seq) : [];
+        return new Welcome(actor, time.GetUtcNow(), missed, await running.For(actor))
+        {
+            Calm = connections.IsCalm,
+            HasPulse = options.IsInCluster,
+        };
+    }
+
+    /// <summary>Waits for the caller's turn in a crowd, and then greets, joins and starts the sound as requested.</summary>
+    public Task<IHubAnswer> Arrive(LiveConnection caller, string? gathering, ArriveRequest? request) =>
+        Shape.Id(gathering) && RequestShape.IsSoundForm(request?.Listen)
+            ? caller.Move(() => WaitAndEnter(caller, gathering, request))
+            : Task.FromResult<IHubAnswer>(new Joined { Refusal = CommonRefusals.Invalid });
+
+    /// <summary>Joins a room. A client that reconnects passes the epoch and sequence number that it has reached.</summary>
+    public Task<IHubAnswer> Join(
+        LiveConnection caller,
+        string? gathering,
+        string? epoch,
+        long? lastSeq,
+        bool watching
+    ) => caller.Move(() => Enter(caller, gathering, epoch, lastSeq, watching));
+
+    public Task<IHubAnswer> Leave(LiveConnection caller, string? gathering) =>
+        caller.Move(() => Exit(caller, gathering));
+
+    private async Task<IHubAnswer> WaitAndEnter(LiveConnection caller, string gathering, ArriveRequest? request)
+    {
+        if (!caller.Gone)
+        {
+            await line.TurnOf(caller.Actor, gathering, Lane.Seat);
+        }
+
+        if (caller.Gone)
+        {
+            return new Joined { Refusal = CommonRefusals.Busy };
+        }
+
+        // The greeting comes first, so that its failure leaves no seat of which the client knows nothing.
+        var welcome = request?.Hello is null ? null : await Greet(caller, request.Hello);
+        var answer = await Enter(caller, gathering, null, null, watching: false);
+        if (answer is not Joined { Refusal: null } joined || caller.Gone)
+        {
+            return answer;
+        }
+
+        pace.Arrived();
+        var hasVoice = joined.Snapshot?.State.Proceedings.Voice is not null;
+        return joined with
+        {
+            Welcome = (Welcome?)welcome,
+            IsListening = hasVoice && request?.Listen is { } form && voice.Listen(caller, gathering, form) is null,
+        };
+    }
+
+    private async Task<IHubAnswer> Enter(
+        LiveConnection caller,
+        string? gathering,
+        string? epoch,
+        long? lastSeq,
+        bool watching
+    )
+    {
+        if (HasDisconnected(caller))
+        {
+            return new Joined { Refusal = CommonRefusals.Busy };
+        }
+
+        if (!Shape.Id(gathering) || epoch?.Length > Shape.MaxId)
+        {
+            return new Joined { Refusal = CommonRefusals.Invalid };
+        }
+
+        if (caller.Seats.Count >= LiveConnection.MaxRooms && caller.Seats.Find(gathering) is null)
+        {
+            return new Joined { Refusal = CommonRefusals.TooMany };
+        }
+
+        var actor = await actors.Get(caller);
+        var entered = await relays
+            .Gate(gathering)
+            .Submit(new Enter(actor, caller.Id, watching) { IsProgram = caller.IsProgram, Session = caller.Session });
+        if (entered.Refusal is not null || entered.Entrance is not { } entrance)
+        {
+            return new Joined { Refusal = entered.Refusal ?? CommonRefusals.Busy };
+        }
+
+        for (var attempt = 0; attempt < 2 && !caller.Gone; attempt++)
+        {
+            if (await relays.Open(gathering) is not { } relay)
+            {
+                return new Joined { Refusal = GatheringRefusals.NotOpen };
+            }
+
+            var withheld = await unnamed.For(relay.Room.Info!, relay.Room.Proceedings, actor);
+            if (await relay.Join(caller, entrance, epoch, lastSeq, watching, withheld) is { } joined)
+            {
+                // The member's rights may have changed while there was no seat to review.
+                joined.Seat!.GivenTo = actor;
+                relay.Review.Follow(joined.Seat);
+                // If the client disconnected meanwhile, the disconnect did not see this seat.
+                if (caller.Gone)
+                {
+                    connections.Vacate(caller);
+                }
+
+                return joined;
+            }
+        }
+
+        return new Joined { Refusal = CommonRefusals.Busy };
+    }
+
+    private async Task<IHubAnswer> Exit(LiveConnection caller, string? gathering)
+    {
+        if (HasDisconnected(caller))
+        {
+            return new Done(CommonRefusals.Busy);
+        }
+
+        if (!Shape.Id(gathering))
+        {
+            return new Done(GatheringRefusals.NotInside);
+        }
+
+        if (caller.Seats.Take(gathering) is not { } seat)
+        {
+            return new Done(await departures.LeaveAsync(caller, gathering));
+        }
+
+        relays.Find(gathering)?.Leave(seat);
+        await relays.Gate(gathering).Submit(new Exit(caller.Actor, caller.Id, Lost: false));
+        return new Done();
+    }
+
+    /// <summary>A join or leave waits for the one before it, and the connection may end in that time.</summary>
+    private bool HasDisconnected(LiveConnection caller) => connections.Find(caller.Id) is null;
+}
