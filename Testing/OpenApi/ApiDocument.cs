@@ -1,10 +1,13 @@
+using System.ComponentModel.DataAnnotations;
 using System.Reflection;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Metadata;
+using Microsoft.AspNetCore.Mvc.ApiExplorer;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.StaticFiles;
 using Microsoft.Extensions.DependencyInjection;
@@ -38,14 +41,17 @@ public static partial class ApiDocument
     ];
 
     public static void AddApiDocument(this IServiceCollection services) =>
-        services.AddOpenApi(static options => Describe(options));
+        services.AddOpenApi(static options => Describe(options)).AddTransient<IApiDescriptionProvider, LiveSchemas>();
 
     private static void Describe(OpenApiOptions options)
     {
-        options.ShouldInclude = static route => route.RelativePath!.StartsWith("api/", StringComparison.Ordinal);
+        options.ShouldInclude = static route =>
+            route.RelativePath!.StartsWith("api/", StringComparison.Ordinal)
+            || route.RelativePath.StartsWith(LiveSchemas.Prefix, StringComparison.Ordinal);
         options.AddSchemaTransformer(Schema);
         options.AddOperationTransformer(Operation);
         options.AddOperationTransformer(RequestBodies.Describe);
+        options.AddDocumentTransformer(LiveSchemas.Describe);
         options.AddDocumentTransformer(Document);
     }
 
@@ -84,6 +90,14 @@ public static partial class ApiDocument
             }
         }
 
+        if (
+            context.JsonPropertyInfo?.AttributeProvider is MemberInfo member
+            && member.GetCustomAttribute<AllowedValuesAttribute>() is { } allowed
+        )
+        {
+            schema.Enum = [.. allowed.Values.Select(static value => (JsonNode)$"{value}")];
+        }
+
         // Null is never written. A request may leave out what says so, an answer leaves out what is null.
         schema.Type &= ~JsonSchemaType.Null;
         schema.Enum = schema.Enum?.Where(static value => value?.IsJsonNullSentinel() == false).ToList();
@@ -92,7 +106,9 @@ public static partial class ApiDocument
             var isRequested = context.ParameterDescription is not null;
             schema.Required = context
                 .JsonTypeInfo.Properties.Where(p =>
-                    properties.ContainsKey(p.Name) && !(isRequested ? MayBeLeftOut(p) : IsLeftOut(p))
+                    properties.ContainsKey(p.Name)
+                    && !(isRequested ? MayBeLeftOut(p) : IsLeftOut(p))
+                    && !(LiveSchemas.IsRequest(type) && MayBeLeftOut(p))
                 )
                 .Select(static p => p.Name)
                 .ToHashSet();
@@ -219,7 +235,7 @@ public static partial class ApiDocument
             Title = "Hub",
             Version = HealthRoutes.Protocol,
             Description =
-                "Operations marked **Public API** (`x-public`) are for other programs. The others are the app's own, and may change in any release. Sign in first, and the session is a cookie; programs use a token. Moments are Unix milliseconds, ids are opaque, and new fields and values may come. What happens live comes over `/hub`, which docs/api/protocol.md describes.",
+                "Operations marked **Public API** (`x-public`) are for other programs. The others are the app's own, and may change in any release. Sign in first, and the session is a cookie; programs use a token. Moments are Unix milliseconds, ids are opaque, and new fields and values may come. What happens live comes over `/hub`, which docs/api/protocol.md describes; the schema `ActivityEvents` lists its events.",
         };
         document.Servers = [];
         var paths = document.Paths;

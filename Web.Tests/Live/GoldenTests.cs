@@ -428,6 +428,11 @@ public sealed class GoldenTests
             ),
         ["answer-group"] = static () =>
             Answer(new GroupFound(null, "grp-g-1-2-1")) + Answer(new GroupFound(null, null)),
+        ["answer-hand"] = static () =>
+            Answer(new Dealt(null, new RoundHand(9, 4, 1, null, new("o-1", "夜班车"), null, 2, 3))),
+        ["answer-opinion"] = static () => Answer(new OpinionRead(null)),
+        ["answer-hello-cluster"] = static () =>
+            Answer(new Welcome(Someone.Actor(), At, [], []) { Calm = true, HasPulse = true }),
         ["sound"] = static () => FakeOutlet.Text(Events.Sound([0, 7, 0, 1, 2, 0x78, 0x01])),
         ["bye"] = static () =>
             string.Concat(ByeCode.All.Select(static code => FakeOutlet.Text(Events.Bye(code, 1_234)))),

@@ -10,7 +10,7 @@ namespace Web.Live;
 /// returned as an answer and never thrown; <see cref="HubGuard"/> turns any exception into a refusal without details.
 /// </summary>
 /// <remarks>
-/// The events are declared in <see cref="Events"/>. They are encoded once and written straight to the connections,
+/// The events are declared in <see cref="IActivityClient"/>. They are encoded once and written straight to the connections,
 /// so <see cref="Hub.Clients"/> and <see cref="Hub.Groups"/> are not supported.
 /// </remarks>
 public sealed class ActivityHub(

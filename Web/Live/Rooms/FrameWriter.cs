@@ -55,7 +55,7 @@ public sealed class FrameWriter(string gathering)
         var (leftOut, officers, repeats, namesParts) = (false, false, long.MaxValue, false);
         _buffer.ResetWrittenCount();
         using var writer = new Utf8JsonWriter(_buffer, HubJson.Writer);
-        HubJson.Begin(writer, "frame");
+        HubJson.Begin(writer, Events.FrameName);
         writer.WriteStartObject();
         writer.WriteString("g"u8, gathering);
         writer.WriteString("e"u8, epoch);

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using Grains.Gatherings;
 using Modules.Meetings;
 using Platform.Http;
@@ -7,31 +6,6 @@ using Platform.Organisation;
 using Platform.Storage.Queries;
 
 namespace Web.Live;
-
-/// <summary>The answer to <c>ReadRound</c>.</summary>
-public sealed record RoundRead(Refusal? Refusal, RoundView? Round = null) : IHubAnswer
-{
-    public void WriteTo(Utf8JsonWriter writer)
-    {
-        writer.WriteBoolean("ok"u8, true);
-        writer.WritePropertyName("round"u8);
-        JsonSerializer.Serialize(writer, Round, ApiJson.Options);
-    }
-}
-
-/// <summary>The answer to <c>FindOpinion</c>.</summary>
-public sealed record OpinionRead(Refusal? Refusal, FoundOpinion? Found = null) : IHubAnswer
-{
-    public void WriteTo(Utf8JsonWriter writer)
-    {
-        writer.WriteBoolean("ok"u8, true);
-        if (Found is not null)
-        {
-            writer.WritePropertyName("found"u8);
-            JsonSerializer.Serialize(writer, Found, ApiJson.Options);
-        }
-    }
-}
 
 /// <summary>
 /// The beginning of a round's result and each author's own opinion, for a whole room that asks at once. Over HTTP, each

@@ -6,7 +6,7 @@ using Platform.Http;
 namespace Web.Live;
 
 /// <summary>The answer to Highlights.</summary>
-public sealed record Highlighted(byte[] Json) : IHubAnswer
+public sealed record Highlighted(byte[] Json) : IHandWrittenAnswer
 {
     public Refusal? Refusal => null;
 

@@ -8,10 +8,18 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>An answer that writes itself, so that bytes encoded once can be part of many answers.</summary>
+/// <summary>What a method of <see cref="ActivityHub"/> returns. All refusals are written in the same shape.</summary>
 public interface IHubAnswer
 {
     Refusal? Refusal { get; }
+}
+
+/// <summary>
+/// An answer that writes its own JSON, for speed and so that bytes that were encoded once can be part of many answers. A record
+/// in AnswerRecords.cs describes that JSON.
+/// </summary>
+public interface IHandWrittenAnswer : IHubAnswer
+{
     void WriteTo(Utf8JsonWriter writer);
 }
 
@@ -25,10 +33,16 @@ public sealed class HubAnswerConverter : JsonConverter<IHubAnswer>
 
     public override void Write(Utf8JsonWriter writer, IHubAnswer value, JsonSerializerOptions options)
     {
+        if (value is SerializedAnswer { Ok: true })
+        {
+            JsonSerializer.Serialize(writer, value, value.GetType(), ApiJson.Options);
+            return;
+        }
+
         writer.WriteStartObject();
         if (value.Refusal is not { } refusal)
         {
-            value.WriteTo(writer);
+            ((IHandWrittenAnswer)value).WriteTo(writer);
         }
         else
         {
@@ -63,7 +77,7 @@ public sealed record Ack(
     string? ClientId = null,
     Worth? Worth = null,
     Repeat? Repeat = null
-) : IHubAnswer
+) : IHandWrittenAnswer
 {
     public static Ack From(RoomAnswer answer, string? clientId) =>
         answer.Repeat == Platform.Core.Repeat.Changed
@@ -101,7 +115,7 @@ public sealed record Ack(
 }
 
 /// <summary>The answer to Join: entries that follow the position told, or a snapshot.</summary>
-public sealed record Joined : IHubAnswer
+public sealed record Joined : IHandWrittenAnswer
 {
     /// <summary>The seat that may get frames once this answer is written.</summary>
     public RelaySeat? Seat { get; init; }
@@ -114,7 +128,7 @@ public sealed record Joined : IHubAnswer
     public byte[]? Entries { get; init; }
 
     /// <summary>For Arrive, as is the next.</summary>
-    public IHubAnswer? Welcome { get; init; }
+    public Welcome? Welcome { get; init; }
     public bool IsListening { get; init; }
 
     public void WriteTo(Utf8JsonWriter writer)
@@ -206,7 +220,7 @@ public sealed record Joined : IHubAnswer
 }
 
 /// <summary>The answer to Replay.</summary>
-public sealed record Replayed : IHubAnswer
+public sealed record Replayed : IHandWrittenAnswer
 {
     public Refusal? Refusal { get; init; }
     public byte[] Entries { get; init; } = "[]"u8.ToArray();
@@ -224,7 +238,7 @@ public sealed record Replayed : IHubAnswer
 
 /// <summary>The answer to Hello: what the connection missed and what runs.</summary>
 public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[] Points, IReadOnlyList<LiveBrief> Live)
-    : IHubAnswer
+    : IHandWrittenAnswer
 {
     public Refusal? Refusal { get; init; }
 
@@ -275,7 +289,7 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
 public sealed record LiveBrief(GatheringBrief Brief, Mine Mine);
 
 /// <summary>The answer to WatchBranch; empty to one who may not.</summary>
-public sealed record BranchWatched(BranchLive? Live) : IHubAnswer
+public sealed record BranchWatched(BranchLive? Live) : IHandWrittenAnswer
 {
     public Refusal? Refusal { get; init; }
 
@@ -291,31 +305,7 @@ public sealed record BranchWatched(BranchLive? Live) : IHubAnswer
 }
 
 /// <summary>Done, with nothing to tell; or refused.</summary>
-public sealed record Done(Refusal? Refusal = null) : IHubAnswer
+public sealed record Done(Refusal? Refusal = null) : IHandWrittenAnswer
 {
     public void WriteTo(Utf8JsonWriter writer) { }
-}
-
-/// <param name="Group">Null for somebody who stays in the hall.</param>
-public sealed record GroupFound(Refusal? Refusal, string? Group) : IHubAnswer
-{
-    public void WriteTo(Utf8JsonWriter writer)
-    {
-        writer.WriteBoolean("ok"u8, true);
-        if (Group is not null)
-        {
-            writer.WriteString("group"u8, Group);
-        }
-    }
-}
-
-/// <summary>The answer to every move in a round.</summary>
-public sealed record Dealt(Refusal? Refusal, RoundHand? Hand = null) : IHubAnswer
-{
-    public void WriteTo(Utf8JsonWriter writer)
-    {
-        writer.WriteBoolean("ok"u8, true);
-        writer.WritePropertyName("hand"u8);
-        JsonSerializer.Serialize(writer, Hand, ApiJson.Options);
-    }
 }

@@ -10,27 +10,23 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>Encoders of every event but <c>frame</c>, which a room's ring makes (<see cref="FrameWriter"/>).</summary>
+/// <summary>
+/// Encodes the events of <see cref="IActivityClient"/>, each once for all connections that get it. The frequent ones are written by
+/// hand, and the others are serialized from their records. <see cref="FrameWriter"/> encodes the event <c>frame</c>.
+/// </summary>
 public static class Events
 {
-    /// <summary>Names of all events; a test holds the protocol to them.</summary>
-    public static readonly IReadOnlyList<string> Names =
-    [
-        "frame",
-        "resync",
-        "roster",
-        "branch",
-        "news",
-        "points",
-        "consultation",
-        "posted",
-        "notice",
-        "study",
-        "reflections",
-        "microphones",
-        "sound",
-        "bye",
-    ];
+    private static readonly Dictionary<string, string> NameByMethod = typeof(IActivityClient)
+        .GetMethods()
+        .ToDictionary(
+            static method => method.Name,
+            static method => JsonNamingPolicy.CamelCase.ConvertName(method.Name)
+        );
+
+    public static string FrameName { get; } = NameByMethod[nameof(IActivityClient.Frame)];
+
+    /// <summary>The names of all events, as they are sent.</summary>
+    public static IReadOnlyCollection<string> Names => NameByMethod.Values;
 
     public static ReadyMessage Resync(
         string gathering,
@@ -38,7 +34,7 @@ public static class Events
         SharedSnapshot snapshot,
         string member,
         bool officer
-    ) => HubJson.Event("resync", (gathering, epoch, snapshot, member, officer), static (writer, of) =>
+    ) => Encode(nameof(IActivityClient.Resync), (gathering, epoch, snapshot, member, officer), static (writer, of) =>
         {
             writer.WriteStartObject();
             writer.WriteString("g"u8, of.gathering);
@@ -49,7 +45,7 @@ public static class Events
         });
 
     public static ReadyMessage Roster(string gathering, RosterStatus[] lines, Counts counts) =>
-        HubJson.Event("roster", (gathering, lines, counts), static (writer, of) =>
+        Encode(nameof(IActivityClient.Roster), (gathering, lines, counts), static (writer, of) =>
         {
             writer.WriteStartObject();
             writer.WriteString("g"u8, of.gathering);
@@ -64,17 +60,10 @@ public static class Events
             writer.WriteEndObject();
         });
 
-    public static ReadyMessage Branch(BranchLive live) => HubJson.Event("branch", live, static (writer, of) =>
-        {
-            writer.WriteStartObject();
-            writer.WriteString("node"u8, of.Node);
-            writer.WriteNumber("online"u8, of.Online);
-            writer.WriteNumber("at"u8, of.At.ToUnixTimeMilliseconds());
-            writer.WriteEndObject();
-        });
+    public static ReadyMessage Branch(BranchLive live) => Serialize(nameof(IActivityClient.Branch), live);
 
     public static ReadyMessage News(GatheringNews news, Mine mine) =>
-        HubJson.Event("news", (news, mine), static (writer, of) =>
+        Encode(nameof(IActivityClient.News), (news, mine), static (writer, of) =>
         {
             var brief = of.news.Gathering;
             writer.WriteStartObject();
@@ -84,97 +73,45 @@ public static class Events
             writer.WriteEndObject();
         });
 
-    public static ReadyMessage Points(PointsPush push) => HubJson.Event("points", push, Write);
+    public static ReadyMessage Points(PointsPush push) => Encode(nameof(IActivityClient.Points), push, Write);
 
-    /// <summary>What happened in a consultation, as this party sees it; the same shapes as over HTTP.</summary>
+    /// <summary>Encodes what happened in a consultation as this party sees it, in the same shapes as over HTTP.</summary>
     public static ReadyMessage Consultation(ConsultationPush push, string member) =>
-        HubJson.Event("consultation", (push, member), static (writer, of) =>
-            JsonSerializer.Serialize(
-                writer,
-                new ConsultationPushView(
-                    of.push.Consultation.For(of.member),
-                    ConsultationEntryView.GetAll(of.push.Entries)
-                ),
-                ApiJson.Options
-            )
+        Serialize(
+            nameof(IActivityClient.Consultation),
+            new ConsultationPushView(push.Consultation.For(member), ConsultationEntryView.GetAll(push.Entries))
         );
 
-    public static ReadyMessage Notice(Notice notice) => HubJson.Event("notice", notice, static (writer, of) =>
-        {
-            writer.WriteStartObject();
-            writer.WriteString("kind"u8, of.Kind);
-            writer.WriteString("id"u8, of.Id);
-            writer.WriteEndObject();
-        });
+    public static ReadyMessage Notice(Notice notice) => Serialize(nameof(IActivityClient.Notice), notice);
 
-    public static ReadyMessage Posted(ChatNews news) => HubJson.Event("posted", news, static (writer, of) =>
-        {
-            writer.WriteStartObject();
-            writer.WriteString("chat"u8, RoomId.OfChat(of.Node));
-            writer.WritePropertyName("posts"u8);
-            JsonSerializer.Serialize(writer, of.Posts, ApiJson.Options);
-            writer.WriteBoolean("recount"u8, of.Recount);
-            writer.WriteEndObject();
-        });
+    public static ReadyMessage Posted(ChatNews news) =>
+        Serialize(nameof(IActivityClient.Posted), new PostedEvent(RoomId.OfChat(news.Node), news.Posts, news.Recount));
 
-    /// <summary>What is gone is named and no more.</summary>
-    public static ReadyMessage Study(StudyNews news) => HubJson.Event("study", news, static (writer, of) =>
-        {
-            writer.WriteStartObject();
-            writer.WriteString(
-                "kind"u8,
-                of.IsGone ? "gone"u8
-                    : of.IsUrgent ? "urgent"u8
-                    : of.Item.Version > 1 ? "changed"u8
-                    : "new"u8
-            );
-            writer.WriteString("id"u8, of.Item.Id);
-            if (!of.IsGone)
-            {
-                writer.WritePropertyName("item"u8);
-                JsonSerializer.Serialize(writer, StudyBrief.From(of.Item), ApiJson.Options);
-            }
+    public static ReadyMessage Study(StudyNews news)
+    {
+        var kind =
+            news.IsGone ? "gone"
+            : news.IsUrgent ? "urgent"
+            : news.Item.Version > 1 ? "changed"
+            : "new";
+        var item = news.IsGone ? null : StudyBrief.From(news.Item);
+        return Serialize(nameof(IActivityClient.Study), new StudyEvent(kind, news.Item.Id, item));
+    }
 
-            writer.WriteEndObject();
-        });
-
-    /// <summary>What has come or changed below an item.</summary>
     public static ReadyMessage Reflections(string item, ReflectionView[] changed) =>
-        HubJson.Event("reflections", (item, changed), static (writer, of) =>
-        {
-            writer.WriteStartObject();
-            writer.WriteString("item"u8, of.item);
-            writer.WritePropertyName("changed"u8);
-            JsonSerializer.Serialize(writer, of.changed, ApiJson.Options);
-            writer.WriteEndObject();
-        });
+        Serialize(nameof(IActivityClient.Reflections), new ReflectionsEvent(item, changed));
 
     public static ReadyMessage Microphones(string gathering, Microphone[] open) =>
-        HubJson.Event("microphones", (gathering, open), static (writer, of) =>
-        {
-            writer.WriteStartObject();
-            writer.WriteString("g"u8, of.gathering);
-            writer.WritePropertyName("open"u8);
-            JsonSerializer.Serialize(writer, of.open, ApiJson.Options);
-            writer.WriteEndObject();
-        });
+        Serialize(nameof(IActivityClient.Microphones), new MicrophonesEvent(gathering, open));
 
     /// <summary>For a connection that takes no binary messages.</summary>
     public static ReadyMessage Sound(byte[] packets) =>
-        HubJson.Event("sound", packets, static (writer, of) => writer.WriteBase64StringValue(of));
+        Encode(nameof(IActivityClient.Sound), packets, static (writer, of) => writer.WriteBase64StringValue(of));
 
     public static ReadyMessage Bye(ByeCode code, int returnAfterMs) =>
-        HubJson.Event("bye", (code, returnAfterMs), static (writer, of) =>
-        {
-            writer.WriteStartObject();
-            writer.WriteString("code"u8, of.code.Code);
-            writer.WriteString("zh"u8, of.code.Zh);
-            writer.WriteString("en"u8, of.code.En);
-            writer.WriteNumber("returnAfterMs"u8, of.returnAfterMs);
-            writer.WriteEndObject();
-        });
+        Serialize(nameof(IActivityClient.Bye), new ByeEvent(code.Code, code.Zh, code.En, returnAfterMs));
 
-    /// <summary>The protocol's <c>PointsPush</c>.</summary>
+    /// <summary>Writes the JSON that <see cref="PointsEvent"/> describes.</summary>
     public static void Write(Utf8JsonWriter writer, PointsPush push)
     {
         var entry = push.Entry;
@@ -198,6 +135,12 @@ public static class Events
         writer.WriteBoolean("reversal"u8, entry.Reversal);
         writer.WriteEndObject();
     }
+
+    private static ReadyMessage Encode<T>(string method, T state, Action<Utf8JsonWriter, T> write) =>
+        HubJson.Event(NameByMethod[method], state, write);
+
+    private static ReadyMessage Serialize<T>(string method, T argument) =>
+        Encode(method, argument, static (writer, value) => JsonSerializer.Serialize(writer, value, ApiJson.Options));
 
     private static void Source(Utf8JsonWriter writer, PointSource source)
     {

@@ -41,7 +41,13 @@ function poll(server: ServerRoom, next: () => number) {
   const form = { id: `p${server.head}`, title: '题', options: ['甲', '乙'], most: 1, anonymous: false }
   if (!to || next() < 0.3)
     server.add({ k: 'pollOpened', by: 'm-9', v: 9, poll: { ...form, electorate: 'everyone' } })
-  else server.add({ k: next() < 0.8 ? 'pollTally' : 'pollClosed', to, v: 3, c: next() < 0.5 ? [1, 2] : null })
+  else
+    server.add({
+      k: next() < 0.8 ? 'pollTally' : 'pollClosed',
+      to,
+      v: 3,
+      c: next() < 0.5 ? [1, 2] : undefined,
+    })
 }
 function order(server: ServerRoom, next: () => number) {
   const who = `m-${1 + Math.floor(next() * 3)}`
@@ -55,7 +61,7 @@ function order(server: ServerRoom, next: () => number) {
     () => server.add({ k: 'floorEnded', by: who, who }),
     () => server.add({ k: 'floorPaused', by: 'm-9', v }),
     () => server.add({ k: 'floorResumed', by: 'm-9', v }),
-    () => server.add({ k: 'floorRules', by: 'm-9', v, text: next() < 0.5 ? 'fair' : null }),
+    () => server.add({ k: 'floorRules', by: 'm-9', v, text: next() < 0.5 ? 'fair' : undefined }),
     () => server.add({ k: 'question', by: who, name: who, id: `q${v}`, text: 'q' }),
     () => server.add({ k: 'questionMerged', by: 'm-9', to, v: 1 }),
     () => server.add({ k: 'questionAnswered', by: 'm-9', to, text: 'a' }),
@@ -92,7 +98,7 @@ function step(server: ServerRoom, next: () => number) {
       by: 'm-9',
       to,
       text: `r${server.head}`,
-      ed: next() < 0.5 ? server.head : null,
+      ed: next() < 0.5 ? server.head : undefined,
     })
   } else if (roll < 0.8)
     server.add({ k: 'reactions', r: [[any(), EMOJI[Math.floor(next() * 2)]!, Math.floor(next() * 4)]] })

@@ -1,5 +1,5 @@
 import type { Microphone } from '@/shared/api/schema'
-import type { Arrived, Hello } from '@/shared/api/wire'
+import type { Hello, Joined } from '@/shared/api/wire'
 import type { LiveConnection, Wire } from './connection'
 import { leaveCrowd, seatedAmong } from './crowd'
 
@@ -18,7 +18,7 @@ const JUST_SEATED_MS = 1_000
  */
 export class Arrival {
   private isTried = false
-  private answer?: Arrived
+  private answer?: Joined
   private isListening = false
   private readonly sound: EarlySound = { open: [], bytes: 0 }
   private readonly offs: (() => void)[]
@@ -39,7 +39,7 @@ export class Arrival {
   }
 
   /** The answer for the room's first join, and undefined for every later one. */
-  take(): Arrived | Promise<Arrived> | undefined {
+  take(): Joined | Promise<Joined> | undefined {
     if (!this.isTried) return this.ask(this.connection)
     const { answer } = this
     this.answer = undefined
@@ -66,14 +66,14 @@ export class Arrival {
     return this.answer?.hello
   }
 
-  private async ask(via: Pick<Wire, 'invoke'>, hello?: object): Promise<Arrived> {
+  private async ask(via: Pick<Wire, 'invoke'>, hello?: object): Promise<Joined> {
     this.isTried = true
-    let answer: Arrived | undefined
+    let answer: Joined | undefined
     try {
       answer = (await via.invoke('Arrive', this.id, {
         hello,
         listen: this.wantsSound ? 'binary' : null,
-      })) as Arrived
+      })) as Joined
       this.isListening = !!answer.listening
       return answer
     } finally {

@@ -1,5 +1,6 @@
 import { computed, ref, watch, type ComputedRef } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
+import type { GroupFound } from '@/shared/api/wire'
 import { useEvent } from '@/shared/live/useEvent'
 import { useLive } from '@/shared/stores/live'
 
@@ -23,9 +24,7 @@ export function useGroup(hall: RoomView): ComputedRef<string | undefined> {
       if (!asked) return
       let isCurrent = true
       onCleanup(() => (isCurrent = false))
-      const answer = await connection
-        .invoke<{ ok: boolean; group?: string }>('FindGroup', id)
-        .catch(() => undefined)
+      const answer = await connection.invoke<GroupFound>('FindGroup', id).catch(() => undefined)
       if (!isCurrent || !answer?.ok) return void setTimeout(() => isCurrent && tries.value++, RETRY_MS)
       // An officer who has gone from the console to their own group is moved there too.
       if (ownGroup.value && visitedGroup.value === ownGroup.value) visitedGroup.value = answer.group

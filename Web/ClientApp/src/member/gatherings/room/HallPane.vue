@@ -22,7 +22,7 @@ const now = useNow()
 const minutes = computed(() => {
   const it = seat.value
   if (!isOpen.value || !it?.expected || it.since == null) return undefined
-  return wholeMinutes((it.seconds ?? 0) + Math.max(0, now.value - it.since) / 1000)
+  return wholeMinutes(Math.max(0, now.value - it.since) / 1000)
 })
 /** My seat is red while I sit there, and afterwards where I did. */
 const mine = computed(() =>

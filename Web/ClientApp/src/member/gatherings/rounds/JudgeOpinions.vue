@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import { UNREACHABLE } from '@/shared/api/refusal'
-import type { RoundNotice } from '@/shared/api/schema'
+import type { RoundHand, RoundNotice } from '@/shared/api/schema'
 import { reconnects } from '@/shared/api/unreachable'
 import Bar from '@/shared/components/Bar.vue'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
@@ -11,11 +11,11 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useCommand } from '@/shared/forms/useCommand'
 import { HAND } from './limits'
 import OwnOpinion from './OwnOpinion.vue'
-import type { Hand, Play, Stance } from './useHand'
+import type { Play, Stance } from './useHand'
 import { useSpread } from './useSpread'
 
 /** Other people's opinions, one at a time, without names or counts. */
-const props = defineProps<{ room: RoomView; round: RoundNotice; play: Play; hand: Hand }>()
+const props = defineProps<{ room: RoomView; round: RoundNotice; play: Play; hand: RoundHand }>()
 const emit = defineEmits<{ write: [] }>()
 const STANCES = ['disagree', 'skip', 'agree'] as const
 const ASK_AGAIN_MS = 4_000

@@ -2,8 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import { deliver } from '@/member/gatherings/votes/deliver'
-import type { FoundOpinion, RoundNotice, RoundView } from '@/shared/api/schema'
-import type { Ack } from '@/shared/api/wire'
+import type { FoundOpinion, OpinionRead, RoundNotice, RoundRead, RoundView } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
 import { countdown } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
@@ -95,12 +94,12 @@ const ownRevision = useRevision(useSpread(props.room))
 const { connection } = useLive()
 async function readLeading(): Promise<RoundView> {
   const answer = await deliver(() => command(connection, 'ReadRound', props.room.id, props.round.number))
-  return (answer as Ack & { round: RoundView }).round
+  return (answer as RoundRead).round!
 }
 
 async function findOpinion(opinion: string): Promise<FoundOpinion | undefined> {
   const answer = await deliver(() => command(connection, 'FindOpinion', props.room.id, opinion))
-  return (answer as Ack & { found?: FoundOpinion }).found
+  return (answer as OpinionRead).found
 }
 </script>
 

@@ -1,8 +1,7 @@
 import { shallowRef } from 'vue'
 import type { RoomView } from '@/member/gatherings/room/useRoom'
 import { deliver } from '@/member/gatherings/votes/deliver'
-import type { OpinionText } from '@/shared/api/schema'
-import type { Ack } from '@/shared/api/wire'
+import type { Dealt, RoundHand } from '@/shared/api/schema'
 import { command } from '@/shared/live/command'
 import { randomId } from '@/shared/live/ids'
 import { useLive } from '@/shared/stores/live'
@@ -10,30 +9,17 @@ import { useKeptOpinion } from './useKeptOpinion'
 
 export type Stance = 'agree' | 'disagree' | 'skip'
 
-/** The protocol's `Hand`: docs/api/rounds.md. */
-export interface Hand {
-  people: number
-  opinions: number
-  judged: number
-  own?: OpinionText & { joined: boolean; hidden: boolean; withdrawn: boolean }
-  next?: OpinionText
-  last?: OpinionText
-  unread: number
-  left: number
-  alike?: OpinionText[]
-}
-
 /** A running round as this person has it before them. Every move can be sent again, and answers the whole hand. */
 export function useHand(room: RoomView, round: number) {
   const { connection } = useLive()
   const { kept, keep } = useKeptOpinion(room.id, round)
-  const hand = shallowRef<Hand>()
+  const hand = shallowRef<RoundHand>()
   let [sent, shown] = [0, 0]
 
-  async function move(method: string, ...args: unknown[]): Promise<Hand> {
+  async function move(method: string, ...args: unknown[]): Promise<RoundHand> {
     const turn = ++sent
     const answer = await deliver(() => command(connection, method, room.id, round, ...args))
-    const told = (answer as Ack & { hand: Hand }).hand
+    const told = (answer as Dealt).hand!
     // A look that was slow must not bring back what a later move has replaced.
     if (turn > shown || method !== 'LookAtRound') {
       shown = turn
@@ -43,7 +29,7 @@ export function useHand(room: RoomView, round: number) {
     return told
   }
 
-  function remember(own: Hand['own']): void {
+  function remember(own: RoundHand['own']): void {
     const { id, key } = kept.value
     if (!own || own.withdrawn) return keep(id ? {} : kept.value)
     const isThisDevices = !own.joined && (!id || id === own.id)

@@ -1,5 +1,3 @@
-import type { EarnedPoints } from '../schema'
-
 /** What the HTTP API answers, from the hub's own records, by the names that the client uses. */
 export type {
   AppealedMessage as AppealView,
@@ -53,9 +51,3 @@ export type {
   TimelineMinute,
   TreeStep as NodeRef,
 } from '../schema'
-
-/** Points as they are told live. */
-export interface PointsPush extends EarnedPoints {
-  today: number
-  capLeft?: number | null
-}

@@ -1,9 +1,7 @@
 /**
- * The wire contract as types: what HTTP answers is generated from the hub (`schema.d.ts`), what is told live is written
- * down here after docs/api/protocol.md. Everything outside this folder imports from here.
+ * The types of the HTTP API and of the live connection, by the names that the client uses. They are generated from the hub's
+ * records (`schema.d.ts`). Everything outside this folder imports from here.
  */
 export * from './answers'
-export * from './entries'
-export * from './room'
-export * from './events'
+export * from './live'
 export * from './limits'

@@ -25,3 +25,5 @@ export const LIMITS = {
   videoSeconds: 300,
   videoBytes: 200 * 1024 * 1024,
 } as const
+
+export const EMOJI = ['👍', '❤️', '👏', '🙏', '😄', '❓'] as const

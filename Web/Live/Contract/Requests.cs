@@ -1,17 +1,18 @@
 namespace Web.Live;
 
-/// <summary>What Hello is told.</summary>
+/// <summary>The argument of <c>Hello</c>.</summary>
+/// <param name="PointsSeq">The sequence number of the last study points that the client has got.</param>
 public sealed record HelloRequest(long? PointsSeq);
 
-/// <summary>What Arrive is told: the arguments of Hello and the form of Listen. What is left out is not done.</summary>
+/// <summary>The argument of <c>Arrive</c>: that of <c>Hello</c>, and the form for <c>Listen</c>. A step that is left out is skipped.</summary>
 public sealed record ArriveRequest(HelloRequest? Hello, string? Listen);
 
 /// <summary>
-/// What Post is told: text, a picture, a recording or a file. What follows <paramref name="Clip"/> is for chats alone.
+/// The argument of <c>Post</c>: text, a picture, a recording or a file.
 /// </summary>
-/// <param name="Until">Unix milliseconds until which it stays on top.</param>
-/// <param name="Good">It tells of a good deed.</param>
-/// <param name="Meant">In any room: which of several namesakes the text mentions.</param>
+/// <param name="Until">The time in Unix milliseconds until which the message stays on top of a chat.</param>
+/// <param name="Good">The message reports a good deed. Only chats take this.</param>
+/// <param name="Meant">The members whom the text mentions, where several have the same name.</param>
 public sealed record PostRequest(
     string? ClientId,
     string? Text,
@@ -30,7 +31,7 @@ public sealed record PictureRequest(string? Media, int Width, int Height);
 /// <summary>A recording that was uploaded before; <paramref name="Kind"/> is <c>voice</c> or <c>video</c>.</summary>
 public sealed record ClipRequest(string? Media, string? Kind, int Seconds, long Bytes);
 
-/// <summary>What PreparePoll is told; the same shape in which a poll is shown.</summary>
+/// <summary>The argument of <c>PreparePoll</c>, in the same shape in which a poll is shown.</summary>
 public sealed record PollRequest(
     string? Id,
     string? Title,
