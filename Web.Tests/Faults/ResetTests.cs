@@ -6,6 +6,7 @@ using System.Threading.Channels;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Platform.Sockets;
 using Web.Live;
 using Web.Tests.Live;
 using Web.Tests.Support;
@@ -260,7 +261,7 @@ public sealed class ResetTests : IAsyncLifetime
             stream
         )
         {
-            Caller = ("m-1", "s-1"),
+            Caller = new LiveCaller("m-1", "s-1", scopes: null),
         };
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Grains.Gatherings;
 using Platform.Http;
+using Platform.Sockets;
 using Web.Live;
 
 namespace Web.Tests.Live;
@@ -128,7 +129,7 @@ public sealed class FanTests : IDisposable
         }
 
         Assert.InRange(outlet.Bytes - before, 1, 1_500);
-        Assert.InRange(longest, 0, LiveServices.KeepAlive.TotalSeconds);
+        Assert.InRange(longest, 0, LiveTransport.KeepAlive.TotalSeconds);
     }
 
     [Fact]

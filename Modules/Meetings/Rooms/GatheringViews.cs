@@ -262,7 +262,7 @@ internal sealed record RosterPageView(RosterLineView[] Lines, int? Next, Counts 
 }
 
 /// <summary>One line of the roster as it stands, for officers only. <paramref name="Withheld"/>: who it is is not for this officer.</summary>
-internal sealed record RosterLineView(
+public sealed record RosterLineView(
     string Member,
     [property: NameOf("Member")] string Name,
     string Unit,

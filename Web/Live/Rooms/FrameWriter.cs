@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using Grains.Gatherings;
+using Platform.Sockets;
 
 namespace Web.Live;
 
@@ -54,7 +55,7 @@ public sealed class FrameWriter(string gathering)
         var (leftOut, officers, repeats, namesParts) = (false, false, long.MaxValue, false);
         _buffer.ResetWrittenCount();
         using var writer = new Utf8JsonWriter(_buffer, HubJson.Writer);
-        HubJson.Begin(writer, "frame");
+        HubJson.Begin(writer, Events.FrameName);
         writer.WriteStartObject();
         writer.WriteString("g"u8, gathering);
         writer.WriteString("e"u8, epoch);

@@ -1,3 +1,5 @@
+using Platform.Sockets;
+
 namespace Web.Live;
 
 /// <summary>Packets in each form that somebody needs, alone or with a frame of entries. Each is encoded once.</summary>
@@ -10,7 +12,7 @@ internal sealed class SoundFrame(byte[] packets)
     public int Bytes => packets.Length;
 
     public ReadyMessage Alone(SoundForm form) =>
-        form == SoundForm.Binary ? _binary ??= ReadyMessage.OfBytes(packets) : _text ??= Events.Sound(packets);
+        form == SoundForm.Binary ? _binary ??= ReadyMessage.FromBytes(packets) : _text ??= Events.Sound(packets);
 
     public ReadyMessage With(ReadyMessage frame, SoundForm form)
     {

@@ -2,14 +2,24 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
 using Modules.Meetings;
+using Platform.Http;
 using Platform.Organisation;
+using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>An answer that writes itself, so that bytes encoded once can be part of many answers.</summary>
+/// <summary>What a method of <see cref="ActivityHub"/> returns. All refusals are written in the same shape.</summary>
 public interface IHubAnswer
 {
     Refusal? Refusal { get; }
+}
+
+/// <summary>
+/// An answer that writes its own JSON, for speed and so that bytes that were encoded once can be part of many answers. A record
+/// in AnswerRecords.cs describes that JSON.
+/// </summary>
+public interface IHandWrittenAnswer : IHubAnswer
+{
     void WriteTo(Utf8JsonWriter writer);
 }
 
@@ -23,10 +33,16 @@ public sealed class HubAnswerConverter : JsonConverter<IHubAnswer>
 
     public override void Write(Utf8JsonWriter writer, IHubAnswer value, JsonSerializerOptions options)
     {
+        if (value is SerializedAnswer { Ok: true })
+        {
+            JsonSerializer.Serialize(writer, value, value.GetType(), ApiJson.Options);
+            return;
+        }
+
         writer.WriteStartObject();
         if (value.Refusal is not { } refusal)
         {
-            value.WriteTo(writer);
+            ((IHandWrittenAnswer)value).WriteTo(writer);
         }
         else
         {
@@ -61,7 +77,7 @@ public sealed record Ack(
     string? ClientId = null,
     Worth? Worth = null,
     Repeat? Repeat = null
-) : IHubAnswer
+) : IHandWrittenAnswer
 {
     public static Ack From(RoomAnswer answer, string? clientId) =>
         answer.Repeat == Platform.Core.Repeat.Changed
@@ -99,7 +115,7 @@ public sealed record Ack(
 }
 
 /// <summary>The answer to Join: entries that follow the position told, or a snapshot.</summary>
-public sealed record Joined : IHubAnswer
+public sealed record Joined : IHandWrittenAnswer
 {
     /// <summary>The seat that may get frames once this answer is written.</summary>
     public RelaySeat? Seat { get; init; }
@@ -112,7 +128,7 @@ public sealed record Joined : IHubAnswer
     public byte[]? Entries { get; init; }
 
     /// <summary>For Arrive, as is the next.</summary>
-    public IHubAnswer? Welcome { get; init; }
+    public Welcome? Welcome { get; init; }
     public bool IsListening { get; init; }
 
     public void WriteTo(Utf8JsonWriter writer)
@@ -204,7 +220,7 @@ public sealed record Joined : IHubAnswer
 }
 
 /// <summary>The answer to Replay.</summary>
-public sealed record Replayed : IHubAnswer
+public sealed record Replayed : IHandWrittenAnswer
 {
     public Refusal? Refusal { get; init; }
     public byte[] Entries { get; init; } = "[]"u8.ToArray();
@@ -222,14 +238,14 @@ public sealed record Replayed : IHubAnswer
 
 /// <summary>The answer to Hello: what the connection missed and what runs.</summary>
 public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[] Points, IReadOnlyList<LiveBrief> Live)
-    : IHubAnswer
+    : IHandWrittenAnswer
 {
     public Refusal? Refusal { get; init; }
 
     /// <summary>What the page read a moment before it connected still holds.</summary>
     public bool Calm { get; init; }
 
-    /// <summary>The node keeps to <see cref="LiveServices.Pulse"/>.</summary>
+    /// <summary>The node keeps to <see cref="LiveTransport.Pulse"/>.</summary>
     public bool HasPulse { get; init; }
 
     public void WriteTo(Utf8JsonWriter writer)
@@ -249,7 +265,7 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
 
         if (HasPulse)
         {
-            writer.WriteNumber("pulseMs"u8, (int)LiveServices.Pulse.TotalMilliseconds);
+            writer.WriteNumber("pulseMs"u8, (int)LiveTransport.Pulse.TotalMilliseconds);
         }
 
         writer.WriteStartArray("points"u8);
@@ -273,7 +289,7 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
 public sealed record LiveBrief(GatheringBrief Brief, Mine Mine);
 
 /// <summary>The answer to WatchBranch; empty to one who may not.</summary>
-public sealed record BranchWatched(BranchLive? Live) : IHubAnswer
+public sealed record BranchWatched(BranchLive? Live) : IHandWrittenAnswer
 {
     public Refusal? Refusal { get; init; }
 
@@ -289,7 +305,7 @@ public sealed record BranchWatched(BranchLive? Live) : IHubAnswer
 }
 
 /// <summary>Done, with nothing to tell; or refused.</summary>
-public sealed record Done(Refusal? Refusal = null) : IHubAnswer
+public sealed record Done(Refusal? Refusal = null) : IHandWrittenAnswer
 {
     public void WriteTo(Utf8JsonWriter writer) { }
 }
