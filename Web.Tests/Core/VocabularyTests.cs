@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Platform.Storage;
 using Silo.Hosting;
@@ -39,6 +40,11 @@ public sealed class VocabularyTests
         (@"^method (Of|Same|Knowing|Beat)$", "a verb and a noun"),
     ];
 
+    private static readonly (Regex Pattern, string Instead)[] Compiled =
+    [
+        .. Rules.Select(static it => (new Regex(it.Pattern), it.Instead)),
+    ];
+
     /// <summary>These use such a word in its everyday sense, or for a page of the product that has this name.</summary>
     private static readonly string[] Ordinary =
     [
@@ -56,7 +62,7 @@ public sealed class VocabularyTests
             .SelectMany(static it => it.GetTypes());
         var found =
             from type in types
-            where type.Namespace?.StartsWith("OrleansCodeGen", StringComparison.Ordinal) != true && !type.IsEnum
+            where !IsGenerated(type) && !type.IsEnum
             from name in NamesIn(type)
             where
                 !Ordinary.Contains(name.Symbol)
@@ -87,8 +93,12 @@ public sealed class VocabularyTests
     public void The_check_finds_the_old_words(string symbol, bool isFound) =>
         Assert.Equal(isFound, AdviceFor(symbol).Any());
 
+    private static bool IsGenerated(Type type) =>
+        type.Namespace?.StartsWith("OrleansCodeGen", StringComparison.Ordinal) == true
+        || type.IsAssignableTo(typeof(JsonSerializerContext));
+
     private static IEnumerable<string> AdviceFor(string symbol) =>
-        Rules.Where(it => Regex.IsMatch(symbol, it.Pattern)).Select(static it => it.Instead);
+        Compiled.Where(it => it.Pattern.IsMatch(symbol)).Select(static it => it.Instead);
 
     // Properties are left out, because their names are those of JSON fields and of columns.
     private static IEnumerable<(string Symbol, string Owner)> NamesIn(Type type)

@@ -169,7 +169,7 @@ public sealed class PollingTests(HubServer hub) : IClassFixture<HubServer>
         public TaskCompletionSource<(IPollHost Asker, long Ticket)> WasAsked { get; } =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public Task Asked(LongPollRequest request, IPollHost asker, long ticket)
+        public Task Asked(LongPollCall request, IPollHost asker, long ticket)
         {
             WasAsked.SetResult((asker, ticket));
             return Task.CompletedTask;

@@ -94,7 +94,11 @@ public sealed class ActivityHub(
 
     /// <param name="reason">A text mutes the member, and null unmutes them.</param>
     public Task<IHubAnswer> Mute(string? gathering, string? member, string? reason) =>
-        rooms.Send(Caller, gathering, actor => new Mute(actor, Shape.Short(member), Shape.Short(reason)));
+        rooms.Send(Caller, gathering, actor => new Mute(
+            actor,
+            Shape.Short(member),
+            reason is null ? null : Shape.Short(reason)
+        ));
 
     public Task<IHubAnswer> SlowMode(string? gathering, int seconds) =>
         rooms.Send(Caller, gathering, actor => new SetSlowMode(actor, seconds));

@@ -183,7 +183,7 @@ internal sealed class StudyDeskRoutes : IRoutes
             monday,
             StudyRules.NumberOf(monday),
             StudyRules.AuthorizePublish(acting, id) is null,
-            await study.Reviewers(id, node.Kind),
+            await study.Reviewers(id, node.Kind, cancellation),
             StudyRules.MayGoWithout(node.Kind),
             await study.Studios(id, cancellation),
             [
@@ -213,7 +213,7 @@ internal sealed class StudyDeskRoutes : IRoutes
                 item,
                 StudyRules.AuthorizePublish(acting, item.Node) is null,
                 await study.MayRelease(acting, item),
-                await study.Reviewers(item.Node, item.Kind),
+                await study.Reviewers(item.Node, item.Kind, cancellation),
                 await study.Studios(item.Node, cancellation)
             )
             {

@@ -457,8 +457,6 @@ internal sealed class StudyService(
     public async Task<Placed[]> Taken(string node, DateOnly monday) =>
         [.. (await shelves.Week([node], monday)).Where(it => it.Node != node).OrderBy(static it => it.At)];
 
-    public Task<int> Reviewers(string node, NodeKind kind) => Reviewers(node, kind, default);
-
     public Task<IReadOnlyList<StudioRow>> Studios(string node, CancellationToken cancellation = default) =>
         database.Query<StudioRow>(
             $"{StudioSelect} where s.node = {node} order by s.name, s.id limit {MaxStudios}",
@@ -569,7 +567,7 @@ internal sealed class StudyService(
             : revision is { } seen && seen != item.Revision ? StudyRefusals.Overtaken
             : await decide(item, now));
 
-    private async Task<int> Reviewers(string node, NodeKind kind, CancellationToken cancellation) =>
+    public async Task<int> Reviewers(string node, NodeKind kind, CancellationToken cancellation = default) =>
         (int)(
             await database.First<long?>($"select reviewers from study_policy where node = {node}", cancellation)
             ?? StudyRules.UsualReviewers(kind)

@@ -11,7 +11,7 @@ public enum PollAction
 /// <param name="Session">The session or token that the request came with.</param>
 /// <param name="Number">How many polls the client has had answered, if it counts them.</param>
 [GenerateSerializer, Immutable, Alias("long-poll-request")]
-public sealed record LongPollRequest(
+public sealed record LongPollCall(
     [property: Id(0)] string Connection,
     [property: Id(1)] string Session,
     [property: Id(2)] PollAction Action,
@@ -34,7 +34,7 @@ public sealed record LongPollAnswer([property: Id(0)] int Status, [property: Id(
 public interface IPollHost : IGrainObserver
 {
     [Alias("asked"), OneWay]
-    Task Asked(LongPollRequest request, IPollHost asker, long ticket);
+    Task Asked(LongPollCall request, IPollHost asker, long ticket);
 
     [Alias("answered"), OneWay]
     Task Answered(long ticket, LongPollAnswer answer);
@@ -55,7 +55,7 @@ public interface IPollRouterGrain : IGrainWithStringKey
 
     /// <summary>False if no such node is up.</summary>
     [Alias("forward")]
-    Task<bool> Forward(string name, LongPollRequest request, IPollHost asker, long ticket);
+    Task<bool> Forward(string name, LongPollCall request, IPollHost asker, long ticket);
 
     [Alias("reply")]
     Task Reply(IPollHost asker, long ticket, LongPollAnswer answer);
@@ -79,7 +79,7 @@ internal sealed class PollRouterGrain(TimeProvider clock) : Grain, IPollRouterGr
         return Task.FromResult(_hosts.Keys.ToArray());
     }
 
-    public Task<bool> Forward(string name, LongPollRequest request, IPollHost asker, long ticket)
+    public Task<bool> Forward(string name, LongPollCall request, IPollHost asker, long ticket)
     {
         if (!_hosts.TryGetValue(name, out var known))
         {

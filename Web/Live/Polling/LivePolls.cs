@@ -56,7 +56,7 @@ public sealed class LivePolls(
     }
 
     /// <summary>Answers here, or has the connection's node answer.</summary>
-    public async Task<LongPollAnswer> RouteAsync(LongPollRequest request, CancellationToken gone)
+    public async Task<LongPollAnswer> RouteAsync(LongPollCall request, CancellationToken gone)
     {
         if (request.Connection.Length != IdLength || request.Connection.StartsWith(_name, StringComparison.Ordinal))
         {
@@ -83,7 +83,7 @@ public sealed class LivePolls(
         }
     }
 
-    Task IPollHost.Asked(LongPollRequest request, IPollHost asker, long ticket)
+    Task IPollHost.Asked(LongPollCall request, IPollHost asker, long ticket)
     {
         // A node takes these calls one at a time, and the next must not wait for a poll that is held.
         Task.Run(async () => await Router.Reply(asker, ticket, await AnswerAsync(request, CancellationToken.None)))
@@ -145,7 +145,7 @@ public sealed class LivePolls(
         }
     }
 
-    private async Task<LongPollAnswer> AnswerAsync(LongPollRequest request, CancellationToken gone)
+    private async Task<LongPollAnswer> AnswerAsync(LongPollCall request, CancellationToken gone)
     {
         if (
             !_all.TryGetValue(request.Connection, out var connection)
@@ -169,7 +169,7 @@ public sealed class LivePolls(
         }
     }
 
-    private bool TryOpen(LongPollRequest request)
+    private bool TryOpen(LongPollCall request)
     {
         var id = request.Connection;
         if (

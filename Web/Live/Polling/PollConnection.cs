@@ -22,7 +22,7 @@ internal sealed class PollConnection(string id, PollMailbox mailbox) : LiveTrans
     private bool _isReceiving;
     private bool _isSending;
 
-    /// <param name="number">As in <see cref="LongPollRequest.Number"/>. The poll that opened the connection was 0.</param>
+    /// <param name="number">As in <see cref="LongPollCall.Number"/>. The poll that opened the connection was 0.</param>
     public async Task<LongPollAnswer> ReceiveAsync(long? number, CancellationToken gone)
     {
         // Browsers and proxies repeat a request whose answer they have lost.

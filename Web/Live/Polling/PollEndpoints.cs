@@ -35,13 +35,7 @@ internal static class PollEndpoints
         using var body = new MemoryStream();
         await request.Body.CopyToAsync(body, context.RequestAborted);
         long? number = long.TryParse(request.Query["n"], out var counted) ? counted : null;
-        var poll = new LongPollRequest(
-            $"{request.Query["id"]}",
-            context.User.Session(),
-            action,
-            body.ToArray(),
-            number
-        );
+        var poll = new LongPollCall($"{request.Query["id"]}", context.User.Session(), action, body.ToArray(), number);
 
         var answer = await PollsOf(context).RouteAsync(poll, context.RequestAborted);
 

@@ -16,7 +16,9 @@ const sources = (folder: string): string[] =>
   namesBelow(ROOT + folder)
     .filter((it) => it.endsWith('.cs') && !/(^|\/)(obj|bin|node_modules)\//.test(it))
     .map((it) => `${folder}/${it}`)
-const code = ['Platform', 'Grains', 'Modules', 'Web'].flatMap(sources).map((it) => readFileSync(ROOT + it, 'utf8'))
+const code = ['Platform', 'Grains', 'Modules', 'Web']
+  .flatMap(sources)
+  .map((it) => readFileSync(ROOT + it, 'utf8'))
 // Each feature has the names of what it records in a class called …Actions.
 const actions = code
   .flatMap((it) => [...it.matchAll(/static class \w+Actions\s*\{.*?\n\}/gs)])

@@ -10,8 +10,6 @@ import { excess } from '@/shared/forms/limits'
 import { i18n, useLocale } from '@/shared/i18n'
 import { useSession } from '@/shared/stores/session'
 
-const DRAFT = 'hub.draft.m-1.form./.save.true'
-
 function studioForm(label = '简介') {
   const about = ref('')
   const field = () =>

@@ -50,7 +50,12 @@ async function send() {
         :max="kind === 'relief' ? 12 : 60"
       />
     </template>
-    <Field v-model="form.note" :label="t('dues.reason')" limit="RequestDues.note" :optional="kind !== 'relief'" />
+    <Field
+      v-model="form.note"
+      :label="t('dues.reason')"
+      limit="RequestDues.note"
+      :optional="kind !== 'relief'"
+    />
     <Purpose v-if="kind === 'relief'" of="hardship" />
   </FormSheet>
 </template>

@@ -23,7 +23,8 @@ onMounted(() =>
     .then((read) => (channels.value = read))
     .catch(() => undefined),
 )
-const open = (way: DeliveryChannel) => channels.value.includes(way) && !props.accounts.some((it) => it.channel === way)
+const open = (way: DeliveryChannel) =>
+  channels.value.includes(way) && !props.accounts.some((it) => it.channel === way)
 const apps = computed(() =>
   MESSENGERS.filter(open)
     .map((way) => t(`notices.way.${way}`))

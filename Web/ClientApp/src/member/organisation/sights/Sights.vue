@@ -21,7 +21,8 @@ const groupOf = (ground: DisplayPurpose) => (ground === 'choice' || ground === '
 const groups = computed(() =>
   GROUPS.map((key) => ({ key, rows: data.value?.sights.filter((it) => groupOf(it.ground) === key) ?? [] })),
 )
-const readersOf = (row: VisibilityView) => row.readers.map((it) => t(`sights.readers.${it}`)).join(t('sights.and'))
+const readersOf = (row: VisibilityView) =>
+  row.readers.map((it) => t(`sights.readers.${it}`)).join(t('sights.and'))
 </script>
 
 <template>
