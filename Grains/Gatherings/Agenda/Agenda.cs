@@ -2,7 +2,11 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>The agenda: the roll call, then item by item.</summary>
+/// <summary>
+/// The part of a meeting's room that decides the commands for editing the agenda and moving to an item. Items are
+/// numbered from 1; item 0 is the roll call. An item can be marked as being about a person, which keeps it from being
+/// recorded. Changes go into the draft, which the grain commits.
+/// </summary>
 public sealed class Agenda(Room room)
 {
     public RoomAnswer DecideAgenda(SetAgenda set, Draft draft)
@@ -55,7 +59,8 @@ public sealed class Agenda(Room room)
     }
 
     /// <summary>
-    /// Until enough people are there, a 民主生活会 is only a roll call. People who leave after its first item stop nothing.
+    /// Whether the command must wait because a democratic life meeting (民主生活会) has too few people to get past the
+    /// roll call. Once the first item has begun, people leaving block nothing.
     /// </summary>
     public bool WaitsForPeople(RoomCommand command) =>
         room.Info.Type == GatheringType.DemocraticLife
@@ -67,7 +72,10 @@ public sealed class Agenda(Room room)
 
     private static AgendaItem Unmarked(AgendaItem item) => item with { AboutPerson = null };
 
-    /// <summary>Only an explicit false takes a mark away, so that a program which knows of no marks cannot lose one.</summary>
+    /// <summary>
+    /// Keeps an item's "about a person" mark unless the request says false, so that a client unaware of marks cannot
+    /// erase one.
+    /// </summary>
     private AgendaItem KeepMark(AgendaItem item, int index)
     {
         var agenda = room.Proceedings.Agenda;
@@ -81,7 +89,7 @@ public sealed class Agenda(Room room)
     private Refusal? ValidateItem(int item) =>
         item >= 1 && item <= room.Proceedings.Agenda.Length ? null : AgendaRefusals.Item;
 
-    // The material of the latest item that has any. Before the first such item it is that item's.
+    // Shows the study material of the latest item reached that has any, or else of the first item that has any.
     public void ShowMaterial(Draft draft)
     {
         var material = room.Proceedings.Agenda.Select(static item => item.Study).ToArray();

@@ -5,8 +5,9 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Replaces the agenda. Once the meeting is open items can only be added or marked, because votes and gists refer to
-/// them by number.
+/// The command by which an officer replaces a meeting's agenda. Once the meeting is open, items can only be added or
+/// marked, because votes and notes refer to them by number. <paramref name="Was"/> holds what the editor started from,
+/// to detect a concurrent edit.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("set-agenda")]
 public sealed record SetAgenda(
@@ -20,13 +21,17 @@ public sealed record SetAgenda(
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Agenda.DecideAgenda(this, draft);
 }
 
-/// <summary>下一项. It names the item, so that a retry or a second officer's click doesn't skip one.</summary>
+/// <summary>
+/// Moves the meeting to an agenda item. It names the item, so that a retry or a second officer's click doesn't skip
+/// one.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("go-to-item")]
 public sealed record GoToItem(Actor Actor, [property: Id(0)] int Item) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Agenda.DecideItem(this, draft);
 }
 
+/// <summary>The minute-taker's notes on one agenda item.</summary>
 [method: ExplicitConstructor]
 public sealed record ItemGist(int Item, string Text) : IRoomWrite
 {

@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors about a meeting's agenda, chair and minute-taker. Each refusal has a stable code, a Chinese and an
+/// English message for the user, and optionally an HTTP status.
+/// </summary>
 public static class AgendaRefusals
 {
     public static readonly Refusal ChairNamed = new(

@@ -3,12 +3,13 @@ using System.Text.Json;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// How a meeting is run. It is small and changes rarely, so it is stored whole in the gathering's row, and each change in an
-/// open room is one entry that carries all of it.
+/// The state of how a meeting is being run: its agenda, current item, roles, and what is on stage. It is small and
+/// changes rarely, so it is stored as JSON in the gathering's row, and each change in an open meeting is one log entry
+/// that carries all of it.
 /// </summary>
 /// <param name="Current">The number of the current item, from 1; 0 during the roll call.</param>
-/// <param name="Chair">Absent while the caller chairs.</param>
-/// <param name="Observers">列席: officers from above and instructors who have come in.</param>
+/// <param name="Chair">Null while the person who summoned the meeting chairs it.</param>
+/// <param name="Observers">Officers of higher organisations and instructors who are sitting in (列席).</param>
 [GenerateSerializer, Immutable, Alias("proceedings")]
 public sealed record Proceedings(
     [property: Id(0)] AgendaItem[] Agenda,
@@ -21,11 +22,11 @@ public sealed record Proceedings(
 {
     public static readonly Proceedings None = new([], 0, null, null, [], []);
 
-    /// <summary>Absent for 仅文字.</summary>
+    /// <summary>Null for a text-only meeting.</summary>
     [Id(6)]
     public VoiceMode? Voice { get; init; }
 
-    /// <summary>主讲人</summary>
+    /// <summary>The lecturer (主讲人), if one was named.</summary>
     [Id(7)]
     public NamedPerson? Lecturer { get; init; }
 
@@ -41,7 +42,9 @@ public sealed record Proceedings(
     [Id(10)]
     public GroupSplit? Split { get; init; }
 
-    /// <summary>True once groups have been called back. Their people can still write the 小结.</summary>
+    /// <summary>
+    /// True once the discussion groups have been called back. Their members can still write the group's summary.
+    /// </summary>
     [Id(20)]
     public bool? HadGroups { get; init; }
 
@@ -69,7 +72,7 @@ public sealed record Proceedings(
     [Id(16)]
     public bool? Cameras { get; init; }
 
-    /// <summary>The latest round of 大家说.</summary>
+    /// <summary>The latest round of opinions (大家说).</summary>
     [Id(21)]
     public RoundNotice? Round { get; init; }
 
@@ -83,13 +86,13 @@ public sealed record Proceedings(
 
     public bool IsAtItemAboutPerson() => Agenda.ElementAtOrDefault(Current - 1)?.AboutPerson == true;
 
-    /// <summary>A mode as <see cref="Voice"/> holds it.</summary>
+    /// <summary>Converts a mode to the form in which <see cref="Voice"/> holds it: text-only becomes null.</summary>
     public static VoiceMode? Stored(VoiceMode? mode) => mode == VoiceMode.Text ? null : mode;
 
     public static Proceedings Parse(string? json) =>
         json is null ? None : JsonSerializer.Deserialize(json, StoredJson.Compact.Proceedings)!;
 
-    /// <summary>Null if there is nothing to say, as in most 闪聚.</summary>
+    /// <summary>Returns null if nothing is set, as in most flash gatherings.</summary>
     public string? ToJson() =>
         this
             is { Agenda: [], Chair: null, Recorder: null, Observers: [], Voice: null, Lecturer: null, HadGroups: null }
@@ -101,7 +104,7 @@ public sealed record Proceedings(
 }
 
 /// <param name="Study">The id of the study item that is read under this agenda item.</param>
-/// <param name="AboutPerson">涉及个人: it is not recorded.</param>
+/// <param name="AboutPerson">The item concerns an individual (涉及个人), so no recording is made of it.</param>
 [GenerateSerializer, Immutable, Alias("agenda-item")]
 public sealed record AgendaItem(
     [property: Id(0)] [Text(AgendaItem.TitleCodePoints)] string Title,
@@ -113,7 +116,7 @@ public sealed record AgendaItem(
     public const int TitleCodePoints = 100;
     public const int GistCodePoints = 2_000;
 
-    /// <summary>The items with their titles cleaned; null if they break <see cref="AgendaRefusals.Agenda"/>.</summary>
+    /// <summary>Returns the items with cleaned titles, or null if there are too many or a title is invalid.</summary>
     public static AgendaItem[]? Checked(IReadOnlyList<AgendaItem?> items)
     {
         AgendaItem[] cleaned =

@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>What is kept of a meeting beside its log.</summary>
+/// <summary>Reads a meeting's gists: the notes that the minute-taker wrote for each agenda item.</summary>
 public sealed class ProceedingsQueries(HubDatabase database) : IFeature
 {
     public Task<IReadOnlyList<ItemGist>> Gists(string gathering) =>

@@ -5,19 +5,22 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>A device came in. <paramref name="Device"/> is unique for a connection.</summary>
+/// <summary>
+/// The command by which a member's device enters a gathering (meeting). <paramref name="Device"/> is unique to the
+/// connection.
+/// </summary>
 /// <param name="Watching">
-/// An officer looks in from the console: who does not lead this gathering takes no seat by that.
+/// An officer only watches from the console. That does not count as attending, unless they lead this gathering.
 /// </param>
 [GenerateSerializer, Immutable, Alias("enter")]
 public sealed record Enter(Actor Actor, [property: Id(0)] string Device, [property: Id(1)] bool Watching = false)
     : RoomCommand(Actor)
 {
-    /// <summary>It reads along with its owner's token, and attends for nobody.</summary>
+    /// <summary>A program that reads with its owner's API token. It does not count as attendance.</summary>
     [Id(2)]
     public bool IsProgram { get; init; }
 
-    /// <summary>The sign-in under which it came, which outlasts the connection.</summary>
+    /// <summary>The device's sign-in session, which outlasts the connection.</summary>
     [Id(3)]
     public string? Session { get; init; }
 
@@ -25,14 +28,14 @@ public sealed record Enter(Actor Actor, [property: Id(0)] string Device, [proper
 }
 
 /// <summary>
-/// A device went. Where <paramref name="Lost"/>, the member has <see cref="RoomLimits.Grace"/> to come back before the
-/// interval ends.
+/// The command by which a device leaves. If the connection was <paramref name="Lost"/>, the member has
+/// <see cref="RoomLimits.Grace"/> to reconnect before their stay ends.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("exit")]
 public sealed record Exit(Actor Actor, [property: Id(0)] string Device, [property: Id(1)] bool Lost)
     : RoomCommand(Actor)
 {
-    /// <summary>Set where the member leaves without the connection that took the seat.</summary>
+    /// <summary>Set if the member leaves by a route other than the connection that took the seat.</summary>
     [Id(2)]
     public Departure? Departure { get; init; }
 
@@ -42,13 +45,14 @@ public sealed record Exit(Actor Actor, [property: Id(0)] string Device, [propert
             : room.RollCall.DecideDeparture(Actor, Departure, draft);
 }
 
-/// <summary>The member gives up the seat that was taken under one of these sign-ins.</summary>
-/// <param name="SignedOut">They have ended, and with them whatever is still connected under them.</param>
+/// <summary>The member gives up the seat that was taken under one of these sign-in sessions.</summary>
+/// <param name="SignedOut">The sessions have ended, so devices still connected under them are removed too.</param>
 [GenerateSerializer, Immutable, Alias("room-departure")]
 public sealed record Departure([property: Id(0)] string[] Sessions, [property: Id(1)] bool SignedOut);
 
 /// <summary>
-/// 请假 for <paramref name="Member"/>: by the member before entering, by an officer for anyone not present.
+/// Excuses <paramref name="Member"/> from attending (请假). Members send it before entering; an officer can send it for
+/// anyone who has not come.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("excuse-member")]
 public sealed record ExcuseMember(Actor Actor, [property: Id(0)] string Member, [property: Id(1)] string Reason)
@@ -59,7 +63,7 @@ public sealed record ExcuseMember(Actor Actor, [property: Id(0)] string Member, 
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Excusing.DecideExcuse(this, draft);
 }
 
-/// <summary>Takes back 请假: by the member, or by an officer.</summary>
+/// <summary>Withdraws an excuse. The member or an officer sends it.</summary>
 [GenerateSerializer, Immutable, Alias("withdraw-excuse")]
 public sealed record WithdrawExcuse(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor)
 {
@@ -69,9 +73,12 @@ public sealed record WithdrawExcuse(Actor Actor, [property: Id(0)] string Member
 }
 
 /// <summary>
-/// One line of the roster, frozen when the gathering opens: later moves of the member do not change it.
+/// One person on the roster, the participant list that is frozen when the gathering opens. A later transfer of the
+/// member does not change it.
 /// </summary>
-/// <param name="Expected">Counts in 应到; false for invited activists, applicants and guests.</param>
+/// <param name="Expected">
+/// The person is required to attend (应到). False for invited activists, applicants and guests.
+/// </param>
 /// <param name="Eligible">May vote here: counts for the quorum shown to officers.</param>
 [GenerateSerializer, Immutable, Alias("roster-line")]
 [method: ExplicitConstructor]
@@ -86,12 +93,12 @@ public sealed record RosterLine(
 )
 {
     /// <summary>
-    /// Votes by a policy of the organisation above although the formal relation is elsewhere (S0-35).
+    /// The member may vote by a policy of the organisation above, although they are formally registered elsewhere.
     /// </summary>
     [Id(7)]
     public bool Granted { get; init; }
 
-    /// <summary>现场: in the hall, until marked 离场.</summary>
+    /// <summary>The member is marked as physically in the hall (现场).</summary>
     [Id(8)]
     public bool OnSite { get; init; }
 
@@ -103,10 +110,11 @@ public sealed record RosterLine(
     [Id(10)]
     public bool Invited { get; init; }
 
-    /// <summary>What rights are asked for: whoever stands on the roster has it as home here.</summary>
+    /// <summary>The input for checks of rights. Everybody on the roster is treated as a home member here.</summary>
     internal Belonging Belonging => new(Category, Relation, Granted: Granted);
 }
 
+/// <summary>Adds a person who is not expected to the stored roster.</summary>
 internal sealed record Newcomer(RosterLine Line) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering) =>
@@ -119,7 +127,8 @@ internal sealed record Newcomer(RosterLine Line) : IRoomWrite
 }
 
 /// <summary>
-/// A member came in or went out (union over devices): append-only, intervals are read from the pairs.
+/// A member came in with their first device or went out with their last. Marks are only appended; each in-out pair is
+/// one stay.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("attendance-mark")]
 [method: ExplicitConstructor]
@@ -130,7 +139,7 @@ public sealed record AttendanceMark(
 );
 
 /// <summary>
-/// 请假: excused with a reason, by the member before entering or by an officer. An empty reason withdraws it.
+/// An excuse from attending (请假), entered by the member or by an officer. An empty reason withdraws it.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("excuse")]
 [method: ExplicitConstructor]
@@ -141,7 +150,7 @@ public sealed record Excuse(
     [property: Id(3)] DateTimeOffset At
 ) : IRoomWrite
 {
-    /// <summary>请假 takes one tap. The reason can follow.</summary>
+    /// <summary>The placeholder that lets a member excuse themselves with one tap and give the reason later.</summary>
     public const string NoReason = "—";
 
     public bool IsWithdrawn => Reason.Length == 0;
@@ -159,7 +168,7 @@ public sealed record Excuse(
             );
 }
 
-/// <summary>Where an expected member stands. 应到 = 实到 + 请假 + 缺席 at every moment.</summary>
+/// <summary>An expected member's status. Expected = present + excused + absent at every moment.</summary>
 public enum Presence
 {
     Absent,
@@ -179,7 +188,7 @@ public sealed record RosterStatus(
     [property: Id(6), PrivateText(OnlyAfterReset = true)] string? Reason
 )
 {
-    /// <summary>When the member was last called once more.</summary>
+    /// <summary>When the member was last reminded to come.</summary>
     [Id(7)]
     public DateTimeOffset? RemindedAt { get; init; }
 
@@ -192,7 +201,7 @@ public sealed record RosterStatus(
     public MeetingMark? CorrectedFrom { get; init; }
 
     /// <summary>
-    /// 未激活, of somebody who is absent. The room does not know it: see <see cref="NotJoinedQueries"/>.
+    /// The absent member has never signed in (未激活). The room does not set this: see <see cref="NotJoinedQueries"/>.
     /// </summary>
     [Id(10)]
     public bool NotJoined { get; init; }
@@ -202,11 +211,13 @@ public sealed record RosterStatus(
     public DateTimeOffset? DroppedAt { get; init; }
 }
 
-/// <summary>The figures everyone in the room sees; absolute, so that a lost one does no harm.</summary>
-/// <param name="Expected">应到</param>
-/// <param name="Present">实到: came in at least once.</param>
-/// <param name="Excused">请假</param>
-/// <param name="Inside">Connected or 现场 now, with guests and without 列席.</param>
+/// <summary>
+/// The attendance figures that everyone in the room sees. They are totals, not deltas, so a lost update does no harm.
+/// </summary>
+/// <param name="Expected">Required to attend (应到).</param>
+/// <param name="Present">Came in at least once (实到).</param>
+/// <param name="Excused">Excused (请假).</param>
+/// <param name="Inside">Connected or on site now, including guests but not observers.</param>
 [GenerateSerializer, Immutable, Alias("counts")]
 public sealed record Counts(
     [property: Id(0)] int Expected,
@@ -223,11 +234,11 @@ public sealed record Counts(
     [Id(30), JsonPropertyOrder(2)]
     public VotingCounts? Voting { get; init; }
 
-    /// <summary>缺席</summary>
+    /// <summary>Absent without an excuse (缺席).</summary>
     public int Absent => Expected - Present - Excused;
 }
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>Action names for the audit trail. They are stored: never rename one.</summary>
 public static class AttendanceActions
 {
     public const string Accept = "attendance.accept";

@@ -15,7 +15,7 @@ public sealed record OwnAttendance(
     bool Disputed
 );
 
-/// <summary>How a gathering went, a row a minute.</summary>
+/// <summary>A gathering's activity minute by minute, with totals of speakers and attendance.</summary>
 public sealed record Timeline(
     DateTimeOffset From,
     DateTimeOffset To,
@@ -24,27 +24,32 @@ public sealed record Timeline(
     IReadOnlyList<CategoryAttendance> ByCategory
 );
 
-/// <summary>One minute: what was said, who was inside at its end, who came and went.</summary>
+/// <summary>One minute of a timeline: messages sent, people inside at its end, and people who joined or left.</summary>
 public sealed record TimelineMinute(DateTimeOffset At, int Messages, int Inside, int Joined, int Left);
 
 /// <summary>Members on the roster by how often they spoke: not at all, once, more than once.</summary>
 [method: ExplicitConstructor]
 public sealed record Speakers(int None, int One, int More);
 
-/// <summary>Expected and present of one category and relation.</summary>
+/// <summary>How many members of one category and membership relation were expected, and how many came.</summary>
 [method: ExplicitConstructor]
 public sealed record CategoryAttendance(Category Category, Relation Relation, int Expected, int Present);
 
-/// <summary>Who attended, and for how long.</summary>
+/// <summary>
+/// Database queries for attendance reports: a gathering's (meeting's) roster, a member's own history, and a timeline.
+/// They are computed from attendance marks, the stored "came in" and "went out" events of each member. The roster is
+/// the list of participants that was frozen when the gathering opened.
+/// </summary>
 public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes disputes) : IFeature
 {
     private const long Minute = 60_000;
 
-    /// <summary>A gathering lasts four hours at most; a day is a bound nobody meets.</summary>
+    /// <summary>A safety cap on the timeline's length. Real gatherings last only hours.</summary>
     private const int MaxMinutes = 24 * 60;
 
     /// <summary>
-    /// Lines of a frozen roster after the first <paramref name="after"/>, and where the next page starts.
+    /// Returns a page of the frozen roster, skipping the first <paramref name="after"/> lines, and the offset of the
+    /// next page.
     /// </summary>
     public async Task<(RosterStatus[] Lines, int? Next)> Roster(
         GatheringSummary gathering,
@@ -107,7 +112,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
                 {
                     var stay = Stay.From(marks[line.Member], opened, ended);
                     MeetingMark? was = corrected.TryGetValue(line.Member, out var first) ? first : null;
-                    // A correction counts somebody in from the opening, and does not say when they came.
+                    // A correction counts the member as present from the opening, so the real arrival time is unknown.
                     var isTimed =
                         !isFolded && (stay.FirstIn != opened || (was is null && !marked.Contains(line.Member)));
                     return new RosterStatus(
@@ -146,7 +151,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
     }
 
     /// <summary>
-    /// A condition: only totals are left of the gathering's attendance, so the moments of its marks mean nothing.
+    /// A SQL condition: the gathering's attendance was compacted to totals, so the times of its marks are not real.
     /// </summary>
     public static Sql IsFolded(string gathering) =>
         $"exists (select 1 from gathering f where f.id = {gathering} and f.folded_to is not null)";
@@ -203,7 +208,8 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
     }
 
     /// <summary>
-    /// Every minute from opening to closing (or to the last sign of life), empty ones too; figures only, no names.
+    /// Returns anonymous figures for every minute, including empty ones, from the opening to the closing (or to the
+    /// gathering's last recorded activity).
     /// </summary>
     public async Task<Timeline?> Timeline(string gathering, CancellationToken cancellation = default)
     {
@@ -222,7 +228,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
         }
 
         string[] observers = [.. Proceedings.Parse(span.Proceedings).Observers.Select(static it => it.Member)];
-        // Marks are the union over devices, so ins and outs of a member alternate and their difference is who is inside.
+        // A member's marks cover all their devices, so in and out alternate, and ins minus outs is the number inside.
         var moves = (
             await database.Query<MinuteRow>(
                 $"""
@@ -322,8 +328,8 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
 }
 
 /// <summary>
-/// Time inside, from the marks of one member in order: the union of its intervals, clipped to the session (rules §3).
-/// An interval without an end runs to the session's end, or to the last sign of life of a gathering that still runs.
+/// One member's time in a gathering: the sum of the intervals between their ordered marks, clipped to the gathering's
+/// start and end. An open interval runs to the end, or to the last recorded activity if the gathering still runs.
 /// </summary>
 /// <param name="Seconds">Whole seconds inside.</param>
 public readonly record struct Stay(DateTimeOffset? FirstIn, bool Inside, int Seconds)
@@ -365,7 +371,7 @@ public readonly record struct Stay(DateTimeOffset? FirstIn, bool Inside, int Sec
         : Presence.Absent;
 }
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>Action names for the audit trail. They are stored: never rename one.</summary>
 public static class RosterActions
 {
     public const string Look = "roster.look";

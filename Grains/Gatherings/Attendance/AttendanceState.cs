@@ -1,17 +1,19 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Who is expected, who came, who is inside. Counts are kept as they change, so that 应到 = 实到 + 请假 + 缺席 holds at
-/// every moment, and no message or beat costs a walk over the roster. Guarded by the grain's turn.
+/// The in-memory attendance of one gathering (meeting): who is expected, who came and who is inside. Methods return the
+/// mark (an "in" or "out" event) that the caller must commit, if any. Counts are updated incrementally, so that
+/// expected = present + excused + absent always holds and no message or tick scans the roster. Only the grain's turn
+/// touches it, so it needs no lock.
 /// </summary>
-/// <param name="inLifeGroup">Only Party members earn points there.</param>
+/// <param name="inLifeGroup">The gathering is a life group's, where only Party members earn points.</param>
 public sealed class AttendanceState(bool inLifeGroup = false)
 {
     private readonly SortedDictionary<string, Attendee> _people = new(StringComparer.Ordinal);
     private readonly HashSet<string> _changed = [];
 
     /// <summary>
-    /// Everybody who is <see cref="Attendee.Lost"/>, and those who have come back since the last beat.
+    /// Everybody who is <see cref="Attendee.Lost"/>, and those who have reconnected since the last tick.
     /// </summary>
     private readonly HashSet<Attendee> _lingering = [];
     private int _expected,
@@ -29,7 +31,9 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     /// <summary>How many Party members of the roster are inside.</summary>
     public int MembersInside { get; private set; }
 
-    /// <summary>Somebody is new on the roster, or their devices, 现场 or marks have changed.</summary>
+    /// <summary>
+    /// Raised when somebody is added to the roster, or their devices, on-site status or marks change.
+    /// </summary>
     public event Action<Attendee>? Moved;
 
     public Attendee? Find(string member) => _people.GetValueOrDefault(member);
@@ -46,7 +50,9 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         }
     }
 
-    /// <summary>Someone without a roster line who may be here: an officer from above.</summary>
+    /// <summary>
+    /// Adds a person who may watch without being on the roster, such as an officer of a higher organisation.
+    /// </summary>
     public Attendee Observer(Actor actor)
     {
         var observer = new Attendee(actor.Member, actor.Name, line: null);
@@ -62,7 +68,9 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         who.SitsIn = true;
     }
 
-    /// <summary>Sets or clears 现场. Answers the mark to commit if an interval opens or ends.</summary>
+    /// <summary>
+    /// Sets whether the person is physically in the hall. Returns the mark to commit if a stay begins or ends.
+    /// </summary>
     public AttendanceMark? SetOnSite(Attendee who, bool on, DateTimeOffset now)
     {
         (who.OnSite, who.Lost) = (on, null);
@@ -71,7 +79,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         return Mark(who, inside: on || who.Connected, now);
     }
 
-    /// <summary>Forgets what was marked by mistake, and answers when that began.</summary>
+    /// <summary>Discards a stay that was marked by mistake, and returns when it began.</summary>
     public DateTimeOffset Unseat(Attendee who)
     {
         var (inside, presence) = (who.Inside, who.Presence);
@@ -81,7 +89,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         return since;
     }
 
-    /// <summary>Keeps the seat of somebody inside who goes on in another app.</summary>
+    /// <summary>Keeps a person inside while they continue in an external video conference.</summary>
     public void FollowConference(Attendee who, DateTimeOffset now)
     {
         (who.ConferenceAt, who.Lost) = (now, null);
@@ -112,7 +120,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         }
     }
 
-    /// <summary>A device came in; answers the mark to commit where an interval opens.</summary>
+    /// <summary>Adds a device. Returns the mark to commit if a stay begins.</summary>
     public AttendanceMark? Enter(Attendee who, string node, string device, DateTimeOffset now, string? session = null)
     {
         who.AddDevice(node, device, session);
@@ -126,10 +134,10 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         return Mark(who, inside: true, now);
     }
 
-    /// <summary>A device went; answers the mark to commit where the interval ends at once.</summary>
+    /// <summary>Removes a device. Returns the mark to commit if the stay ends at once.</summary>
     public AttendanceMark? Exit(Attendee who, string node, string device, bool lost, DateTimeOffset now)
     {
-        // One that only watched took no seat and leaves none.
+        // A device that only watched was never added, so its exit changes nothing.
         var had = who.RemoveDevice(node, device);
         who.LeftAt = had && !lost ? now : who.LeftAt;
         Moved?.Invoke(who);
@@ -144,7 +152,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
             return null;
         }
 
-        // The dead connection from before a change of network must not bring back somebody who has left.
+        // A stale connection from before a network change must not give a grace period to somebody who has left.
         var hasLeft = now - who.LeftAt <= RoomLimits.DeadUnnoticed;
         if (!hasLeft)
         {
@@ -155,12 +163,14 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         return Mark(who, inside: false, now);
     }
 
-    /// <summary>Somebody leaves without their connection; answers the mark to commit where the interval ends.</summary>
+    /// <summary>
+    /// Handles leaving by a route other than the connection. Returns the mark to commit if the stay ends.
+    /// </summary>
     public AttendanceMark? Depart(Attendee who, Departure departure, DateTimeOffset now)
     {
         if (!departure.SignedOut)
         {
-            // A connection that is still here may be another tab. If it is the dead one, it now gets no grace.
+            // A remaining connection may be another tab, so it stays. If it is stale, it gets no grace when it drops.
             who.LeftAt = now;
         }
         else if (who.RemoveSessions(departure.Sessions))
@@ -177,7 +187,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         return who.OnSite ? null : Mark(who, inside: false, who.LastSeen.Value);
     }
 
-    /// <summary>All devices of a web node are lost: it stopped or fell silent.</summary>
+    /// <summary>Drops all devices of a web node that has stopped or no longer responds.</summary>
     public void LoseNode(string node, DateTimeOffset now)
     {
         foreach (var who in _people.Values.Where(w => w.RemoveNode(node)))
@@ -192,8 +202,8 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     }
 
     /// <summary>
-    /// After a restart nobody's device is known: whoever was inside has a while to come back, else left at
-    /// <paramref name="alive"/>.
+    /// After a restart no devices are known. Everybody who was inside gets time to reconnect, or else counts as having
+    /// left at <paramref name="alive"/>.
     /// </summary>
     public void LoseAll(DateTimeOffset alive, DateTimeOffset until)
     {
@@ -204,7 +214,9 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         }
     }
 
-    /// <summary>After a reload in the same activation, the devices of those who are inside are still known.</summary>
+    /// <summary>
+    /// After a reload within one activation, copies the devices of those inside from the discarded state.
+    /// </summary>
     public void TakeOver(AttendanceState discarded, DateTimeOffset now)
     {
         _changed.UnionWith(discarded._changed);
@@ -224,7 +236,9 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         }
     }
 
-    /// <summary>Marks that end the intervals of those who did not come back, at the moment they were lost.</summary>
+    /// <summary>
+    /// Returns the marks that end the stays of people who did not reconnect in time, dated when they were lost.
+    /// </summary>
     public IEnumerable<AttendanceMark> EndLingering(DateTimeOffset now)
     {
         _lingering.RemoveWhere(static w => w.Lost is null);
@@ -237,13 +251,14 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         ];
     }
 
-    /// <summary>Marks that end every open interval: the gathering closes.</summary>
+    /// <summary>Returns the marks that end every stay when the gathering closes.</summary>
     public IEnumerable<AttendanceMark> EndAll(DateTimeOffset now) =>
         [.. _people.Values.Where(w => w.Inside).Select(w => Mark(w, inside: false, w.Lost?.At ?? now)!)];
 
+    /// <summary>Marks the member's roster line as changed, for <see cref="TakeChanges"/>.</summary>
     public void Touch(string member) => _changed.Add(member);
 
-    /// <summary>Notes that somebody was called once more, or with null all who are absent.</summary>
+    /// <summary>Records that a member was reminded to come. Null stands for everybody who is absent.</summary>
     public void Remind(string? member, DateTimeOffset at)
     {
         foreach (

@@ -1,14 +1,16 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// One person as the room knows them: a roster line, or an officer from above who looks in (no line).
+/// One person's in-memory attendance in a gathering (meeting): their devices, whether they are inside, and for how
+/// long. The person either has a line on the roster (participant list) or is an observer without one, such as an
+/// officer of a higher organisation. <see cref="AttendanceState"/> owns and updates these objects.
 /// </summary>
 public sealed class Attendee(string member, string name, RosterLine? line, bool inLifeGroup = false)
 {
-    /// <summary>Each with the sign-in under which it came.</summary>
+    /// <summary>The connected devices, each with its sign-in session.</summary>
     private readonly Dictionary<(string Node, string Device), string?> _devices = [];
 
-    /// <summary>The sign-in of the device that went last.</summary>
+    /// <summary>The sign-in session of the device that disconnected last.</summary>
     private string? _lastSession;
     private DateTimeOffset _since;
     private TimeSpan _before;
@@ -20,26 +22,32 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     public bool Eligible => line is { Eligible: true };
     public bool IsPartyMember => line is not null && Rights.IsPartyMember(line.Category);
 
-    /// <summary>Of those who get points at all: guests, observers and seat holders do not.</summary>
+    /// <summary>
+    /// Whether the person can earn points. Guests, observers and holders of an enterprise seat cannot.
+    /// </summary>
     public bool Earns { get; } =
         line is not null
         && Rights.Authorize(line.Belonging, Right.EarnPoints) is null
         && (!inLifeGroup || Rights.IsPartyMember(line.Category));
 
-    /// <summary>An interval is open: a device is here, or was lost a moment ago.</summary>
+    /// <summary>
+    /// Whether the person counts as inside now: connected, on site, or disconnected only a moment ago.
+    /// </summary>
     public bool Inside { get; private set; }
     public bool Connected => _devices.Count > 0;
     public IEnumerable<string> Nodes => _devices.Keys.Select(static it => it.Node).Distinct();
 
-    /// <summary>现场: in the hall. This keeps the interval open without a device.</summary>
+    /// <summary>Marked as physically in the hall (现场). The person then stays inside without a device.</summary>
     public bool OnSite { get; set; } = line is { OnSite: true };
 
     public DateTimeOffset? ConferenceAt { get; set; } = line?.ConferenceAt;
 
-    /// <summary>Has followed the link to the video conference and not left since: the seat needs no device.</summary>
+    /// <summary>
+    /// The person followed the video conference link and has not left since, so they stay inside without a device.
+    /// </summary>
     public bool IsInConference => Inside && ConferenceAt >= _since;
 
-    /// <summary>列席: no count includes them.</summary>
+    /// <summary>The person sits in as an observer (列席) and is left out of all counts.</summary>
     public bool SitsIn { get; set; }
 
     /// <summary>When a device of theirs last went away.</summary>
@@ -49,13 +57,15 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     public Excuse? Excuse { get; set; }
     public int Messages { get; set; }
 
-    /// <summary>When this person was last called once more.</summary>
+    /// <summary>When this person was last reminded to come.</summary>
     public DateTimeOffset? RemindedAt { get; set; }
 
-    /// <summary>When the last device was lost, and until when it may come back as if it never left.</summary>
+    /// <summary>
+    /// When the last device was lost, and the deadline for reconnecting without a break in attendance.
+    /// </summary>
     public (DateTimeOffset At, DateTimeOffset Until)? Lost { get; set; }
 
-    /// <summary>Has no device for the moment, and still counts for the quorum.</summary>
+    /// <summary>The person has lost their connection but still counts for the quorum.</summary>
     public bool IsInGrace
     {
         get => field && Lost is not null;
@@ -72,7 +82,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     public void AddDevice(string node, string device, string? session) =>
         (_devices[(node, device)], _hadDevice) = (session, true);
 
-    /// <summary>Takes what is known of the person's devices from before the room was reloaded.</summary>
+    /// <summary>Copies the device state from the instance that a reload of the room has discarded.</summary>
     public void TakeOver(Attendee discarded)
     {
         (_lastSession, LastSeen, _hadDevice) = (discarded._lastSession, discarded.LastSeen, discarded._hadDevice);
@@ -96,15 +106,15 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     public bool RemoveSessions(string[] sessions) => RemoveDevices((_, session) => sessions.Contains(session));
 
     /// <summary>
-    /// Whether a device of these sign-ins is here, or is the one that the seat is kept for. After a restart nobody knows
-    /// which that was, so any will do.
+    /// Whether one of these sessions has a connected device, or had the lost device for which the seat is kept. After a
+    /// restart that device is unknown, so any session matches.
     /// </summary>
     public bool IsSeatedUnder(string[] sessions) =>
         Connected
             ? _devices.Values.Any(session => sessions.Contains(session))
             : Lost is not null && (_lastSession is null || sessions.Contains(_lastSession));
 
-    /// <summary>Replays or applies a mark; the union of devices is what the marks already are.</summary>
+    /// <summary>Applies a new or replayed mark. A mark is about the person, not about one device.</summary>
     public void Apply(AttendanceMark mark)
     {
         LastMarkAt = mark.At;
@@ -125,7 +135,9 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
         }
     }
 
-    /// <summary>Nothing but 现场 shows that they came, and the stays that have ended are as short as slips of the finger.</summary>
+    /// <summary>
+    /// The only evidence of attendance is an on-site tick, and the finished stays are short enough to be mis-taps.
+    /// </summary>
     public bool IsOnlyTicked =>
         FirstIn is not null
         && !_hadDevice
@@ -133,7 +145,10 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
         && ConferenceAt is null
         && _before < TimeSpan.FromMinutes(2);
 
-    /// <summary>Forgets the running stay, or all of them if <see cref="IsOnlyTicked"/>. Answers when the first of those began.</summary>
+    /// <summary>
+    /// Discards the current stay, or all stays if <see cref="IsOnlyTicked"/>. Returns when the first discarded stay
+    /// began.
+    /// </summary>
     public DateTimeOffset ForgetStays()
     {
         if (IsOnlyTicked)
@@ -146,7 +161,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     }
 
     /// <summary>
-    /// Time inside up to <paramref name="now"/>; a lost device's linger does not count until it is back.
+    /// Time inside up to <paramref name="now"/>. The time since a lost connection counts only once the person is back.
     /// </summary>
     public TimeSpan TimeInside(DateTimeOffset now) => Inside ? _before + ((Lost?.At ?? now) - _since) : _before;
 

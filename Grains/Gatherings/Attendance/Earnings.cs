@@ -4,16 +4,22 @@ using Platform.Organisation;
 
 namespace Grains.Gatherings;
 
-/// <summary>The points that people earn by speaking and by staying.</summary>
+/// <summary>
+/// The part of a gathering's (meeting's) room that decides who earns points: for their first few meaningful messages,
+/// and at the closing for staying long enough. Awards are added to the draft (the pending commit), and
+/// <see cref="Pay"/> passes them to the members' grains after the commit.
+/// </summary>
 public sealed class Earnings(Room room)
 {
     private readonly Dictionary<string, int> _earned = [];
 
-    /// <summary>What each has said, by letters and digits alone: the same again earns nothing.</summary>
+    /// <summary>Each member's messages by a hash of their letters and digits, so that a repeat earns nothing.</summary>
     private readonly Dictionary<(string Member, int Gist), long> _said = [];
     private readonly HashSet<long> _spoke = [];
 
-    /// <summary>Not awaited: an award that is lost here is still due in the database, and is paid later.</summary>
+    /// <summary>
+    /// Sends the awards without waiting. An award that is lost here is still due in the database and is paid later.
+    /// </summary>
     public static void Pay(IGrainFactory grains, IEnumerable<Award> awards)
     {
         foreach (var own in awards.GroupBy(static award => award.Member))
@@ -34,7 +40,7 @@ public sealed class Earnings(Room room)
         }
     }
 
-    /// <summary>An entry of the stored log.</summary>
+    /// <summary>Remembers the text of a stored message when the log is replayed.</summary>
     public void Recall(Entry entry)
     {
         if (entry is { Kind: EntryKind.Message, Author: { } author })
@@ -43,7 +49,7 @@ public sealed class Earnings(Room room)
         }
     }
 
-    /// <summary>Which messages of the log, which has been applied before, earned points.</summary>
+    /// <summary>Restores which messages earned points. Call it after the log has been replayed.</summary>
     public void LoadEarned(IReadOnlyList<long> seqs)
     {
         foreach (var seq in seqs.Where(_spoke.Add))
@@ -52,8 +58,8 @@ public sealed class Earnings(Room room)
         }
     }
 
-    // The first few messages of a member earn points, where there is company to hear them. Which ones is remembered, so
-    // that hiding one takes them back and restoring it gives them again.
+    // A member's first few messages earn points if enough members are inside. The room remembers which ones, so that
+    // hiding a message revokes its points and restoring it grants them again.
     public void Reward(Draft draft, Entry message, Attendee author)
     {
         if (
@@ -71,7 +77,7 @@ public sealed class Earnings(Room room)
         }
     }
 
-    // Opening a room alone, or for a moment, is not a gathering.
+    // A gathering that was too short, or had too few members, earns no attendance points.
     public void RewardAttendance(Draft draft)
     {
         var length = room.Terms.ClosedAt!.Value - room.Terms.OpenedAt!.Value - room.Reopening.Breaks;
@@ -92,7 +98,7 @@ public sealed class Earnings(Room room)
 
     public string SourceOf(long seq) => $"{room.Info.Id}/{seq}";
 
-    // "1", "666" and "a" show that somebody is there, and say nothing.
+    // Messages such as "1", "666" and "a" earn nothing. Text needs at least two different letters.
     private static bool SaysSomething(Entry message) =>
         message is not { Picture: null, Clip: null, File: null }
         || message.Text!.EnumerateRunes().Where(Rune.IsLetter).Select(Rune.ToLowerInvariant).Distinct().Skip(1).Any();

@@ -3,14 +3,16 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The time that the hub kept people waiting at a gathering's entrance, which makes nobody 迟到. It makes nobody present either.
+/// Records how long the server kept a member queueing to enter a gathering (meeting), so that the wait does not make
+/// them late (迟到). Waiting does not count as being present.
 /// </summary>
 public sealed class EntranceWaits(CommandRunner commands, TimeProvider clock) : IFeature
 {
     /// <summary>A shorter wait is not worth a write in the middle of a rush.</summary>
     public static readonly TimeSpan Min = TimeSpan.FromSeconds(1);
 
-    // Waits that overlap, as on two devices or nodes, count once. One that began after the first seat does not count.
+    // Overlapping waits, as on two devices, count once. A wait that began after the member first entered does not
+    // count. The first statement is for SQLite, the second is the batched form for PostgreSQL.
     private static readonly RowStatement Add = new(
         """
         update roster_line set waited_ms = waited_ms + $4 - max($3, waited_until), waited_until = $4
@@ -28,7 +30,7 @@ public sealed class EntranceWaits(CommandRunner commands, TimeProvider clock) : 
         """
     );
 
-    /// <summary>A wait has just ended. The member need not wait for this too.</summary>
+    /// <summary>Records a wait that has just ended. The caller need not await the write.</summary>
     public Task Note(string gathering, string member, DateTimeOffset since) =>
         clock.Now() is var now && now - since >= Min
             ? commands.Run(new Changes().Row(Add, gathering, member, since, now))

@@ -2,10 +2,13 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>请假, and taking it back.</summary>
+/// <summary>
+/// The part of a gathering's (meeting's) room that decides excuses (请假, leave of absence) and their withdrawal.
+/// Members excuse themselves; an officer can excuse anyone. The writes go into the draft, which the grain commits.
+/// </summary>
 public sealed class Excusing(Room room)
 {
-    /// <summary>请假: also decided while the gathering is only planned.</summary>
+    /// <summary>Records an excuse. It also works while the gathering is only planned.</summary>
     public RoomAnswer DecideExcuse(ExcuseMember excuse, Draft draft)
     {
         var reason = PlainText.Clean(excuse.Reason);
@@ -15,9 +18,9 @@ public sealed class Excusing(Room room)
         }
 
         var who = room.Attendance.Find(excuse.Member);
-        // A reason can be taken back at any time.
+        // The reason of an existing excuse can be erased at any time.
         var forgets = reason == Excuse.NoReason && who?.Excuse is not null;
-        // Nobody could answer beforehand if the gathering was called on the spot.
+        // The deadline applies only to planned gatherings. Nobody could reply in advance to one called on the spot.
         if (
             room.Info.WasPlanned()
             && !room.Info.IsAhead(room.Terms, draft.At)
@@ -68,7 +71,7 @@ public sealed class Excusing(Room room)
             return room.RefuseOrder(withdraw.Actor);
         }
 
-        // Before the opening nobody is on the roster yet: the row is taken away whether it is there or not.
+        // Before the opening there is no roster to check, so the row is deleted whether or not it exists.
         if (!room.IsOpen || room.Attendance.Find(withdraw.Member) is { Presence: Presence.Excused })
         {
             var fact = new Excuse(withdraw.Member, "", withdraw.Actor.Member, draft.At);

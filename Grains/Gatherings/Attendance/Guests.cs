@@ -10,7 +10,7 @@ public sealed record AdmitGuest(Actor Actor) : RoomCommand(Actor)
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.RollCall.DecideGuest(this, draft);
 }
 
-/// <summary>A guest's page says that it is still open.</summary>
+/// <summary>Sent periodically by a guest's open page, to keep the guest's seat.</summary>
 [GenerateSerializer, Immutable, Alias("guest-here")]
 public sealed record GuestHere(Actor Actor) : RoomCommand(Actor)
 {
@@ -18,8 +18,9 @@ public sealed record GuestHere(Actor Actor) : RoomCommand(Actor)
 }
 
 /// <summary>
-/// People who enter one meeting with just their name. A guest is a roster line whose id is the hash of a token in their browser.
-/// They have no account and no session, so nothing else in the hub can be reached with it.
+/// Identifies guests, who enter one meeting with just a name, and manages the meeting's guest link. A guest is an entry
+/// on the roster (participant list) whose id is the hash of a token in their browser. Guests have no account and no
+/// session, so the token gives access to nothing else.
 /// </summary>
 public sealed class Guests(HubDatabase database) : IFeature
 {
@@ -30,7 +31,8 @@ public sealed class Guests(HubDatabase database) : IFeature
     public static bool IsGuest(string member) => member.StartsWith(Prefix, StringComparison.Ordinal);
 
     /// <summary>
-    /// Null if the name is empty or too long. It gets a suffix, so that nobody can pass for a member.
+    /// Creates a guest, or returns null if the name is empty or too long. The name gets the suffix "(guest)", so that
+    /// nobody can pose as a member.
     /// </summary>
     public static Actor? New(string token, string? name) =>
         PlainText.Clean(name) is var clean && PlainText.CodePoints(clean) is > 0 and <= NameCodePoints

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>Disputes about attendance. A disputed mark is shown with 「有异议」.</summary>
+/// <summary>
+/// Reads disputes, in which a member contests the attendance recorded for them at a meeting. Attendance reports use it
+/// to label a mark as disputed (有异议) or corrected.
+/// </summary>
 public interface IAttendanceDisputes
 {
     /// <summary>The members whose dispute is still open.</summary>

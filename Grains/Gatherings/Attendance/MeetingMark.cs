@@ -1,6 +1,8 @@
 namespace Grains.Gatherings;
 
-/// <summary>What the record of a meeting says about one member. The names are stored; never rename one.</summary>
+/// <summary>
+/// A member's attendance as the record of a meeting states it. The names are stored; never rename one.
+/// </summary>
 public enum MeetingMark
 {
     Present,

@@ -5,8 +5,9 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Notes at the end of a gathering who of those expected has never signed in. They stay in 应到 and 缺席, but the summons was not
-/// theirs to miss: joining later does not turn it into an absence without excuse.
+/// A write at the end of a gathering (meeting) that flags the expected members who have never signed in to Hub. They
+/// still count as expected and absent. But they could not have seen the summons, so activating their account later must
+/// not make it an unexcused absence.
 /// </summary>
 public sealed record NotJoined : IRoomWrite
 {
@@ -19,11 +20,13 @@ public sealed record NotJoined : IRoomWrite
         );
 }
 
-/// <summary>Who is marked 未激活 on a roster.</summary>
+/// <summary>
+/// Finds the members on a roster who are shown as "not activated" (未激活), because they have never signed in.
+/// </summary>
 public sealed class NotJoinedQueries(HubDatabase database) : IFeature
 {
     /// <summary>
-    /// Of these members: as it is now while the gathering is open, and afterwards as it was at its end.
+    /// Returns which of these members are not activated: now if the gathering is open, or else as flagged at its end.
     /// </summary>
     public async Task<HashSet<string>> Among(
         GatheringSummary gathering,

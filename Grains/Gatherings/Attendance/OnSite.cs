@@ -3,19 +3,22 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>现场 or 离场. An officer marks anyone on the roster; a member can only say that they have left.</summary>
+/// <summary>
+/// The command that marks a member as physically in a meeting's hall (现场), or as having left it (离场). An officer
+/// can mark anyone on the roster; members can only mark themselves as having left.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("mark-on-site")]
 public sealed record MarkOnSite(Actor Actor, [property: Id(0)] string Member, [property: Id(1)] bool On)
     : RoomCommand(Actor)
 {
-    /// <summary>The member was marked 现场 by mistake, so that stay does not count.</summary>
+    /// <summary>The member was marked on site by mistake, so that stay does not count.</summary>
     [Id(2)]
     public bool WasMistaken { get; init; }
 
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.RollCall.DecideOnSite(this, draft);
 }
 
-/// <summary>A member marks themselves 现场. The sender has checked the hall's code.</summary>
+/// <summary>A member marks themselves on site. The sender has already checked the code shown in the hall.</summary>
 [GenerateSerializer, Immutable, Alias("check-in")]
 public sealed record CheckIn(Actor Actor) : RoomCommand(Actor)
 {
@@ -23,7 +26,9 @@ public sealed record CheckIn(Actor Actor) : RoomCommand(Actor)
         room.RollCall.SetOnSite(Actor, Actor.Member, on: true, draft, byCode: true);
 }
 
-/// <summary>An officer ticks the people in the hall whenever there is time, so the moment does not make anybody late.</summary>
+/// <summary>
+/// Stores that an officer set the mark. Officers tick people off when they have time, so its time makes nobody late.
+/// </summary>
 internal sealed record TickedOnSite(string Member) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering) =>

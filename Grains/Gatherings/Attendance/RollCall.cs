@@ -3,23 +3,28 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>Who comes and goes: with a device, on site or as a guest.</summary>
+/// <summary>
+/// The part of a gathering's (meeting's) room that decides the commands for entering and leaving: with a device, on
+/// site (physically in the hall), or as a guest. Each decision updates the attendance in memory and adds its writes to
+/// the draft, which the grain then commits. A "line" is a person's entry on the roster, the list of participants.
+/// </summary>
 public sealed class RollCall(Room room)
 {
     private const string GuestPage = "guest";
 
     private MentionIndex? _names;
 
-    /// <summary>Those who can be mentioned.</summary>
+    /// <summary>The roster's names, for resolving @mentions.</summary>
     public MentionIndex Names =>
         _names ??= new MentionIndex(
             room.Attendance.People.Where(static who => who.Line is not null)
                 .Select(static who => (who.Member, who.Name))
         );
 
-    /// <summary>Who only looked in from above and has left takes part no more.</summary>
+    /// <summary>True for anyone on the roster, and for an observer only while they are inside.</summary>
     public bool TakesPart(string member) => room.Attendance.Find(member) is { Line: not null } or { Inside: true };
 
+    /// <summary>Builds the notification for an @everyone message.</summary>
     public RosterCall CallAll(Entry message)
     {
         var absent = room.Attendance.People.Where(static who => who is { Line: not null, Inside: false });
@@ -43,6 +48,7 @@ public sealed class RollCall(Room room)
         );
     }
 
+    /// <summary>Keeps each author's message count up to date. A recalled message no longer counts.</summary>
     public void Apply(Entry entry)
     {
         var isRecall =
@@ -55,7 +61,7 @@ public sealed class RollCall(Room room)
         }
     }
 
-    /// <summary>A device that is here already enters again whenever its owner's rights change.</summary>
+    /// <summary>Lets a device in. A connected device enters again whenever its owner's rights change.</summary>
     public RoomAnswer DecideEnter(Enter enter, Draft draft)
     {
         room.Stage.Microphones.Book.Refresh(enter.Actor);
@@ -103,7 +109,8 @@ public sealed class RollCall(Room room)
     }
 
     /// <summary>
-    /// Adds somebody who is welcome but not expected, and so changes no count: a guest, or a member at a 联合活动.
+    /// Adds a roster line for somebody who may attend but is not expected, so no count changes: a guest, or a member at
+    /// a joint activity (联合活动).
     /// </summary>
     public void Admit(RosterLine line, Draft draft)
     {
@@ -159,7 +166,7 @@ public sealed class RollCall(Room room)
             && room.Attendance.Find(mark.Member) is { Line: not null } who
         )
         {
-            // Somebody whose phone was here during that stay did come, so they have only left the hall.
+            // If the member's phone was connected during that stay, they did attend and have only left the hall.
             if (who is { IsOnlyTicked: true } or { OnSite: true, Connected: false, LastSeen: null })
             {
                 Forget(mark.Actor, who, draft);
@@ -236,7 +243,8 @@ public sealed class RollCall(Room room)
         return KeepSeated(guest, draft);
     }
 
-    // A guest's page holds no connection. It counts as a device that was just lost, so the seat is kept for the grace period.
+    // A guest's page polls and holds no connection. Treating each poll as a device that enters and is lost at once
+    // keeps the seat for the grace period.
     public RoomAnswer KeepSeated(Actor guest, Draft draft)
     {
         var answer = DecideEnter(new Enter(guest, GuestPage), draft);
@@ -260,7 +268,10 @@ public sealed class RollCall(Room room)
         }
     }
 
-    /// <summary>Only somebody whom the meeting would expect if it began now learns that it is there.</summary>
+    /// <summary>
+    /// Refuses a person who is not on the roster. Only somebody who would be expected if the meeting began now learns
+    /// that it exists.
+    /// </summary>
     private RoomAnswer RefuseUnlisted(Actor actor) =>
         Refuse(
             room.Attendance.Find(actor.Member) is null

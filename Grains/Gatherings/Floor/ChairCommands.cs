@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>Hands the chair over, or takes it if <paramref name="To"/> is the sender.</summary>
+/// <summary>
+/// An officer's command that makes <paramref name="To"/> the chair of a planned or open meeting. Senders name
+/// themselves to take the chair over.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("pass-chair")]
 public sealed record PassChair(Actor Actor, [property: Id(0)] Actor To) : RoomCommand(Actor), IOrder
 {
@@ -9,7 +12,7 @@ public sealed record PassChair(Actor Actor, [property: Id(0)] Actor To) : RoomCo
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Chairing.DecideChair(this, draft);
 }
 
-/// <summary>Names the 记录人, who needs no post; null for none.</summary>
+/// <summary>Names the minute-taker (记录人), who need not hold a post. Null removes them.</summary>
 [GenerateSerializer, Immutable, Alias("name-recorder")]
 public sealed record NameRecorder(Actor Actor, [property: Id(0)] NamedPerson? Recorder) : RoomCommand(Actor), IOrder
 {

@@ -2,15 +2,22 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>Who chairs, who records and who sits in.</summary>
+/// <summary>
+/// The part of a meeting's room that manages its roles: the chair, the recorder (minute-taker) and the observers who
+/// sit in. It decides handovers of the chair, and tracks whether a chair has turned up, since a planned meeting without
+/// one is not held.
+/// </summary>
 public sealed class Chairing(Room room)
 {
     public NamedPerson Chair => room.Proceedings.Chair ?? new NamedPerson(room.Info.Summoner, room.Info.SummonerName);
 
-    /// <summary>The chair no longer holds a post that may chair. Each batch that depends on this checks it first.</summary>
+    /// <summary>
+    /// The chair no longer holds a post that may chair. It is refreshed before each batch of commands that depends on
+    /// it.
+    /// </summary>
     public bool IsVacant { get; set; }
 
-    /// <summary>Somebody who may chair has come.</summary>
+    /// <summary>Whether anybody who may chair has attended.</summary>
     public bool WasChaired => room.Terms.Chaired;
 
     public bool MayChair(Actor actor) => RosterScope.MayChair(room.Info, actor);
@@ -75,7 +82,7 @@ public sealed class Chairing(Room room)
         };
     }
 
-    // A 现场 mark doesn't hold the chair: without a device nobody can run a vote.
+    // Being marked on site does not keep the chair, because nobody can run a vote without a device.
     public bool ChairIsGone(DateTimeOffset now)
     {
         var chair = room.Attendance.Find(Chair.Member);
@@ -83,7 +90,9 @@ public sealed class Chairing(Room room)
         return IsVacant || (room.IsOpen && chair is not { Connected: true } && away >= RoomLimits.ChairAway);
     }
 
-    /// <summary>A chair who ticks off the people in the hall has come, even without opening the room.</summary>
+    /// <summary>
+    /// Counts a chair who marks people as on site as having attended, even if they never open the meeting's page.
+    /// </summary>
     public void NoteRollCall(Actor actor, Draft draft)
     {
         if (room.IsOpen && !room.Terms.Chaired && MayChair(actor))
@@ -106,7 +115,7 @@ public sealed class Chairing(Room room)
         }
     }
 
-    // This includes people who only watch from the console: nobody follows a meeting unseen.
+    // Observers are listed even if they only watch from the console, so that nobody follows a meeting unseen.
     public void SitIn(Actor observer, Draft draft)
     {
         if (!room.Proceedings.Observers.Any(it => it.Member == observer.Member))

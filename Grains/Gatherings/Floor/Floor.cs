@@ -2,7 +2,11 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>Hands and the floor. The queue is part of the room's state; here is who may change it.</summary>
+/// <summary>
+/// The part of a meeting's room that decides the commands about the floor, the right to speak: members raise their
+/// hands to queue, and officers give, pause and end a turn. Each change is a log entry, from which
+/// <see cref="FloorState"/> (<c>room.Log.Fold.Floor</c>) derives the queue and the speaker.
+/// </summary>
 public sealed class Floor(Room room)
 {
     private readonly FloorTimes _floor = new();
@@ -194,7 +198,7 @@ public sealed class Floor(Room room)
         );
     }
 
-    /// <summary>Who is gone waits no longer.</summary>
+    /// <summary>Takes a member who has just left out of the queue.</summary>
     public void LowerHandOf(AttendanceMark mark, Draft draft)
     {
         if (!mark.Inside)

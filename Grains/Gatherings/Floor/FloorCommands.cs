@@ -1,7 +1,8 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Asks for the floor; <paramref name="Order"/>: for a point of order. Again with the other kind changes it.
+/// The command by which a member queues for the floor, the right to speak in a meeting. <paramref name="Order"/> makes
+/// it a point of order, which goes first. Sending it again with the other value changes the kind.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("raise-hand")]
 public sealed record RaiseHand(Actor Actor, [property: Id(0)] bool Order) : RoomCommand(Actor)
@@ -9,7 +10,7 @@ public sealed record RaiseHand(Actor Actor, [property: Id(0)] bool Order) : Room
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideRaise(this, draft);
 }
 
-/// <summary>Takes a hand down: one's own, or as an officer anyone's (skip).</summary>
+/// <summary>Lowers a hand. Members lower their own; an officer can lower anyone's to skip them.</summary>
 [GenerateSerializer, Immutable, Alias("lower-hand")]
 public sealed record LowerHand(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor)
 {
@@ -17,8 +18,8 @@ public sealed record LowerHand(Actor Actor, [property: Id(0)] string Member) : R
 }
 
 /// <summary>
-/// Gives the floor to a raised hand, or where <paramref name="Member"/> is empty to the next in the queue who is
-/// inside.
+/// Gives the floor to a member whose hand is raised. An empty <paramref name="Member"/> means the next in the queue who
+/// is inside.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("give-floor")]
 public sealed record GiveFloor(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor), IOrder
@@ -30,14 +31,14 @@ public sealed record GiveFloor(Actor Actor, [property: Id(0)] string Member) : R
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideGive(this, draft);
 }
 
-/// <summary>Empties the queue, for instance when question time is over. Who speaks keeps the floor.</summary>
+/// <summary>Empties the queue, for instance when question time is over. The current speaker keeps the floor.</summary>
 [GenerateSerializer, Immutable, Alias("lower-all-hands")]
 public sealed record LowerAllHands(Actor Actor) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideLowerAllHands(this, draft);
 }
 
-/// <summary>Ends the turn of who has the floor: the speaker, or an officer.</summary>
+/// <summary>Ends the current speaker's turn. The speaker or an officer sends it.</summary>
 [GenerateSerializer, Immutable, Alias("end-floor")]
 public sealed record EndFloor(Actor Actor) : RoomCommand(Actor)
 {
@@ -52,7 +53,7 @@ public sealed record PauseFloor(Actor Actor, [property: Id(0)] bool On) : RoomCo
 }
 
 /// <summary>
-/// Fair mode, and the time per person in seconds (0: no limit). Who is speaking keeps the time given.
+/// Sets fair mode and the seconds per speaker (0 for no limit). The current speaker keeps the time already given.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("set-floor-rules")]
 public sealed record SetFloorRules(Actor Actor, [property: Id(0)] bool Fair, [property: Id(1)] int Seconds)
@@ -63,10 +64,10 @@ public sealed record SetFloorRules(Actor Actor, [property: Id(0)] bool Fair, [pr
 }
 
 /// <summary>
-/// Who has the floor and who waits for it: folded from the log, so that everyone sees the same queue.
+/// The current speaker and the queue of raised hands. It is derived from the log, so everyone sees the same queue.
 /// </summary>
 /// <param name="Hands">In the order in which they were raised (≤<see cref="RoomLimits.MaxHands"/>).</param>
-/// <param name="Fair">Those who spoke least come first; points of order come before them all the same.</param>
+/// <param name="Fair">Those who have spoken least go first, though still after points of order.</param>
 /// <param name="Seconds">Time per person; 0: no limit.</param>
 [GenerateSerializer, Immutable, Alias("floor-state")]
 public sealed record FloorState(
@@ -133,7 +134,7 @@ public sealed record FloorState(
 
 /// <summary>A raised hand.</summary>
 /// <param name="Seq">The entry that raised it.</param>
-/// <param name="Order">程序性发言: a point of order.</param>
+/// <param name="Order">It is a point of order (程序性发言).</param>
 /// <param name="Spoke">Seconds that the member had the floor before.</param>
 [GenerateSerializer, Immutable, Alias("hand")]
 public sealed record Hand(
@@ -201,7 +202,7 @@ internal sealed class FloorTimes
     }
 }
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>Action names for the audit trail. They are stored: never rename one.</summary>
 public static class FloorActions
 {
     public const string End = "floor.end";

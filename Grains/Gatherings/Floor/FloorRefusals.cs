@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors about a meeting's speaking queue (the floor) and its questions. Each refusal has a stable code, a Chinese
+/// and an English message for the user, and optionally an HTTP status.
+/// </summary>
 public static class FloorRefusals
 {
     public static readonly Refusal HandSpeaking = new("hand.speaking", "你正在发言。", "You already have the floor.");

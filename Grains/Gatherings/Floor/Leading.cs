@@ -3,7 +3,11 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>Officers mute, record decisions, set posting rules and call the absent.</summary>
+/// <summary>
+/// The part of a meeting's room that decides officers' commands: muting a member, setting posting rules, judging an
+/// appeal, recording a decision, and reminding absent members to come. Writes go into the draft, which the grain
+/// commits.
+/// </summary>
 public sealed class Leading(Room room)
 {
     private DateTimeOffset _lastAgain = DateTimeOffset.MinValue;
@@ -33,7 +37,7 @@ public sealed class Leading(Room room)
         {
             if (on)
             {
-                // Everybody sees the queue, and few may know of the muting: the hand goes down by an entry of its own.
+                // Everybody sees the queue but few may know of the muting, so a separate log entry lowers the hand.
                 room.Floor.LowerHandOf(mute.Member, draft);
             }
 
@@ -41,7 +45,9 @@ public sealed class Leading(Room room)
         });
     }
 
-    /// <summary>They hold in later gatherings too, so who only summoned this one does not set them.</summary>
+    /// <summary>
+    /// Posting rules also apply to later gatherings, so having summoned this one is not enough to set them.
+    /// </summary>
     public RoomAnswer DecideRules(SetPostingRules set, Draft draft) =>
         Rights.AuthorizeOfficer(set.Actor, room.Info.NodePath) is { } refusal
             ? Refuse(OutsideTree.IsOutside(room.Info.NodePath) ? VirtualRefusals.LeaderOnly : refusal)
@@ -91,7 +97,7 @@ public sealed class Leading(Room room)
 
     public RoomAnswer DecideAgain(SummonAgain again, Draft draft)
     {
-        // Who was reminded alone a moment ago is not called twice.
+        // Skip members who were reminded individually a moment ago.
         var absent = room
             .Attendance.People.Where(static who => who is { Expected: true, Presence: Presence.Absent })
             .ToLookup(who => IsReminded(who, draft.At), static who => who.Member);
@@ -116,7 +122,7 @@ public sealed class Leading(Room room)
             return Refuse(CommonRefusals.NotFound);
         }
 
-        // Who has come or excused themselves meanwhile is left in peace.
+        // A member who has come or been excused in the meantime is not reminded.
         if (who.Presence != Presence.Absent)
         {
             return Done with { At = draft.At };

@@ -5,7 +5,8 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Keeps a member from speaking, who reads the <paramref name="Reason"/>; without one the member may speak again.
+/// An officer's command that stops a member from writing in a meeting or chat. The member is shown the
+/// <paramref name="Reason"/>; a null reason unmutes them.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("mute")]
 public sealed record Mute(Actor Actor, [property: Id(0)] string Member, [property: Id(2)] string? Reason)
@@ -15,7 +16,7 @@ public sealed record Mute(Actor Actor, [property: Id(0)] string Member, [propert
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideMute(this, draft);
 }
 
-/// <summary>At most one message per member and <paramref name="Seconds"/> (0–60; 0 ends slow mode).</summary>
+/// <summary>Limits each member to one message every <paramref name="Seconds"/> (0–60; 0 ends slow mode).</summary>
 [GenerateSerializer, Immutable, Alias("set-slow-mode")]
 public sealed record SetSlowMode(Actor Actor, [property: Id(0)] int Seconds) : RoomCommand(Actor), IOrder
 {
@@ -23,7 +24,8 @@ public sealed record SetSlowMode(Actor Actor, [property: Id(0)] int Seconds) : R
 }
 
 /// <summary>
-/// Moves the end by <paramref name="Minutes"/> (1–60); only an election takes it past the longest length of its kind.
+/// Extends the meeting by <paramref name="Minutes"/> (1–60). Only an election may exceed the maximum length for the
+/// meeting's kind.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("extend")]
 public sealed record Extend(Actor Actor, [property: Id(0)] int Minutes) : RoomCommand(Actor), IOrder
@@ -40,7 +42,7 @@ public sealed record Decide(Actor Actor, [property: Id(0)] string ClientId, [pro
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideDecision(this, draft);
 }
 
-/// <summary>Calls the absent once more; at most once a minute.</summary>
+/// <summary>Notifies the absent members again. It is allowed once a minute.</summary>
 [GenerateSerializer, Immutable, Alias("summon-again")]
 public sealed record SummonAgain(Actor Actor) : RoomCommand(Actor), IOrder
 {
@@ -48,7 +50,7 @@ public sealed record SummonAgain(Actor Actor) : RoomCommand(Actor), IOrder
 }
 
 /// <summary>
-/// Calls one absent member once more; at most once a minute. Only that member and the audit learn of it.
+/// Reminds one absent member, at most once a minute. Only that member is notified, and it is audited.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("remind")]
 public sealed record Remind(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor), IOrder
@@ -56,13 +58,14 @@ public sealed record Remind(Actor Actor, [property: Id(0)] string Member) : Room
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideRemind(this, draft);
 }
 
+/// <summary>Ends the meeting.</summary>
 [GenerateSerializer, Immutable, Alias("close")]
 public sealed record Close(Actor Actor) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Lifecycle.DecideClose(this, draft);
 }
 
-/// <summary>Somebody was reminded alone.</summary>
+/// <summary>Stores when a member was reminded individually.</summary>
 [method: ExplicitConstructor]
 public sealed record Reminder(string Member, DateTimeOffset At) : IRoomWrite
 {
@@ -70,7 +73,7 @@ public sealed record Reminder(string Member, DateTimeOffset At) : IRoomWrite
         Sql.May($"update roster_line set reminded_at = {At} where gathering = {gathering} and member = {Member}");
 }
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>Action names for the audit trail. They are stored: never rename one.</summary>
 public static class RoomActions
 {
     public const string Agenda = "room.agenda";

@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors about polls, the informal surveys in a meeting. Each refusal has a stable code, a Chinese and an English
+/// message for the user, and optionally an HTTP status.
+/// </summary>
 public static class PollRefusals
 {
     public static readonly Refusal Form = new(

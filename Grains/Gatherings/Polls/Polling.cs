@@ -3,7 +3,11 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>Polls: prepared by officers, put to the room, answered by each who may.</summary>
+/// <summary>
+/// The part of a meeting's room that decides poll commands: officers prepare, open and close a poll, and members answer
+/// it. A poll only gathers opinions; formal votes are handled elsewhere. A named poll stores each ballot, while an
+/// anonymous one never links a choice to a member. Writes go into the draft, which the grain commits.
+/// </summary>
 public sealed class Polling(Room room)
 {
     public PollsState Polls { get; } = new();
@@ -35,7 +39,7 @@ public sealed class Polling(Room room)
         return Done with { At = draft.At };
     }
 
-    /// <summary>A poll that is gone already is dropped again without complaint.</summary>
+    /// <summary>Deletes a prepared poll. It succeeds even if the poll is already gone.</summary>
     public RoomAnswer DecideDrop(DropPoll drop, Draft draft)
     {
         if (Polls.Opened(drop.Poll) is not null)
@@ -124,7 +128,7 @@ public sealed class Polling(Room room)
             return Refuse(PollRefusals.Target);
         }
 
-        // The answer to a ballot was lost and the device asks again, maybe after the close or after a newer ballot.
+        // The device is retrying after a lost reply, possibly after the poll closed or after a newer ballot.
         if (poll.RepeatOf(who.Member, vote.ClientId, vote.Choices) is { } repeat)
         {
             return Done with { At = draft.At, ClientId = vote.ClientId, Repeat = repeat };
@@ -181,8 +185,8 @@ public sealed class Polling(Room room)
     }
 
     /// <summary>
-    /// Tells the room how running polls stand, where that has changed; one that has lost its counts ends, so that it
-    /// can be held again.
+    /// Logs the tally of each running poll that has changed. A poll whose counts were lost is closed, so that it can be
+    /// held again.
     /// </summary>
     public void PublishPolls(Draft draft)
     {
@@ -224,8 +228,9 @@ public sealed class Polling(Room room)
         );
         if (poll.Form.Anonymous)
         {
-            // Only now, because a ledger entry has a time and would show the order in which people answered.
-            // If they all chose one option, their names would tell their choice, so everybody who could have answered earns the point.
+            // Points are awarded only now, because their timestamps would show the order in which people answered. If
+            // everybody chose the same option, the list of earners would reveal their choice, so everybody who could
+            // have answered earns the point.
             var unanimous = tally is not null && tally.Contains(poll.Turnout);
             foreach (
                 var who in room.Attendance.People.Where(who =>

@@ -4,7 +4,10 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>Prepares a poll, or changes one that is prepared; officers, also before the opening.</summary>
+/// <summary>
+/// An officer's command that creates or changes a poll (an informal survey in a meeting) before it is opened. It also
+/// works while the meeting is only planned.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("prepare-poll")]
 public sealed record PreparePoll(Actor Actor, [property: Id(0)] PollForm Form) : RoomCommand(Actor), IOrder
 {
@@ -13,7 +16,7 @@ public sealed record PreparePoll(Actor Actor, [property: Id(0)] PollForm Form) :
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecidePrepare(this, draft);
 }
 
-/// <summary>Takes back a prepared poll.</summary>
+/// <summary>Deletes a prepared poll.</summary>
 [GenerateSerializer, Immutable, Alias("drop-poll")]
 public sealed record DropPoll(Actor Actor, [property: Id(0)] string Poll) : RoomCommand(Actor), IOrder
 {
@@ -22,7 +25,7 @@ public sealed record DropPoll(Actor Actor, [property: Id(0)] string Poll) : Room
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideDrop(this, draft);
 }
 
-/// <summary>Puts a prepared poll to the room.</summary>
+/// <summary>Opens a prepared poll for answers.</summary>
 [GenerateSerializer, Immutable, Alias("open-poll")]
 public sealed record OpenPoll(Actor Actor, [property: Id(0)] string Poll) : RoomCommand(Actor), IOrder
 {
@@ -52,8 +55,10 @@ public sealed record Vote(
 
 /// <summary>What a poll asks, fixed when it opens.</summary>
 /// <param name="Id">Chosen by the officer's device, unique in the gathering: preparing it again replaces it.</param>
-/// <param name="Most">Options that one ballot may choose; 1: single choice.</param>
-/// <param name="Anonymous">True: nothing anywhere joins a ballot to a member, and choices are told only when the poll closes.</param>
+/// <param name="Most">The maximum number of options that one ballot may choose; 1 for single choice.</param>
+/// <param name="Anonymous">
+/// If true, nothing links a ballot to a member, and the counts are revealed only when the poll closes.
+/// </param>
 [GenerateSerializer, Immutable, Alias("poll-form")]
 public sealed record PollForm(
     [property: Id(0)] string Id,
@@ -72,7 +77,9 @@ public sealed record PollForm(
     [JsonIgnore]
     public bool Revisable => !Anonymous;
 
-    /// <summary>The form with its texts cleaned; null where it breaks <see cref="PollRefusals.Form"/>.</summary>
+    /// <summary>
+    /// Returns the form with cleaned texts, or null if it breaks the limits in <see cref="PollRefusals.Form"/>.
+    /// </summary>
     public PollForm? Checked()
     {
         var form = this with
@@ -93,7 +100,9 @@ public sealed record PollForm(
         return good ? form : null;
     }
 
-    /// <summary>Whether these are different options of the form, at least one and not too many.</summary>
+    /// <summary>
+    /// Whether the choices are distinct, valid option indices, at least one and at most <see cref="Most"/>.
+    /// </summary>
     public bool Allows(int[] choices) =>
         choices.Length >= 1
         && choices.Length <= Most
@@ -101,8 +110,8 @@ public sealed record PollForm(
         && choices.Distinct().Count() == choices.Length;
 }
 
-/// <summary>A poll as it stands: its opening with what later entries did to it.</summary>
-/// <param name="Ballots">投票人数: how many have voted.</param>
+/// <summary>A poll as clients see it: its opening log entry, updated by later tally and closing entries.</summary>
+/// <param name="Ballots">How many people have answered.</param>
 /// <param name="Counts">Ballots for each option; null while they are sealed.</param>
 [GenerateSerializer, Immutable, Alias("poll-state")]
 public sealed record PollState(
@@ -134,8 +143,8 @@ public sealed record PollState(
 }
 
 /// <summary>
-/// A poll was prepared (again), or where <paramref name="Form"/> is null taken back or opened: prepared polls are no
-/// part of the log.
+/// Stores a prepared poll, or deletes it if <paramref name="Form"/> is null because it was dropped or opened. Prepared
+/// polls are not in the log.
 /// </summary>
 public sealed record PollDraft(string Poll, PollForm? Form) : IRoomWrite
 {
@@ -150,7 +159,7 @@ public sealed record PollDraft(string Poll, PollForm? Form) : IRoomWrite
             );
 }
 
-/// <summary>A member's own vote, told to nobody else; without choices where the poll is anonymous.</summary>
+/// <summary>A member's own answer, sent only to them. It has no choices if the poll is anonymous.</summary>
 [GenerateSerializer, Immutable, Alias("own-vote")]
 public sealed record OwnVote([property: Id(0)] string Poll, [property: Id(1)] int[]? Choices);
 
@@ -162,8 +171,8 @@ public sealed record PollRows(
 );
 
 /// <summary>
-/// The polls of a room: what is prepared, who has voted, and the counts, exact at every moment. The room learns them
-/// as entries at most once a second. Of an anonymous poll it never holds who chose what.
+/// The in-memory state of a meeting's polls: what is prepared, who has answered, and the exact counts. Clients get the
+/// counts through log entries, at most once a second. For an anonymous poll it never holds who chose what.
 /// </summary>
 public sealed class PollsState
 {
@@ -176,8 +185,8 @@ public sealed class PollsState
     public OpenedPoll? Opened(string poll) => _opened.GetValueOrDefault(poll);
 
     /// <summary>
-    /// Whether the tally of a closing poll may be known: enough have voted, and no earlier poll under the same title has
-    /// told a result that one or two voters more or less make this one.
+    /// Whether a closing poll's tally may be published. An anonymous poll needs enough ballots, and must not differ by
+    /// only a few voters from a published poll of the same title, since comparing the two would expose their choices.
     /// </summary>
     public bool MayTell(OpenedPoll poll) =>
         !poll.Form.Anonymous
@@ -209,7 +218,7 @@ public sealed class PollsState
         }
     }
 
-    /// <summary>A logged entry.</summary>
+    /// <summary>Applies a log entry.</summary>
     public void Apply(Entry entry)
     {
         if (entry is { Kind: EntryKind.PollOpened, Poll: { } form })
@@ -227,7 +236,7 @@ public sealed class PollsState
         }
     }
 
-    /// <summary>Restores what stands beside the log, which has been applied before.</summary>
+    /// <summary>Restores the rows that are stored outside the log. Call it after the log has been replayed.</summary>
     public void Load(PollRows rows)
     {
         foreach (var form in rows.Prepared)
@@ -247,7 +256,7 @@ public sealed class PollsState
     }
 }
 
-/// <summary>A poll that was put to the room.</summary>
+/// <summary>The ballots and counts of a poll that has been opened.</summary>
 public sealed class OpenedPoll(long seq, PollForm form)
 {
     private readonly Dictionary<string, Ballot> _ballots = [];
@@ -262,18 +271,20 @@ public sealed class OpenedPoll(long seq, PollForm form)
     public DateTimeOffset At { get; init; }
     public bool Closed { get; set; }
 
-    /// <summary>It is closed and its tally was told.</summary>
+    /// <summary>The poll is closed and its tally was published.</summary>
     public bool HasResult { get; set; }
 
     /// <summary>The counts could not be read any more: nobody can vote here, and there will be no result.</summary>
     public bool Lost { get; private set; }
 
-    /// <summary>What the log tells of it.</summary>
+    /// <summary>The turnout and tally that were last written to the log.</summary>
     public (long Turnout, int[]? Tally) Told { get; set; } = (0, new int[form.Options.Length]);
     public bool IsTold =>
         Told.Turnout == Turnout && (Tally is not { } tally || tally.AsSpan().SequenceEqual(Told.Tally));
 
-    /// <summary>Once the seal of an anonymous poll is gone, only the log knows it.</summary>
+    /// <summary>
+    /// The number of ballots. Once an anonymous poll's sealed counts are deleted, only the log has it.
+    /// </summary>
     public int Turnout => form.Anonymous ? Math.Max(Secret.Ballots, (int)Told.Turnout) : _ballots.Count;
     public int[] Counts => [.. form.Anonymous ? Secret.Counts : _counts];
 
@@ -285,7 +296,9 @@ public sealed class OpenedPoll(long seq, PollForm form)
             ? new OwnVote(form.Id, ballot?.Choices)
             : null;
 
-    /// <summary>Null unless a ballot with this id was counted, be it that a newer one has taken its place.</summary>
+    /// <summary>
+    /// Detects a retry. Returns null unless a ballot with this id was counted, even if a newer one has replaced it.
+    /// </summary>
     public Repeat? RepeatOf(string member, string id, int[] choices)
     {
         if (_taken.TryGetValue((member, id), out var first))
@@ -297,7 +310,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
     }
 
     /// <summary>
-    /// Counts a named ballot in place of the member's last, or takes back the receipt of an anonymous one.
+    /// Counts a named ballot in place of the member's previous one, or reloads the receipt of an anonymous ballot.
     /// </summary>
     public void Add(Ballot ballot)
     {
@@ -330,13 +343,13 @@ public sealed class OpenedPoll(long seq, PollForm form)
         }
     }
 
-    /// <summary>Whether both ask under one title, however it is spaced and punctuated.</summary>
+    /// <summary>Whether both polls have the same title, ignoring case, spaces and punctuation.</summary>
     public bool AsksLike(OpenedPoll other) =>
         string.Equals(Words(form.Title), Words(other.Form.Title), StringComparison.OrdinalIgnoreCase);
 
     /// <summary>
-    /// Whether the same people answered both, or enough different ones. After a restart only the earlier one's turnout
-    /// is known.
+    /// Whether comparing the two results exposes nobody: the voters are the same, or enough of them differ. After a
+    /// restart only the earlier poll's turnout is known.
     /// </summary>
     public bool GivesNobodyAwayBeside(OpenedPoll earlier) =>
         earlier.Secret.Ballots > 0
@@ -346,7 +359,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
     private static string Words(string title) => string.Concat(title.Where(char.IsLetterOrDigit));
 }
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>Action names for the audit trail. They are stored: never rename one.</summary>
 public static class PollActions
 {
     public const string Close = "poll.close";

@@ -3,8 +3,9 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Questions: asked and up-voted by anyone inside, merged and answered by officers. One that is out of place is hidden
-/// like a message.
+/// The part of a meeting's room that decides Q&amp;A commands: anyone inside asks a question, and officers merge or
+/// answer it. Up-voting and hiding work as for messages, in <see cref="Conversation"/>. Log entries and writes go into
+/// the draft, which the grain commits.
 /// </summary>
 public sealed class QuestionTime(Room room)
 {
@@ -119,7 +120,7 @@ public sealed class QuestionTime(Room room)
         );
     }
 
-    // The notice holds only the topic, because what is said in a room stays there.
+    // The notification names only the meeting's topic, because what is said in a meeting must not leave it.
     private void NotifyAuthors(FlowEvent outcome, Actor actor, IEnumerable<QuestionState> questions, Draft draft)
     {
         if (!draft.IsTrial)
@@ -130,7 +131,7 @@ public sealed class QuestionTime(Room room)
         }
     }
 
-    /// <summary>A question that is not hidden.</summary>
+    /// <summary>Returns the question unless it is missing or hidden.</summary>
     private QuestionState? Question(long seq) =>
         room.Log.Fold.Questions.Find(seq) is { Hidden: false } question ? question : null;
 }

@@ -1,7 +1,8 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Asks a question (≤<see cref="RoomLimits.QuestionCodePoints"/>). It is up-voted by <see cref="React"/>.
+/// The command by which a participant asks a question in a meeting (at most <see cref="RoomLimits.QuestionCodePoints"/>
+/// characters). Others up-vote it with <see cref="React"/>. <paramref name="ClientId"/> makes a retry harmless.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("ask-question")]
 public sealed record AskQuestion(Actor Actor, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
@@ -11,7 +12,7 @@ public sealed record AskQuestion(Actor Actor, [property: Id(0)] string ClientId,
 }
 
 /// <summary>
-/// Lets <paramref name="Into"/> stand for <paramref name="Seq"/>: those who up-voted either count there, each once.
+/// Merges the question <paramref name="Seq"/> into <paramref name="Into"/>. Anyone who up-voted either counts once.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("merge-question")]
 public sealed record MergeQuestion(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] long Into)
@@ -21,9 +22,7 @@ public sealed record MergeQuestion(Actor Actor, [property: Id(0)] long Seq, [pro
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Questions.DecideMerge(this, draft);
 }
 
-/// <summary>
-/// Marks a question answered; <paramref name="Text"/> may be empty where it was answered by word of mouth.
-/// </summary>
+/// <summary>Marks a question as answered. <paramref name="Text"/> is empty if it was answered orally.</summary>
 [GenerateSerializer, Immutable, Alias("answer-question")]
 public sealed record AnswerQuestion(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Text)
     : RoomCommand(Actor),
@@ -32,10 +31,10 @@ public sealed record AnswerQuestion(Actor Actor, [property: Id(0)] long Seq, [pr
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Questions.DecideAnswer(this, draft);
 }
 
-/// <summary>A question as it stands: the entry with what later entries did to it.</summary>
+/// <summary>A question's current state: its log entry, updated by later entries.</summary>
 /// <param name="Votes">Members who want it answered: reactions of <see cref="UpVote"/>.</param>
-/// <param name="MergedInto">Seq of the question that stands for it now.</param>
-/// <param name="Answer">What was answered, where an officer wrote it down.</param>
+/// <param name="MergedInto">The log sequence number of the question into which it was merged.</param>
+/// <param name="Answer">The answer, if an officer wrote it down.</param>
 [GenerateSerializer, Immutable, Alias("question-state")]
 public sealed record QuestionState(
     [property: Id(0)] Entry Entry,
@@ -63,7 +62,7 @@ public sealed record QuestionState(
 
     public bool Stands => !Hidden && MergedInto is null;
 
-    /// <summary>The question after an entry whose target it is.</summary>
+    /// <summary>Returns the state after a log entry that targets this question.</summary>
     public QuestionState After(Entry entry) =>
         entry.Kind switch
         {
@@ -80,7 +79,7 @@ public sealed record QuestionState(
         };
 }
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>Action names for the audit trail. They are stored: never rename one.</summary>
 public static class QuestionActions
 {
     public const string Answer = "question.answer";

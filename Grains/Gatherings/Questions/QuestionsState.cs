@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>The questions of a room, folded from its log. An entry costs the same however many there are.</summary>
+/// <summary>
+/// The questions that participants have asked in a meeting, with their up-votes and answers, rebuilt in memory from the
+/// meeting's log. A question's id is its seq (log sequence number). Applying an entry takes constant time.
+/// </summary>
 public sealed class QuestionsState
 {
     private readonly List<QuestionState> _questions = [];
@@ -22,8 +25,8 @@ public sealed class QuestionsState
     public int Open { get; private set; }
 
     /// <summary>
-    /// What a snapshot carries: all of them while they are few, and then the most wanted and the newest of those that
-    /// stand.
+    /// Picks the questions for a client's snapshot: all if they are few, or else the most up-voted and the newest of
+    /// those that are neither hidden nor merged.
     /// </summary>
     public static QuestionState[] ForSnapshot(QuestionState[] all)
     {

@@ -3,8 +3,9 @@ using Platform.Storage;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Who the gathering of an activity is for. A room needs this SQL while it decides, so it stands here although the module
-/// Services owns the tables.
+/// SQL that selects the roster (participant list) of the gathering held for an activity, an event for which members
+/// sign up. The Services module owns these tables, but the SQL is here because a gathering's room needs it while it
+/// decides commands.
 /// </summary>
 public static class ActivityRoster
 {
@@ -17,7 +18,10 @@ public static class ActivityRoster
     /// <summary>A condition on the gathering <c>g</c> and the member <c>m</c>: the member may come.</summary>
     internal static Sql Invites => $"g.activity is not null and m.id in ({Placed($"g.activity", $"g.opens_at")})";
 
-    /// <summary>Who has a place for a time that is on when the gathering opens, in the column <c>member</c>.</summary>
+    /// <summary>
+    /// Members with a confirmed place in a time slot that is current when the gathering opens, in the column
+    /// <c>member</c>.
+    /// </summary>
     public static Sql Placed(Sql activity, Sql opensAt) =>
         $"""
             select p.member from activity_place p join activity_option t on t.activity = p.activity and t.nth = p.choice
@@ -26,7 +30,10 @@ public static class ActivityRoster
                 and t.ends_at > {opensAt}
             """;
 
-    /// <summary>The lines of <see cref="Rosters"/>: who has a place, and the officers of all hosts.</summary>
+    /// <summary>
+    /// The candidate rows for <see cref="Rosters"/>: members with a place, and the officers of all hosting
+    /// organisations.
+    /// </summary>
     internal static Sql Ties(GatheringInfo info) =>
         $"""
             select m.id as member, m.name, h.name as unit, m.category, m.relation, case when {Rosters.PartyMember}

@@ -3,15 +3,16 @@ using Platform.Storage;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Places on a roster that were lost during the meeting (<see cref="RosterScope.HasLapsed"/>). They stay lost after its
-/// end. Somebody whose office ends only later keeps the meetings that they held it in.
+/// Records and finds lapsed places on a meeting's roster (participant list): the office or membership that gave the
+/// place ended during the meeting (<see cref="RosterScope.HasLapsed"/>). That person also has no access after the
+/// meeting. Somebody whose office ends only later keeps access to the meetings of their term.
 /// </summary>
 public sealed class LapsedPlaces(HubDatabase database) : IFeature
 {
     /// <summary>Whether the line <c>r</c> of the gathering <c>g</c> is judged by the member's current rights.</summary>
     internal static Sql MayLapse => $"(r.invited = 0 and (g.state = 'Open' or r.lapsed = 1))";
 
-    /// <summary>Those of the gatherings in which the actor has lost a place.</summary>
+    /// <summary>Returns those of the gatherings in which the actor has lost their place.</summary>
     public async Task<HashSet<string>> Among(Actor actor, string[] gatherings, CancellationToken cancellation)
     {
         var lines = await database.Query<Line>(
@@ -24,7 +25,7 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
         return [.. lines.Where(it => RosterScope.HasLapsed(it.Info, actor, it.Expected)).Select(static it => it.Id)];
     }
 
-    /// <summary>Adds to the closing commit whom a roster frozen now would leave out.</summary>
+    /// <summary>When the meeting closes, flags everybody whom a roster frozen now would leave out.</summary>
     internal static void Mark(GatheringInfo info, Draft draft)
     {
         if (info.InvitesByList() && info.Type != GatheringType.Secretaries)

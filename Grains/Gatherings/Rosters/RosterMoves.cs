@@ -1,14 +1,18 @@
 namespace Grains.Gatherings;
 
-/// <summary>Whom a count has to look at again, so that it need not walk the roster.</summary>
-/// <typeparam name="TBasis">Whatever else the count depends on.</typeparam>
+/// <summary>
+/// Tracks which attendees of a meeting have changed, so that a running count re-examines only them instead of the whole
+/// roster.
+/// </summary>
+/// <typeparam name="TBasis">The count's other inputs. When they change, everybody is re-examined.</typeparam>
 internal sealed class RosterMoves<TBasis>(AttendanceState attendance)
 {
     private HashSet<string>? _moved;
     private TBasis? _basis;
 
     /// <summary>
-    /// Those who have moved since the last call. Everybody at the first call, and whenever the basis has changed.
+    /// Returns the attendees who changed since the last call, or everybody at the first call and when the basis
+    /// changes.
     /// </summary>
     public IReadOnlyCollection<Attendee> Take(TBasis basis)
     {

@@ -3,14 +3,20 @@ using Grains.VirtualBranches;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Whom a gathering's roster takes in, and who keeps order in it: one rule for the news, the door and the room, and the
-/// same by which storage freezes the roster. Home members of the node (with <see cref="GatheringInfo.Subtree"/> of all
-/// below), and those who belong there by a card, a virtual branch, a life group or a seat.
+/// Pure rules for who belongs on a gathering's (meeting's) roster, and who may summon, chair or moderate it.
+/// Notifications, access checks and the room share them, and they match the SQL in <see cref="Rosters"/>. The roster
+/// covers the home members of the organisation node (with <see cref="GatheringInfo.Subtree"/>, also of the nodes below)
+/// and those who belong there through an activity card, a virtual branch, a life group or an enterprise seat.
 /// </summary>
 public static class RosterScope
 {
-    /// <summary>True: expected (应到). False: may come and speak. Null: the gathering is not for this person.</summary>
-    /// <remarks>An actor doesn't know the sector line. For kinds that span units, ask <see cref="GatheringQueries.Invited"/>.</remarks>
+    /// <summary>
+    /// True: required to attend. False: may come and speak. Null: the gathering is not for this person.
+    /// </summary>
+    /// <remarks>
+    /// An actor carries no data on the sector hierarchy. For kinds that span units, use
+    /// <see cref="GatheringQueries.Invited"/>.
+    /// </remarks>
     public static bool? Covers(GatheringInfo info, Actor actor)
     {
         if (info.InvitesByList())
@@ -45,7 +51,7 @@ public static class RosterScope
     }
 
     /// <summary>
-    /// Whether a line of the frozen roster rested on an office or a membership that has ended since. Somebody who is
+    /// Whether a place on the frozen roster depended on an office or a membership that has since ended. Somebody who is
     /// transferred during a meeting of their branch is still expected there, and stays.
     /// </summary>
     public static bool HasLapsed(GatheringInfo info, Actor actor, bool expected)
@@ -66,22 +72,26 @@ public static class RosterScope
         && !actor.Path.StartsWith(info.NodePath, StringComparison.Ordinal);
 
     /// <summary>
-    /// Keeps order: an officer of the node or above; in a chat of that very node alone; in a virtual branch or life group also the member who summoned, as
-    /// long as the member belongs to it. The 运营官 and the 党务干事 do so only in the gatherings that they called.
+    /// Whether the actor moderates here. That is an officer of the node or above; in a chat, only of that node itself.
+    /// In a virtual branch or life group the summoner moderates too, while they belong to it. An operations officer
+    /// (运营官) or a Party clerk (党务干事) moderates only the gatherings that they summoned.
     /// </summary>
     public static bool IsOfficer(GatheringInfo info, Actor actor) =>
         RoomId.IsChat(info.Id)
             ? KeepsAttendance(info, actor)
             : CheckOwner(info, actor) is null && IsOfficer(info.Type, info.NodePath, info.Summoner, actor);
 
-    /// <summary>A reset account has no part in a 生活会, whatever its owner's post is.</summary>
+    /// <summary>
+    /// Refuses an account that was reset access to a life meeting (生活会, confidential self-criticism), whatever its
+    /// post.
+    /// </summary>
     public static Refusal? CheckOwner(GatheringInfo info, Actor actor) =>
         info.Type.IsLife() ? actor.CheckOwner() : null;
 
     public static bool IsOfficer(GatheringType type, string path, string summoner, Actor actor)
     {
         var called = summoner == actor.Member;
-        // A post of work, such as a group's leader, doesn't open a committee's door.
+        // Only committee posts count in a committee's meeting. A working post, such as group leader, does not.
         var holder =
             type.IsCommittee() && !called
                 ? actor with
@@ -107,29 +117,29 @@ public static class RosterScope
             _ => Rights.AuthorizeSummon(actor, info.NodePath),
         };
 
-    /// <summary>The organisation's own 党务干事 prepares its meetings, except a 生活会.</summary>
+    /// <summary>The organisation's own Party clerk (党务干事) prepares its meetings, except life meetings.</summary>
     public static bool Prepares(GatheringInfo info, Actor actor) =>
         !info.Type.IsLife() && actor.Offices.Any(o => o.Role == Role.Clerk && o.Path == info.NodePath);
 
     public static bool MayChair(GatheringInfo info, Actor actor) =>
         info.Type.Votes() ? Rights.Chairs(actor, info.NodePath) : IsOfficer(info, actor);
 
-    /// <summary>Whether somebody reads and writes the gists before the minutes are signed.</summary>
+    /// <summary>Whether the actor may read and write the notes on agenda items before the minutes are signed.</summary>
     public static bool Records(GatheringInfo info, Proceedings proceedings, Actor actor) =>
         (actor.Member == proceedings.Recorder?.Member && CheckOwner(info, actor) is null)
         || IsOfficer(info, actor)
         || (Prepares(info, actor) && !info.Type.IsCommittee());
 
     /// <summary>
-    /// Whether somebody may look in whom its roster does not name: who keeps order there, and who was assigned to it as
+    /// Whether somebody who is not on the roster may watch: the gathering's officers, and the organisation's assigned
     /// instructor.
     /// </summary>
     public static bool IsOpenTo(GatheringType type, string path, string summoner, Actor actor) =>
         IsOfficer(type, path, summoner, actor) || Rights.Instructs(actor, path);
 
     /// <summary>
-    /// Whether the roster may be read: by officers. A member who summoned in a virtual branch or life group keeps order, but
-    /// who belongs there is for its leader alone.
+    /// Only officers may read the roster. In a virtual branch or life group only its leader may, although a member who
+    /// summoned the gathering moderates it.
     /// </summary>
     public static Refusal? AuthorizeRoster(GatheringInfo info, Actor actor) =>
         RoomId.IsChat(info.Id) ? CommonRefusals.NotFound
@@ -139,8 +149,8 @@ public static class RosterScope
         : null;
 
     /// <summary>
-    /// Whether the actor answers for its attendance: an officer of the very node that meets, or who summoned it; not
-    /// who is above.
+    /// Whether the actor is responsible for attendance: the summoner, or an officer of the node that meets. Officers of
+    /// higher organisations are not.
     /// </summary>
     public static bool KeepsAttendance(GatheringInfo info, Actor actor) =>
         (info.Summoner == actor.Member && !OutsideTree.IsOutside(info.NodePath))
@@ -152,7 +162,8 @@ public static class RosterScope
         new(actor, info.NodePath) { IsOneRoster = true, KeepsList = KeepsAttendance(info, actor) };
 
     /// <summary>
-    /// The reasons for 请假 are for officers only, so a 运营官 does not read them even in a gathering of their own.
+    /// Only officers read the reasons for excuses. An operations officer does not, even in a gathering that they
+    /// summoned.
     /// </summary>
     public static bool ReadsReasons(GatheringInfo info, Actor actor) =>
         !actor.IsPaused && KeepsAttendance(info, actor) && Rights.IsOfficerOf(actor, info.NodePath);

@@ -4,7 +4,9 @@ using Platform.Storage;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Who a meeting is for, as SQL. The preview, the invitations and the frozen roster all use it, so they agree.
+/// Builds the SQL that selects a meeting's roster: who is expected, who is only invited, and who may vote. The preview,
+/// the invitations and the roster that is frozen at the opening all use it, so they agree. A "tie" is one reason to be
+/// on the roster, such as home membership or a post; a "unit" is an organisation (node) that takes part.
 /// </summary>
 public static class Rosters
 {
@@ -33,8 +35,8 @@ public static class Rosters
         );
 
     /// <summary>
-    /// Where Hub knows no group, committee or delegate of that day: today's lines, of those who were Party members in the
-    /// same branch then.
+    /// The fallback for a past meeting whose group, committee or delegates are unknown for that day: today's roster,
+    /// limited to those who were then Party members in the same branch.
     /// </summary>
     public static Sql LinesOfThoseThere(GatheringInfo info)
     {
@@ -51,7 +53,7 @@ public static class Rosters
         return lines;
     }
 
-    /// <summary>应到, in the column <c>member</c>.</summary>
+    /// <summary>Everyone who is required to attend (应到), in the column <c>member</c>.</summary>
     public static Sql Expected(GatheringInfo info) =>
         $"select distinct member from ({Ties(info)}) t where expected = 1";
 
@@ -63,7 +65,9 @@ public static class Rosters
         return info.Type == GatheringType.JointActivity ? everyone : listed;
     }
 
-    /// <summary>Ids of the node and of everything attached to it on either line, each once.</summary>
+    /// <summary>
+    /// The distinct ids of the node and of everything below it, in the territorial or the sector hierarchy.
+    /// </summary>
     public static Sql Units(GatheringInfo info) => Units(info.Node, info.NodePath);
 
     /// <inheritdoc cref="Units(GatheringInfo)" />
@@ -89,8 +93,9 @@ public static class Rosters
             """;
 
     /// <summary>
-    /// For the gathering <c>g</c> that spans units and the member <c>m</c>: 1 if expected, 0 if invited, otherwise null. The members
-    /// who are invited to a 联合活动 get their roster line only when they come, so its caller never sees another unit's roster.
+    /// For the gathering <c>g</c> that spans units and the member <c>m</c>: 1 if expected, 0 if invited, otherwise
+    /// null. Members invited to a joint activity (联合活动) get their roster line only when they come, so its summoner
+    /// never sees another unit's roster.
     /// </summary>
     public static Sql Invitation =>
         $"""
@@ -110,7 +115,8 @@ public static class Rosters
             """;
 
     /// <summary>
-    /// Whether <c>o</c> is a committee post at the path, and its holder's home <c>h</c> lies elsewhere.
+    /// Whether <c>o</c> is a committee post whose holder's home node <c>h</c> lies outside the path: an officer sent in
+    /// from elsewhere.
     /// </summary>
     public static Sql SentIn(Sql path) =>
         $"{CommitteePost} and substr(o.node, 1, 2) = 'b-' and substr(h.path, 1, length({path})) <> {path}";
@@ -150,7 +156,9 @@ public static class Rosters
             _ => Members(info),
         };
 
-    /// <summary>A 党小组 comes with its branch, except at that branch's own meeting.</summary>
+    /// <summary>
+    /// The unit name to show. A Party group (党小组) is shown with its branch, except at that branch's own meeting.
+    /// </summary>
     private static Sql UnitOf(GatheringInfo info, Sql node) =>
         $"case when {info.Node} in ({node}.id, {node}.parent) then {node}.name else {BranchOfGroup.PlaceName(node)} end";
 
@@ -177,8 +185,9 @@ public static class Rosters
             where s.until is null and s.kind = 'Seat' and s.node in ({Units(info)})
             """;
 
-    // People who belong by a card or a seat have no vote here, and a seat is not expected either.
-    // An officer who was sent in is invited, but is expected and votes at home.
+    // People who belong through an activity card or an enterprise seat have no vote here, and a seat holder is not
+    // expected either. An officer sent in from elsewhere is only invited: they are expected, and vote, in their home
+    // branch.
     private static Sql Members(GatheringInfo info) =>
         $"""
             select m.id as member, m.name, {UnitOf(info, $"n")} as unit,
@@ -220,7 +229,7 @@ public static class Rosters
         return lines;
     }
 
-    // A candidate is at the meeting that admits her, but is not expected there.
+    // A candidate attends the meeting that admits them to the Party, but is not expected there.
     private static Sql PastMembers(GatheringInfo info)
     {
         var below = TreeAsItWas.Below;
@@ -243,7 +252,7 @@ public static class Rosters
         return lines;
     }
 
-    // The level above can give a vote to the 非在册 full members of a node.
+    // The organisation above can grant a vote to full members who are not formally registered (非在册) at the node.
     private static Sql Granted(GatheringInfo info) =>
         $"""
             m.category = 'Full' and m.relation <> 'Registered' 

@@ -4,15 +4,16 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Calls everybody on the frozen roster who has neither come nor asked to be excused. Who was reminded alone within the last
-/// minute is not called with the others. One statement, however many they are.
+/// The write that notifies members to come to a meeting. One statement adds an urgent inbox notification for everybody
+/// on the roster (participant list) who has neither come nor been excused. Anyone who was reminded individually within
+/// the last minute is skipped.
 /// </summary>
-/// <param name="Only">The one member it is for; null: all.</param>
+/// <param name="Only">The one member to remind, or null for all.</param>
 internal sealed record Call(DateTimeOffset At, string? Only = null) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering)
     {
-        // A reminder in the same millisecond as the summons is a line of its own.
+        // Add 1 ms so that a reminder sent in the same millisecond as the summons gets its own notification.
         var call = $"{gathering}/{At.ToUnixTimeMilliseconds() + (Only is null ? 0 : 1)}";
         Sql whom = Only is null
             ? (Sql)$"(l.reminded_at is null or l.reminded_at <= {At - RoomLimits.SummonAgainEvery})"

@@ -3,8 +3,13 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>An @所有人 in a meeting: a line for everybody on the roster. No phone rings at a seat.</summary>
-/// <param name="Absent">Their open pages are told. The others get the message itself.</param>
+/// <summary>
+/// The write for an @everyone (@所有人) message in a meeting. It adds an inbox notification for everybody on the roster
+/// except the author. The phones of members who are inside the meeting do not ring.
+/// </summary>
+/// <param name="Absent">
+/// Members who are not inside. Their open pages get a push; the others see the message itself.
+/// </param>
 public sealed record RosterCall(long Seq, string Author, DateTimeOffset At, string[] Absent) : IRoomWrite
 {
     /// <summary>Selects the members who are inside now.</summary>

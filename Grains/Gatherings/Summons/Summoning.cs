@@ -8,6 +8,7 @@ namespace Grains.Gatherings;
 [method: ExplicitConstructor]
 public sealed record MeetingUnit(string Id, string Name);
 
+/// <summary>One kind of meeting as the summons form offers it.</summary>
 /// <param name="Refusal">Why the caller can't hold this kind here.</param>
 public sealed record KindOffer(
     GatheringType Type,
@@ -19,10 +20,12 @@ public sealed record KindOffer(
     bool TakesGuests
 );
 
-/// <summary>A deputy or 委员, and whether the secretary has named them to call and chair meetings.</summary>
+/// <summary>
+/// A deputy or committee member, and whether the secretary has named them to call and chair meetings.
+/// </summary>
 public sealed record StandIn(string Member, string Name, bool Named);
 
-/// <summary>A grid's units, and which of them is its 中心企业.</summary>
+/// <summary>The organisations of a grid (a local area), and which of them is its centre enterprise (中心企业).</summary>
 public sealed record GridCentre(string? Unit, IReadOnlyList<MeetingUnit> Units);
 
 /// <param name="StandIns">For the secretary only.</param>
@@ -39,7 +42,7 @@ public sealed record ExpectedPerson(
     public NamesakeHint? Namesake { get; init; }
 }
 
-/// <summary>What a resolution will need.</summary>
+/// <summary>How many voters there are, how many must be present, and how many ayes a resolution needs.</summary>
 public sealed record VoteNeeds(int Base, int Present, int Ayes);
 
 /// <summary>Units with neither a secretary nor a deputy: how many, and the first of them.</summary>
@@ -62,7 +65,11 @@ public sealed record NameStandIn(string? RequestId, string? Member, bool Named);
 /// <param name="Unit">Absent to have no centre enterprise.</param>
 public sealed record NameCentre(string? RequestId, string? Unit = null);
 
-/// <summary>Who may call which kind of meeting, and who would be expected.</summary>
+/// <summary>
+/// The service behind the form for summoning (calling) a meeting. It says which kinds of meeting a person may call for
+/// an organisation (node), and previews the roster of people who would be expected. It also handles the two
+/// appointments that delegate that right: a secretary's stand-in, and a grid's centre enterprise.
+/// </summary>
 public sealed class Summoning(
     CommandRunner commands,
     HubDatabase database,
@@ -72,14 +79,19 @@ public sealed class Summoning(
     TimeProvider clock
 ) : IFeature
 {
-    /// <summary>The node, unless the person is a stranger to it.</summary>
+    /// <summary>
+    /// Returns the node, or null if the actor neither belongs to it, nor is its officer, nor may call its meetings.
+    /// </summary>
     public async Task<NodeRow?> Find(Actor actor, string id) =>
         await organisation.Node(id, default) is { } node
         && (Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path) || Calls(actor, node.Path))
             ? node
             : null;
 
-    /// <summary>Ids of the nodes for which a person calls some meetings without a post that convenes there.</summary>
+    /// <summary>
+    /// Ids of the nodes for which the actor may call meetings only by delegation, as stand-in or for a centre
+    /// enterprise.
+    /// </summary>
     public async Task<string[]> Delegated(Actor actor)
     {
         string[] paths =
@@ -95,7 +107,7 @@ public sealed class Summoning(
     public static bool Calls(Actor actor, string path) =>
         Rights.AuthorizeSummon(actor, path) is null || Rights.Chairs(actor, path) || Rights.LeadsCentreOf(actor, path);
 
-    /// <summary>A meeting that opens now, with nothing chosen yet.</summary>
+    /// <summary>Describes a meeting that would open now, with default options.</summary>
     public GatheringInfo BuildInfo(Actor actor, NodeRow node, GatheringType type)
     {
         var now = clock.Now();
@@ -118,7 +130,9 @@ public sealed class Summoning(
     public async Task<Refusal?> Validate(Actor actor, NodeRow node, GatheringType type) =>
         Validate(actor, node, type, type.IsCommittee() ? (await Committee(node.Id)).Length : 0);
 
-    /// <summary>The same for a meeting that is over, by the committee of its day or today's, whichever is larger.</summary>
+    /// <summary>
+    /// Checks the right to record a past meeting. Either today's committee or that day's must be large enough.
+    /// </summary>
     public async Task<Refusal?> AuthorizePast(Actor actor, NodeRow node, GatheringType type, DateTimeOffset heldAt)
     {
         var refusal = await Validate(actor, node, type);
@@ -177,7 +191,10 @@ public sealed class Summoning(
         );
     }
 
-    /// <summary>A 党务干事 who sets up a meeting leaves the chair to another, and takes the minutes.</summary>
+    /// <summary>
+    /// Chooses the chair when a Party clerk (党务干事), who cannot chair, sets up a meeting. The clerk takes the
+    /// minutes.
+    /// </summary>
     public async Task<(Refusal? Refusal, Proceedings Plan)> WithChair(Actor actor, GatheringInfo info, Proceedings plan)
     {
         if (RosterScope.MayChair(info, actor) || !RosterScope.Prepares(info, actor))
@@ -190,13 +207,13 @@ public sealed class Summoning(
             return (AgendaRefusals.NoChair, plan);
         }
 
-        // A 记录人 reads all that a committee says, so only its chair names one.
+        // The minute-taker reads everything that a committee says, so only its chair may name one.
         return info.Type.IsCommittee()
             ? (plan.Recorder is null ? null : AgendaRefusals.ChairOnly, plan with { Chair = chair })
             : (null, plan with { Chair = chair, Recorder = plan.Recorder ?? NamedPerson.From(actor) });
     }
 
-    /// <summary>Who chairs a meeting that the 党务干事 sets up: the secretary, or who stands in. Null if there is nobody.</summary>
+    /// <summary>The default chair: the secretary, or else a stand-in. Null if there is neither.</summary>
     public async Task<NamedPerson?> UsualChair(GatheringInfo info) =>
         (await Committee(info.Node))
             .Where(it => Rights.Chairs(it, info.NodePath))
@@ -268,14 +285,16 @@ public sealed class Summoning(
         await database.First<string>($"select member from ({Rosters.Invited(info)}) i where member = {member}")
             is not null;
 
-    /// <summary>The gaps of a meeting that has been called.</summary>
+    /// <summary>The units without a secretary or deputy, as recorded when the meeting was summoned.</summary>
     public Task<UnitGaps> Gaps(GatheringInfo info)
     {
         Sql noted = $"n.id in (select node from gathering_unit where gathering = {info.Id} and gap = 1)";
         return Gaps(info, noted);
     }
 
-    /// <summary>The naming ends with the post of either of the two.</summary>
+    /// <summary>
+    /// Appoints or withdraws the secretary's stand-in. The appointment ends when either of the two leaves their post.
+    /// </summary>
     public Task<Refusal?> Name(Actor actor, string node, NameStandIn request) =>
         commands.Run(actor.Member, request.RequestId, $"stand-in {node} {request.Member} {request.Named}", async _ =>
         {
@@ -304,6 +323,7 @@ public sealed class Summoning(
                 .Push(member, NoticeKinds.Me, member);
         });
 
+    /// <summary>Sets or clears a grid's centre enterprise, whose secretary may then call the grid's meetings.</summary>
     public Task<Refusal?> Name(Actor actor, string grid, NameCentre request) =>
         commands.Run(actor.Member, request.RequestId, $"centre {grid} {request.Unit}", async _ =>
         {

@@ -1,15 +1,18 @@
 namespace Grains.Gatherings;
 
-/// <summary>What a meeting checks of the summons that founds it.</summary>
+/// <summary>
+/// Validates a summons, the request that creates a meeting: the caller's right, the id, the topic, the length and the
+/// opening time. It also recognises a retry of a summons that was already stored.
+/// </summary>
 internal static class SummonsRules
 {
     private static readonly TimeSpan ShortestLength = TimeSpan.FromMinutes(5);
 
-    // A device's clock may be behind while its owner means "now".
+    // A device's clock may be behind, so a time slightly in the past is taken to mean "now".
     private static readonly TimeSpan OpensAtSlack = TimeSpan.FromMinutes(5);
 
-    /// <param name="id">Of the meeting that was asked.</param>
-    /// <param name="isRepeat">It exists already, so its time may have passed.</param>
+    /// <param name="id">The id of the meeting's grain, which the request must match.</param>
+    /// <param name="isRepeat">The meeting exists already, so its opening time may have passed.</param>
     public static Refusal? Validate(string id, Actor actor, GatheringInfo request, TimeSpan length, bool isRepeat)
     {
         var now = request.SummonedAt;
