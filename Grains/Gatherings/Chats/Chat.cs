@@ -4,17 +4,20 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>Limits of a chat; all others are those of a room.</summary>
+/// <summary>
+/// Limits specific to a chat, the permanent group conversation of a branch or group. <see cref="RoomLimits"/> has the
+/// rest.
+/// </summary>
 public static class ChatLimits
 {
     /// <summary>
-    /// Entries that an activation reads of the log; older ones are read when something is done to them.
+    /// How many of the latest log entries an activation loads. Older ones are read when a command refers to them.
     /// </summary>
     public const int Tail = 500;
     public static readonly TimeSpan NoticeLongest = TimeSpan.FromDays(366);
 }
 
-/// <summary>A chat as the activation finds it that has just taken the fence.</summary>
+/// <summary>A chat's database row, as its grain reads it on activation.</summary>
 [method: ExplicitConstructor]
 internal sealed record ChatRow(
     string Id,
@@ -28,13 +31,13 @@ internal sealed record ChatRow(
     DateTimeOffset AliveAt
 )
 {
-    /// <summary>The protocol gives every room an end.</summary>
+    /// <summary>The protocol requires an end time for every room, so a chat uses the latest possible date.</summary>
     private static readonly DateTimeOffset Never = DateTimeOffset.FromUnixTimeMilliseconds(253_402_300_799_000);
 
     /// <summary>A chat before its first entry.</summary>
     public static RoomState Empty => new(0, GatheringState.Open, Never, 0, [], [], []);
 
-    /// <summary>The heading that the protocol gives every room.</summary>
+    /// <summary>Describes the chat as a gathering, because the protocol uses that header for every room.</summary>
     public GatheringInfo Info =>
         new(
             Id,
@@ -56,7 +59,7 @@ internal sealed record ChatRow(
 [method: ExplicitConstructor]
 internal sealed record ChatMember(string Member, string Name, DateTimeOffset Since);
 
-/// <summary>A message stays on top until a date.</summary>
+/// <summary>Stores that a message is a notice, pinned until the given time.</summary>
 internal sealed record NoticeWrite(long Seq, DateTimeOffset Until) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering) =>
@@ -64,7 +67,8 @@ internal sealed record NoticeWrite(long Seq, DateTimeOffset Until) : IRoomWrite
 }
 
 /// <summary>
-/// Notifies everyone in the chat about a notice or an @所有人; their phones ring if they have not read it after a while.
+/// Notifies everyone in the chat about a notice or an @everyone. Their phones ring if they have not read it after a
+/// while.
 /// </summary>
 internal sealed record NoticeCall(long Seq, string Author, DateTimeOffset At) : IRoomWrite
 {

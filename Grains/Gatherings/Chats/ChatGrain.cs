@@ -4,21 +4,22 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>The chat of a branch or group. Key: its id.</summary>
+/// <summary>The permanent group chat of a branch or group. Its key is the chat's id.</summary>
 [Alias("chat")]
 public interface IChatGrain : IRoomGrain
 {
     /// <summary>
-    /// The organisation in charge decides about the one message that it was shown: hides it or lets it stand, by its author's
-    /// appeal shows it again or not.
+    /// An officer of the supervising organisation rules on one flagged or appealed message. If
+    /// <paramref name="stands"/>, the message stays visible or is restored; otherwise it is, or stays, hidden.
     /// </summary>
     [Alias("judge")]
     Task<Refusal?> Judge(Actor actor, long seq, bool stands, string reason);
 }
 
 /// <summary>
-/// Sequences a <see cref="ChatRoom"/>. Who belongs to it is asked of the database with every batch: who has left
-/// neither speaks nor is told anything from then on. It lives while somebody looks at it.
+/// Runs a <see cref="ChatRoom"/>: decides its commands in order, commits them, and publishes the new entries to the
+/// relays (one for each subscribed web node). Membership is read from the database for every batch, so somebody who has
+/// left can neither write nor receive anything. The grain stays active while somebody has the chat open.
 /// </summary>
 [CollectionAgeLimit(Minutes = 5)]
 internal sealed class ChatGrain(
@@ -34,7 +35,10 @@ internal sealed class ChatGrain(
     private readonly RelaySet _relays = new();
     private readonly DeviceSet _devices = new();
 
-    /// <summary>Who left while connected, and when: told with each frame until every node must have heard it.</summary>
+    /// <summary>
+    /// Members who lost their membership while connected, and when. Every frame lists them until all relays must have
+    /// seen it.
+    /// </summary>
     private readonly Dictionary<string, DateTimeOffset> _gone = [];
     private DateTimeOffset _last;
 
@@ -43,7 +47,7 @@ internal sealed class ChatGrain(
     private ChatReader Reader => field ??= new(chats, messages);
     private RoomTimer Beats => field ??= new(this, OnTick);
 
-    // Never back: when somebody came is found in the log by time.
+    // This clock never goes backwards, because the log is searched by time to find where a member joined.
     private DateTimeOffset Now => _last = clock.Now() is var now && now > _last ? now : _last;
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
@@ -143,7 +147,7 @@ internal sealed class ChatGrain(
     private async ValueTask<Func<RoomCommand, Draft, RoomAnswer>> Prepare(ChatRoom room, RoomCommand[] commands)
     {
         Beats.Start();
-        // Leaving needs nothing.
+        // Exit commands need no data.
         if (!Array.TrueForAll(commands, static command => command is Exit))
         {
             room.People = await Reader.ReadFor(room, commands, _devices.Members, Now);
@@ -189,7 +193,7 @@ internal sealed class ChatGrain(
         );
         if (_relays.IsEmpty || _gone.Count + _devices.Members.Count == 0)
         {
-            // Nobody looks: the room sleeps until somebody comes. People look into hundreds of chats for a moment each.
+            // Stop ticking while nobody is connected: people open hundreds of chats for a moment each.
             Beats.Stop();
         }
     }

@@ -1,7 +1,12 @@
 namespace Grains.Gatherings;
 
-/// <summary>Lets the devices of a chat's members count unread messages by themselves. It carries no text.</summary>
-/// <param name="Recount">A message was removed, restored or addressed to everybody.</param>
+/// <summary>
+/// A broadcast to all web nodes that a branch's chat has new messages, so that members' devices can update their unread
+/// counts. It carries no text.
+/// </summary>
+/// <param name="Recount">
+/// Devices must reload the count, because a message was removed, restored or addressed to everybody.
+/// </param>
 [GenerateSerializer, Immutable, Alias("chat-news")]
 public sealed record ChatNews(
     [property: Id(0)] string Node,
@@ -9,7 +14,7 @@ public sealed record ChatNews(
     [property: Id(2)] bool Recount
 ) : INews
 {
-    /// <summary>Null where the entries change nobody's count.</summary>
+    /// <summary>Returns null if the entries change nobody's unread count.</summary>
     internal static ChatNews? From(string node, IReadOnlyList<Entry> entries)
     {
         ChatPost[] posts =

@@ -4,9 +4,9 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>A chat on its member's list.</summary>
+/// <summary>One row of a member's list of chats.</summary>
 /// <param name="People">How many take part.</param>
-/// <param name="Since">Since when the member does.</param>
+/// <param name="Since">When the member joined.</param>
 [method: ExplicitConstructor]
 public sealed record OwnChat(string Node, string Name, NodeKind Kind, long People, DateTimeOffset Since, long Head)
 {
@@ -26,10 +26,10 @@ public sealed record ChatFile(
 );
 
 /// <summary>
-/// One message that the organisation in charge decides about: flagged, and said by somebody who leads there, or hidden,
-/// and its author appeals.
+/// A chat message that the supervising organisation must rule on: either a chat leader wrote it and it was flagged, or
+/// it was hidden and its author appeals.
 /// </summary>
-/// <param name="Appeal">What the author says against the hiding; null: it was flagged.</param>
+/// <param name="Appeal">The author's appeal, or null if the message was flagged.</param>
 public sealed record ChatWorkItem(
     string Chat,
     string NodeName,
@@ -49,18 +49,21 @@ public sealed record ChatWorkItem(
 }
 
 /// <summary>
-/// Reads chats: for their members, and of one message for who decides about it. For everybody else they are not there.
+/// Database access for chats, the permanent group conversation of each branch or group (node). It loads a chat for its
+/// grain, lists chats, messages and files for members, and finds the reported messages that a supervising officer must
+/// rule on. That officer sees only the one message, and outsiders see nothing.
 /// </summary>
 public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFeature, IWorklistSource, IMemberChats
 {
     private static readonly string[] Leading = Array.ConvertAll(Rights.ModeratorRoles, static role => role.ToString());
 
-    /// <summary>A condition on a node, by its alias.</summary>
+    /// <summary>A SQL condition: the node with this table alias is of a kind that has a chat.</summary>
     private static Sql HasChat(Sql node) =>
         $"{node}.kind in ('Branch', 'JointBranch', 'Group', 'Virtual', 'LifeGroup') and {node}.id <> {OutsideTree.NoBranch}";
 
     /// <summary>
-    /// Raises the fence by one and reads the row, which the first one founds. Null where the node has no chat.
+    /// Creates the chat's row if needed, increments its fencing token so that older activations cannot commit, and
+    /// returns the row. Null if the node has no chat.
     /// </summary>
     internal Task<ChatRow?> Take(string chat, DateTimeOffset now, CancellationToken cancellation) =>
         database.WriteAsync(
@@ -81,7 +84,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             cancellation
         );
 
-    /// <summary>The row as it is; null where the chat has not been founded.</summary>
+    /// <summary>Reads the row without taking the fence. Null if the chat has not been created.</summary>
     internal Task<ChatRow?> Stored(string chat, CancellationToken cancellation) =>
         database.First<ChatRow>(RowOf(chat), cancellation);
 
@@ -92,7 +95,8 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             """;
 
     /// <summary>
-    /// What the room is before the last part of its log, and who has tapped what under the notices among that.
+    /// Loads the state from before the replayed tail of the log: mutes, slow mode, and the pinned notices with their
+    /// reactions.
     /// </summary>
     internal async Task<(RoomState Before, IReadOnlyList<ReactionWrite> Reactions)> Before(
         ChatRow chat,
@@ -143,7 +147,9 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         );
     }
 
-    /// <summary>Reactions that stand under what follows <paramref name="after"/> and under these entries.</summary>
+    /// <summary>
+    /// The reactions to all entries after <paramref name="after"/> and to the entries in <paramref name="seqs"/>.
+    /// </summary>
     internal Task<IReadOnlyList<ReactionWrite>> Reactions(
         string chat,
         long after,
@@ -158,7 +164,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             cancellation
         );
 
-    /// <summary>Those of the posts that are stored: sent again after their answer was lost.</summary>
+    /// <summary>Finds the posts that are already stored, and so are retries after a lost reply.</summary>
     internal async Task<Entry[]> Sent(string chat, Post[] posts) =>
         posts.Length == 0
             ? []
@@ -170,7 +176,9 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
                 default
             );
 
-    /// <summary>The last entry before somebody came; moments in a log only rise.</summary>
+    /// <summary>
+    /// The sequence number of the last entry before the given time. It is a binary search, as log times never decrease.
+    /// </summary>
     public async Task<long> Before(
         string chat,
         long head,
@@ -178,7 +186,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         CancellationToken cancellation = default
     )
     {
-        // Most were there before the first word: that is asked first.
+        // Most members joined before the first message, so try entry 1 first.
         var (low, high, middle) = (0L, head, Math.Min(1L, head));
         for (; low < high; middle = (low + high + 1) / 2)
         {
@@ -193,8 +201,8 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     }
 
     /// <summary>
-    /// Those of these people who belong to the node or a group below it now.
-    /// Who moved from one group of a branch to another was there all the time.
+    /// Returns which of these people now belong to the node or a group below it, and since when. Moving between groups
+    /// of one branch does not interrupt the membership.
     /// </summary>
     internal async Task<IReadOnlyDictionary<string, ChatMember>> Members(
         string node,
@@ -255,14 +263,14 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             """
         );
 
-    /// <summary>Since when the member takes part; null: the chat is not there for this person.</summary>
+    /// <summary>When the member joined the chat, or null if they have no access to it.</summary>
     public async Task<DateTimeOffset?> Since(string chat, string member, CancellationToken cancellation) =>
         RoomId.IsChat(chat)
         && (await Members(RoomId.NodeOfChat(chat), [member], cancellation)).TryGetValue(member, out var it)
             ? it.Since
             : null;
 
-    /// <summary>The member's chats, that with the fewest people first.</summary>
+    /// <summary>The member's chats, smallest first.</summary>
     public async Task<IReadOnlyList<OwnChat>> OfMember(string member, CancellationToken cancellation) =>
         await database.Query<OwnChat>(
             $"""
@@ -279,10 +287,13 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             cancellation
         );
 
-    /// <summary>Of the last messages those since then, oldest first, without what they answer.</summary>
+    /// <summary>
+    /// The last <paramref name="count"/> messages, without those before <paramref name="since"/>, oldest first and
+    /// without quotes.
+    /// </summary>
     public async Task<Entry[]> Last(string chat, DateTimeOffset since, int count, CancellationToken cancellation)
     {
-        // What hides or edits a message comes after it.
+        // An entry that hides or edits a message always comes after it, so this range includes them.
         Sql latest = $"""
             gathering = {chat} and kind in ('Message', 'Hidden', 'Restored', 'Edited') and seq >= (select min(seq) from (
                 select seq from message where gathering = {chat} and kind = 'Message' order by seq desc limit {count}) latest)
@@ -305,7 +316,9 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     public Task<long> Head(string chat, CancellationToken cancellation) =>
         database.First<long>($"select coalesce(max(head), 0) from chat where id = {chat}", cancellation);
 
-    /// <summary>All files that were sent and not hidden, the newest first: also for who came later.</summary>
+    /// <summary>
+    /// The files that were sent and not hidden, newest first. Members also see files from before they joined.
+    /// </summary>
     public async Task<ChatFile[]> Files(
         string chat,
         DateTimeOffset? before,
@@ -330,11 +343,11 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             ),
         ];
 
-    /// <summary>Bytes of all that was sent in it.</summary>
+    /// <summary>The total size of the chat's uploads.</summary>
     public Task<long> Bytes(string chat, CancellationToken cancellation) =>
         database.First<long>($"select coalesce(sum(bytes), 0) from media where gathering = {chat}", cancellation);
 
-    /// <summary>Whether a notice that is on top shows the upload.</summary>
+    /// <summary>Whether a pinned notice contains the upload.</summary>
     public async Task<bool> IsOnTop(string chat, string media, DateTimeOffset now, CancellationToken cancellation) =>
         await database.First<long>(
             $"""
@@ -344,7 +357,9 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             cancellation
         ) > 0;
 
-    /// <summary>Those of these people who lead the node, or did when they wrote what is flagged.</summary>
+    /// <summary>
+    /// Returns which of these people lead the node, or did when they wrote a message that is flagged.
+    /// </summary>
     internal async Task<IReadOnlySet<string>> Leaders(string node, string[] members) =>
         members.Length == 0
             ? new HashSet<string>()
@@ -372,7 +387,8 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             : null;
 
     /// <summary>
-    /// Flagged messages for those who lead the chat: what is said of one of them goes to the organisation in charge.
+    /// The open flags that the chat's leaders decide. Flags on a leader's own message go to the supervising
+    /// organisation instead.
     /// </summary>
     public async Task<FlaggedMessage[]> Flags(string chat, CancellationToken cancellation)
     {
@@ -394,8 +410,8 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     }
 
     /// <summary>
-    /// What the officer decides about as the organisation in charge, each with that one message alone. The root has nobody above it,
-    /// so its own officers decide about its chat.
+    /// The messages that this officer must rule on for the supervising organisation, each without its context. The root
+    /// has nobody above it, so its own officers rule on its chat.
     /// </summary>
     public async Task<ChatWorkItem[]> Above(
         Actor officer,
@@ -440,7 +456,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         var items = new List<ChatWorkItem>();
         foreach (var of in rows.GroupBy(static row => (row.Chat, row.Seq)))
         {
-            // A report is about the words that stood there when it was made.
+            // Show the text as it was when the report was made, ignoring later edits.
             var last = of.Last();
             var message = (await messages.Whole(of.Key.Chat, [of.Key.Seq], cancellation)).Aggregate(
                 (it, next) => next.Kind == EntryKind.Edited && next.At <= last.At ? it.ChangedBy(next) : it
@@ -490,7 +506,10 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     async Task<IEnumerable<BotChat>> IMemberChats.GetAll(string member, CancellationToken cancellation) =>
         (await OfMember(member, cancellation)).Select(static chat => new BotChat(chat.Node, chat.Name));
 
-    /// <summary>The post <c>o</c> did not end before the message <c>m</c>, so a handover does not take a report from the level above.</summary>
+    /// <summary>
+    /// The office <c>o</c> did not end before the message <c>m</c>, so a report stays with the level above after its
+    /// author steps down.
+    /// </summary>
     private static Sql LedSince => $"(o.ended_at is null or o.ended_at > m.at)";
 
     private static Sql IsByLeader(string node) =>

@@ -3,15 +3,21 @@ using Platform.Storage.Queries;
 
 namespace Grains.Gatherings;
 
-/// <summary>Reads what the decisions of a chat need. One for each activation.</summary>
+/// <summary>
+/// Loads from the database what a <see cref="ChatRoom"/> (a branch's group chat) needs before it decides a batch of
+/// commands: who currently belongs, names for @mentions, and old messages that are no longer in memory. Each activation
+/// of the chat's grain has one.
+/// </summary>
 internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
 {
-    /// <summary>However many are mentioned, the names are read no more often than that.</summary>
+    /// <summary>How long the members' names are cached for resolving mentions.</summary>
     private static readonly TimeSpan NamesKept = TimeSpan.FromMinutes(1);
     private MentionIndex? _names;
     private DateTimeOffset _namedAt;
 
-    /// <summary>A moment that is known not to be after the first entry.</summary>
+    /// <summary>
+    /// A time that is known to be no later than the first entry. It saves a search for members who joined before it.
+    /// </summary>
     private DateTimeOffset _beforeAll;
 
     /// <param name="readers">Those who have a device in the chat.</param>
@@ -61,7 +67,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
         };
     }
 
-    /// <summary>Reads a message as it stood, before a turn that may hide or restore it.</summary>
+    /// <summary>Loads a message with its latest text, before a turn that may hide or restore it.</summary>
     public async Task ReadJudged(ChatRoom room, long seq)
     {
         await Recall(room, [seq]);
@@ -70,7 +76,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
         );
     }
 
-    // On a busy day the earlier calls lie before the part of the log that the room has read.
+    // On a busy day, earlier @everyone messages may be older than the part of the log that is in memory.
     private async Task ReadCallsToAll(ChatRoom room, DateTimeOffset now)
     {
         var after = await Before(room, now - CallsToAll.Window);
@@ -90,7 +96,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
         return before;
     }
 
-    // The room remembers the last part of its log: what a command is about beyond that is read before.
+    // The room holds only the tail of its log, so load the older messages that these commands refer to.
     private async Task Recall(ChatRoom room, RoomCommand[] commands)
     {
         var posts = commands

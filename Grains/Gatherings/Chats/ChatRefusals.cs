@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors specific to the permanent chat of a branch or group. Each refusal has a stable code, a Chinese and an
+/// English message for the user, and optionally an HTTP status.
+/// </summary>
 public static class ChatRefusals
 {
     public static readonly Refusal Notice = new(

@@ -2,7 +2,11 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>A conversation among those who belong to a node now (ADR 18). It has no roster, no points and no end.</summary>
+/// <summary>
+/// The in-memory state and rules of a chat, the permanent group conversation of everybody who currently belongs to an
+/// organisation (node). <see cref="ChatGrain"/> passes it each command; it checks access and delegates to the shared
+/// <see cref="Gatherings.Conversation"/>. Unlike a meeting, a chat has no roster, no points and no end.
+/// </summary>
 internal sealed class ChatRoom : IConversationHost
 {
     private readonly DeviceSet _devices;
@@ -18,7 +22,7 @@ internal sealed class ChatRoom : IConversationHost
     public EntryLog Log { get; }
     public Conversation Conversation { get; }
 
-    /// <summary>What was read for the running turn.</summary>
+    /// <summary>The membership data that was loaded for the current batch of commands.</summary>
     public ChatPeople People { get; set; } = ChatPeople.None;
 
     public RoomAnswer Decide(RoomCommand command, Draft draft) =>
@@ -65,7 +69,7 @@ internal sealed class ChatRoom : IConversationHost
             draft.Add(new NoticeCall(message.Seq, message.Author!, draft.At));
         }
 
-        // The call itself leaves out those who no longer belong.
+        // The notification's SQL skips people who no longer belong, so nobody is filtered here.
         var names = MentionIndex.IsIn(message.Text) ? People.Names : null;
         Conversation.Call(draft, message, Conversation.Named(message, names, meant, static _ => true));
     }
@@ -83,7 +87,7 @@ internal sealed class ChatRoom : IConversationHost
                 when People.WithoutJudge is { } officer
                     && officer != flag.Actor.Member
                     && Conversation.Posting.AuthorOf(flag.Seq) == officer => ChatRefusals.NoJudge,
-            // What is said of a leader is for the organisation in charge.
+            // Only the supervising organisation may dismiss flags on a leader's message.
             DismissFlags dismiss
                 when Conversation.Posting.AuthorOf(dismiss.Seq) is { } author && People.Leaders.Contains(author) =>
                 ModerationRefusals.FlagTarget,
@@ -112,9 +116,9 @@ internal sealed class ChatRoom : IConversationHost
 }
 
 /// <summary>What a batch of commands needs to know of a chat's people.</summary>
-/// <param name="Members">Those of its senders, subjects and readers who belong here.</param>
-/// <param name="From">For each who enters, the last entry before they belonged.</param>
-/// <param name="Leaders">Among the authors of flagged messages.</param>
+/// <param name="Members">Those of the senders, targets and connected readers who belong to the chat.</param>
+/// <param name="From">For each member who enters, the last log entry before they joined.</param>
+/// <param name="Leaders">The authors of flagged messages who lead the chat.</param>
 internal sealed record ChatPeople(
     IReadOnlyDictionary<string, ChatMember> Members,
     Dictionary<string, long> From,
@@ -124,6 +128,9 @@ internal sealed record ChatPeople(
 {
     public static readonly ChatPeople None = new(new Dictionary<string, ChatMember>(), [], new HashSet<string>(), null);
 
-    /// <summary>The root's only officer, about whom nobody in Hub could decide a report. Read only when somebody reports.</summary>
+    /// <summary>
+    /// The root's only officer, about whom nobody in Hub could decide a report. It is loaded only when somebody
+    /// reports.
+    /// </summary>
     public string? WithoutJudge { get; init; }
 }

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>The devices in a chat or a group. It is no attendance: nothing of it is counted or stored.</summary>
+/// <summary>
+/// The devices that are connected to a chat or discussion group, by member and web node. It is only in memory and does
+/// not count as attendance.
+/// </summary>
 internal sealed class DeviceSet
 {
     private readonly Dictionary<string, HashSet<(string Node, string Device)>> _devices = [];

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Grains.Gatherings;
 
-/// <summary>What came of an @所有人. The names are stored; never rename one.</summary>
+/// <summary>The outcome of an @everyone (@所有人) mention. The names are stored; never rename one.</summary>
 public enum ToAll
 {
     Notified,
@@ -13,10 +13,13 @@ public enum ToAll
     NotHere,
 }
 
-/// <summary>Decides whether an @所有人 notifies anybody. The message is posted either way, and carries the result.</summary>
+/// <summary>
+/// Decides whether an @everyone mention in a meeting or chat notifies anybody: only officers may use it, a few times a
+/// day. The message is posted either way, and carries the outcome.
+/// </summary>
 public sealed partial class CallsToAll(string room)
 {
-    /// <summary>In one room within <see cref="Window"/>, by all officers together.</summary>
+    /// <summary>How many are allowed in one room within <see cref="Window"/>, for all officers together.</summary>
     public const int Limit = 5;
 
     public static readonly TimeSpan Window = TimeSpan.FromDays(1);

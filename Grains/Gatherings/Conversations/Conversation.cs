@@ -3,7 +3,11 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>Messages: said, changed, reacted to and kept in order. Its host has checked that an order is an officer's.</summary>
+/// <summary>
+/// The messaging logic that meetings, chats and discussion groups share: posting, editing, reactions, muting and slow
+/// mode. Each method validates a command, then adds log entries and writes to the draft, which the grain commits. The
+/// host has already checked that officer-only commands come from an officer.
+/// </summary>
 public sealed class Conversation : ITalk
 {
     private readonly EntryLog _log;
@@ -33,7 +37,9 @@ public sealed class Conversation : ITalk
 
     string ITalk.Id => _log.Id;
 
-    /// <summary>What somebody who comes in has done here, and may do.</summary>
+    /// <summary>
+    /// Builds the personal state that a member gets on entering: their rights, reactions, mentions and appeals.
+    /// </summary>
     public EntranceView EntranceOf(Actor actor, DateTimeOffset since)
     {
         var (member, muted) = (actor.Member, _log.Fold.Muted(actor.Member));
@@ -191,7 +197,7 @@ public sealed class Conversation : ITalk
     public RoomAnswer AcceptRules(AcceptRules accept, Draft draft) =>
         _host.Knows(accept.Actor) ? Rules.Accept(accept, draft) : Refuse(CommonRefusals.NotFound);
 
-    /// <param name="name">Of the member concerned.</param>
+    /// <param name="name">The name of the member to mute or unmute.</param>
     /// <param name="before">Called with the new state, if it changes, before the entry is written.</param>
     public RoomAnswer Mute(Mute mute, string name, Draft draft, Action<bool>? before = null)
     {
@@ -240,7 +246,7 @@ public sealed class Conversation : ITalk
         return _log.Order(draft, entry, RoomActions.SlowMode);
     }
 
-    /// <summary>Reactions reach the log as counters, once a beat.</summary>
+    /// <summary>Writes the changed reaction totals to the log. It runs once a tick.</summary>
     public void PublishReactions(Draft draft)
     {
         if (Reactions.TakePending() is { Length: > 0 } counters)
@@ -249,9 +255,11 @@ public sealed class Conversation : ITalk
         }
     }
 
-    /// <summary>Those whom a message mentions or answers.</summary>
-    /// <param name="names">Null if it mentions nobody.</param>
-    /// <param name="takesPart">Whether the author of an answered message is still to be called.</param>
+    /// <summary>Returns the members to notify because the message mentions them or replies to them.</summary>
+    /// <param name="names">The participants' names, or null if the message mentions nobody.</param>
+    /// <param name="takesPart">
+    /// Whether the author of the message replied to still takes part, and so should be notified.
+    /// </param>
     public string[] Named(Entry message, MentionIndex? names, string[] meant, Func<string, bool> takesPart)
     {
         if (message.Target is null && names is null)

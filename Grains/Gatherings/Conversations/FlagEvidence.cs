@@ -3,12 +3,13 @@ using Platform.Storage;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// An open report keeps what it is about when the author removes the message. Only those who decide the report get it, and it
-/// goes with their decision. Nothing that the author can read differs, so removing a message reveals no report.
+/// SQL that preserves a flagged (reported) message as evidence when its author removes it. Only the officers who decide
+/// the report see the copy, and it is deleted with their decision. The author sees no difference, so removing a message
+/// does not reveal a report.
 /// </summary>
 internal static class FlagEvidence
 {
-    /// <summary>Runs before the message is erased.</summary>
+    /// <summary>Copies the message into its open flags. It must run before the message is erased.</summary>
     public static Sql Keep(string room, long seq) =>
         $"""
             update flag set kept_body = (select body from message where gathering = {room} and seq = {seq}),
@@ -18,7 +19,7 @@ internal static class FlagEvidence
             where gathering = {room} and seq = {seq} and settled is null
             """;
 
-    /// <summary>Runs before the flags are deleted.</summary>
+    /// <summary>Deletes the uploads that were kept as evidence. It must run before the flags are deleted.</summary>
     public static Sql RemoveUploads(string room, long seq)
     {
         Sql kept = $"""
@@ -29,7 +30,7 @@ internal static class FlagEvidence
         return MediaStore.Remove(kept);
     }
 
-    /// <summary>The message as it was reported; null while it stands.</summary>
+    /// <summary>The kept message as it was when reported, or null if the author has not removed it.</summary>
     public static EntryBody? Read(string? body, string? edit) =>
         body is null ? null
         : edit is null ? EntryBody.Read(body)

@@ -3,7 +3,10 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>Notes when a flag came and for which organisation, without who raised it.</summary>
+/// <summary>
+/// Stores when a message was flagged (reported) and which organisation must handle it, but not who flagged it. With
+/// <see cref="FlagsDecided"/> it shows how long reports wait.
+/// </summary>
 /// <param name="ThreadNode">See <see cref="ITalk.ThreadNode"/>.</param>
 internal sealed record FlagRaised(long Seq, DateTimeOffset At, string ThreadNode = "") : IRoomWrite
 {
@@ -19,6 +22,7 @@ internal sealed record FlagRaised(long Seq, DateTimeOffset At, string ThreadNode
         );
 }
 
+/// <summary>Stores when the open flags of a message were decided.</summary>
 internal sealed record FlagsDecided(long Seq, DateTimeOffset At) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering) =>

@@ -5,7 +5,9 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Tells the officers that a message or question is out of place (reason ≤<see cref="RoomLimits.ReasonCodePoints"/>).
+/// The command by which a member flags (reports) a message or question to the officers who moderate the room.
+/// <paramref name="Seq"/> is the message's log sequence number. The reason has at most
+/// <see cref="RoomLimits.ReasonCodePoints"/> characters.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("flag")]
 public sealed record Flag(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Reason) : RoomCommand(Actor)
@@ -17,7 +19,7 @@ public sealed record Flag(Actor Actor, [property: Id(0)] long Seq, [property: Id
 }
 
 /// <summary>
-/// An officer finds nothing wrong with a flagged message of somebody else; hiding it settles its flags as well.
+/// An officer dismisses the flags on somebody else's message, which stays visible. Hiding it would also settle them.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("dismiss-flags")]
 public sealed record DismissFlags(Actor Actor, [property: Id(0)] long Seq) : RoomCommand(Actor), IOrder
@@ -27,7 +29,7 @@ public sealed record DismissFlags(Actor Actor, [property: Id(0)] long Seq) : Roo
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Moderation.Dismiss(this, draft);
 }
 
-/// <summary>The author of a hidden message asks for another look, once.</summary>
+/// <summary>The author of a hidden message asks for a review. There is one appeal for each message.</summary>
 [GenerateSerializer, Immutable, Alias("appeal")]
 public sealed record Appeal(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Text) : RoomCommand(Actor)
 {
@@ -36,7 +38,7 @@ public sealed record Appeal(Actor Actor, [property: Id(0)] long Seq, [property: 
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Appeal(this, draft);
 }
 
-/// <summary>Decides an appeal: by another officer than the one who hid the message, once and for all.</summary>
+/// <summary>Decides an appeal finally. The officer must not be the one who hid the message.</summary>
 [GenerateSerializer, Immutable, Alias("decide-appeal")]
 public sealed record DecideAppeal(
     Actor Actor,
@@ -50,7 +52,7 @@ public sealed record DecideAppeal(
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.JudgeAppeal(this, draft);
 }
 
-/// <summary>The hub's clock passes a late appeal to the level above.</summary>
+/// <summary>Sent by the scheduler to pass an overdue appeal to the organisation above.</summary>
 [GenerateSerializer, Immutable, Alias("escalate-appeal")]
 public sealed record EscalateAppeal(Actor Actor, [property: Id(0)] long Seq) : RoomCommand(Actor)
 {
@@ -60,8 +62,8 @@ public sealed record EscalateAppeal(Actor Actor, [property: Id(0)] long Seq) : R
 }
 
 /// <summary>
-/// A member flagged a message: one row per (message, member). No entry of the log: only officers learn of it, without
-/// the name.
+/// Stores a flag, one row for each message and member. It is not in the log: only officers see it, without the
+/// reporter's name.
 /// </summary>
 public sealed record FlagWrite(long Seq, string Member, string Reason, DateTimeOffset At) : IRoomWrite
 {
@@ -76,7 +78,7 @@ public sealed record FlagWrite(long Seq, string Member, string Reason, DateTimeO
 
 /// <summary>All open flags of a message are settled.</summary>
 /// <param name="Outcome">
-/// <see cref="Hidden"/> or <see cref="Dismissed"/>; stored. Those of a message that its author took back are deleted once decided.
+/// One of the constants below, which are stored. If the author removed the message, its flags are deleted instead.
 /// </param>
 public sealed record FlagsSettled(long Seq, string Outcome) : IRoomWrite
 {
@@ -93,7 +95,7 @@ public sealed record FlagsSettled(long Seq, string Outcome) : IRoomWrite
 }
 
 /// <summary>The author of a hidden message appeals; once decided it stays decided.</summary>
-/// <param name="Restored">Null: not decided.</param>
+/// <param name="Restored">Whether the message was restored, or null while the appeal is undecided.</param>
 [method: ExplicitConstructor]
 public sealed record AppealWrite(
     long Seq,
@@ -124,7 +126,7 @@ public sealed record FlagRows(
     IReadOnlyList<AppealWrite> Appeals
 );
 
-/// <summary>Flags that wait for an officer, and appeals.</summary>
+/// <summary>The in-memory flags and appeals of one room.</summary>
 public sealed class FlagsState
 {
     private readonly HashSet<(long Seq, string Member)> _flagged = [];

@@ -1,22 +1,27 @@
 namespace Grains.Gatherings;
 
-/// <summary>What a <see cref="Conversation"/> asks of the meeting, chat or group that holds it.</summary>
+/// <summary>
+/// Implemented by a meeting, chat or discussion group to tell its <see cref="Conversation"/> (the shared messaging
+/// logic) who is there and who moderates, and to add its own handling of new messages.
+/// </summary>
 public interface IConversationHost
 {
-    /// <summary>Whether the room exists for this person at all.</summary>
+    /// <summary>Whether this person may know that the room exists.</summary>
     bool Knows(Actor actor);
 
     bool IsInside(string member);
 
     bool IsOfficer(Actor actor);
 
-    /// <summary>Why somebody who is inside and not muted may not write now.</summary>
+    /// <summary>Returns the refusal if an author who is inside and not muted still may not write now.</summary>
     Refusal? AuthorizeWrite(Actor author) => null;
 
-    /// <summary>Adds to a new message what only this kind of room stores with it.</summary>
+    /// <summary>Adds the fields that only this kind of room stores with a new message.</summary>
     Entry Complete(Entry message, Actor author) => message;
 
-    /// <summary>Adds what follows from a new message here, such as points or calls to those it names.</summary>
+    /// <summary>
+    /// Adds a new message's side effects to the pending commit, such as points or notifications for mentions.
+    /// </summary>
     /// <param name="meant">See <see cref="Post.Meant"/>.</param>
     void Posted(Draft draft, Entry message, string[] meant) { }
 

@@ -1,17 +1,18 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Decides in the thread below an item or in a topic of the forum, one batch after the other. Key: its id.
+/// The grain that owns one comment thread: the reflections (心得) that members write below a study item, or a forum
+/// topic. It decides batches of commands one at a time. Its key is the id of the item or topic.
 /// </summary>
 [Alias("reflections")]
 public interface IReflectionsGrain : IGrainWithStringKey
 {
-    /// <summary>Decides commands in order and answers once what came of them is committed.</summary>
+    /// <summary>Decides the commands in order, and returns their answers after the commit.</summary>
     [Alias("submit")]
     Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id = default);
 }
 
-/// <summary>Whether a 心得 earns a point, or why not. The names are stored; never rename one.</summary>
+/// <summary>Whether a reflection earns a point, or why not. The names are stored; never rename one.</summary>
 public enum Worth
 {
     Point,
@@ -19,10 +20,10 @@ public enum Worth
     /// <summary>It has too few different characters.</summary>
     Short,
 
-    /// <summary>Most of it stands in the article.</summary>
+    /// <summary>Most of it is copied from the article.</summary>
     Copied,
 
-    /// <summary>It resembles another one: whose is told to nobody.</summary>
+    /// <summary>It resembles another reflection, whose author is not revealed.</summary>
     Alike,
 
     /// <summary>There is too little speech.</summary>

@@ -4,12 +4,12 @@ using System.Text.RegularExpressions;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Who takes part, by name: finds whom a text mentions as <c>@姓名</c>. Namesakes are all meant, unless
-/// the author chose among them.
+/// An index of a room's participants by name, which finds the members whom a text mentions as <c>@name</c>. If several
+/// share the name, all are mentioned, unless the author chose among them.
 /// </summary>
 public sealed partial class MentionIndex
 {
-    /// <summary>Members whom one message can mention by name.</summary>
+    /// <summary>The maximum number of members that one message can mention.</summary>
     public const int Max = 10;
     private static readonly SearchValues<char> Signs = SearchValues.Create("@＠");
     private readonly Dictionary<string, string[]>.AlternateLookup<ReadOnlySpan<char>> _members;
@@ -25,9 +25,13 @@ public sealed partial class MentionIndex
         _longest = members.Keys.Select(static name => name.Length).DefaultIfEmpty().Max();
     }
 
+    /// <summary>Whether the text contains an at sign, and so might mention somebody.</summary>
     public static bool IsIn(string? text) => text.AsSpan().ContainsAny(Signs);
 
-    /// <summary>After each sign the longest name that stands there.</summary>
+    /// <summary>
+    /// Returns the ids of the mentioned members, matching the longest name after each at sign and skipping mail
+    /// addresses.
+    /// </summary>
     public List<string> Find(string text, params string[] meant)
     {
         var found = new List<string>();

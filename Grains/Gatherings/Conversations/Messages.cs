@@ -1,9 +1,11 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Says something: text, a picture or both; a reply where <paramref name="ReplyTo"/> is set. The last two are for chats.
+/// The command that posts a message in a meeting or chat: text, an upload or both. <paramref name="ReplyTo"/> is the
+/// log sequence number of the message it answers, and <paramref name="ClientId"/> makes a retry harmless.
+/// <paramref name="Until"/> and <paramref name="GoodDeed"/> are for chats only.
 /// </summary>
-/// <param name="Until">It stays on top until then.</param>
+/// <param name="Until">Makes the message a notice that stays pinned until then.</param>
 [GenerateSerializer, Immutable, Alias("post")]
 public sealed record Post(
     Actor Actor,
@@ -17,7 +19,9 @@ public sealed record Post(
     [property: Id(7)] bool GoodDeed = false
 ) : RoomCommand(Actor)
 {
-    /// <summary>Where the text mentions a name that several people have: the ids of those who are meant.</summary>
+    /// <summary>
+    /// If the text mentions a name that several people share, the ids of those whom the author chose.
+    /// </summary>
     [Id(8)]
     public string[]? Meant { get; init; }
 
@@ -39,7 +43,7 @@ public sealed record Edit(
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Edit(this, draft);
 }
 
-/// <summary>The author removes a message or a 心得.</summary>
+/// <summary>The author removes their message, or their reflection (心得) on a study item.</summary>
 [GenerateSerializer, Immutable, Alias("take-back")]
 public sealed record TakeBack(Actor Actor, [property: Id(0)] long Seq) : RoomCommand(Actor)
 {
@@ -57,6 +61,7 @@ public sealed record React(
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.React(this, draft);
 }
 
+/// <summary>An officer hides a message, with a reason.</summary>
 [GenerateSerializer, Immutable, Alias("hide")]
 public sealed record Hide(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Reason)
     : RoomCommand(Actor),
@@ -67,7 +72,7 @@ public sealed record Hide(Actor Actor, [property: Id(0)] long Seq, [property: Id
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Moderation.Hide(this, draft);
 }
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>Action names for the audit trail. They are stored: never rename one.</summary>
 public static class MessageActions
 {
     public const string UpholdFlags = "message.flags-upheld";
@@ -75,7 +80,7 @@ public static class MessageActions
     public const string DenyAppeal = "message.deny-appeal";
     public const string DismissFlags = "message.dismiss-flags";
 
-    /// <summary>Not written any more: old lines say that it was done, and not by whom.</summary>
+    /// <summary>No longer written. Old audit lines record that a message was flagged, but not by whom.</summary>
     public const string Flag = "message.flag";
     public const string Escalate = "message.escalate";
     public const string Hide = "message.hide";

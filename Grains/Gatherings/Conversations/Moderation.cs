@@ -4,29 +4,33 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Where people say something that others may find out of place: a gathering, or the thread below a study item.
+/// What <see cref="Moderation"/> needs from a place with messages: a meeting, a chat, or the thread below a study item.
 /// </summary>
 public interface ITalk
 {
     string Id { get; }
     PostingState Posting { get; }
 
-    /// <summary>Below a study item: the organisation that answers for its flags.</summary>
+    /// <summary>For a study item's thread, the organisation that handles its flags.</summary>
     string ThreadNode => "";
 
-    /// <summary>Under which rule and source a message has its points; null: it earned none.</summary>
+    /// <summary>The points rule and source under which a message earned points, or null if it earned none.</summary>
     (string Rule, string Source)? EarnedBy(long seq);
 
     void Write(Draft draft, Entry entry);
 }
 
-/// <summary>Flag, hide, appeal: members tell officers, officers tell the author, another officer looks again.</summary>
+/// <summary>
+/// Decides the moderation commands of a conversation. A member flags (reports) a message; an officer dismisses the
+/// flags or hides the message; its author may appeal, and a different officer restores it or denies the appeal.
+/// Messages are identified by seq, their log sequence number. Writes go into the draft, which the grain commits.
+/// </summary>
 public sealed class Moderation(ITalk talk)
 {
     public FlagsState Flags { get; } = new();
 
     /// <summary>
-    /// Hidden messages as they stood, with their latest text: read before a turn that may restore them.
+    /// The content of hidden messages, with their latest text. It is loaded before a turn that may restore them.
     /// </summary>
     public Dictionary<long, Entry> Withheld { get; } = [];
 
@@ -114,7 +118,9 @@ public sealed class Moderation(ITalk talk)
         );
     }
 
-    /// <summary>The author takes it back: then nobody is shown it any more, except those who decide an open report.</summary>
+    /// <summary>
+    /// Removes a message at its author's request. After that only those who decide an open report can see it.
+    /// </summary>
     public RoomAnswer TakeBack(TakeBack back, Draft draft)
     {
         if (talk.Posting.AuthorOf(back.Seq) != back.Actor.Member)
@@ -138,7 +144,7 @@ public sealed class Moderation(ITalk talk)
     public RoomAnswer Appeal(Appeal appeal, Draft draft)
     {
         var text = PlainText.Clean(appeal.Text, lines: true);
-        // What its author took back is hidden by nobody else.
+        // There is no appeal for a message that the author removed themselves.
         if (
             talk.Posting.AuthorOf(appeal.Seq) != appeal.Actor.Member
             || !talk.Posting.IsHidden(appeal.Seq)
@@ -214,7 +220,8 @@ public sealed class Moderation(ITalk talk)
                 : new RoomAnswer(ModerationRefusals.AppealDecided);
         }
 
-        // Who decided may not review (rules §8). Hub's only officer may give way, or note why the level above upholds it.
+        // The officer who hid a message may not review that decision. The exception is the only officer in Hub, who may
+        // restore it or note why the level above upholds the hiding.
         var refusal =
             Approval.Bars(decide.Actor, talk.Posting.HiddenBy(decide.Seq), appeal.Member)
             && !Flow.MessageAppeal.IsAlone(decide.Actor, besides: appeal.Member)
@@ -232,12 +239,12 @@ public sealed class Moderation(ITalk talk)
         draft.Told.Add(appeal.Member);
         if (decide.Restore && talk.EarnedBy(decide.Seq) is { } earned)
         {
-            // Taken back under the message, given again under the decision: a source gives once. It counts for the day on
-            // which it was said, where the hiding has made room for it.
+            // A source pays only once, so the points are granted again with the decision as their source. They count
+            // for the day of the message, on which the hiding freed up the daily allowance.
             draft.Add(new Award(appeal.Member, earned.Rule, $"{talk.Id}/{draft.NextSeq}", Withheld[decide.Seq].At));
         }
 
-        // What it showed comes again with the entry: those who dropped it at the hiding have nothing to show.
+        // The entry repeats the message's content, because clients discarded it when it was hidden.
         var entry = decide.Restore
             ? Withheld[decide.Seq] with
             {
@@ -261,10 +268,10 @@ public sealed class Moderation(ITalk talk)
         return Order(draft, entry, decide.Restore ? MessageActions.Restore : MessageActions.DenyAppeal);
     }
 
-    // What it earned is taken back by an entry of its own (rules §4).
+    // Builds the entry that hides a message, settles its flags, and reverses any points that it earned.
     public Entry TakeAway(Draft draft, long seq, string actorId, string reason, string outcome)
     {
-        // Hiding answers an open report. Taking back does not, and only clears away those that were decided.
+        // Hiding settles an open report. Removal by the author leaves it open, and only deletes flags already decided.
         if (outcome == FlagsSettled.TakenBack ? !Flags.IsOpen(seq) : Flags.IsOpen(seq))
         {
             Settle(draft, seq, outcome);

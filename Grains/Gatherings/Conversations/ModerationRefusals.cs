@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors about moderation: flagging (reporting) and hiding messages, muting members, and appeals. Each refusal has
+/// a stable code, a Chinese and an English message for the user, and optionally an HTTP status.
+/// </summary>
 public static class ModerationRefusals
 {
     public static readonly Refusal HideReason = new(

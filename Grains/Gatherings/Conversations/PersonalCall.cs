@@ -4,15 +4,18 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// A message answers or mentions the member: a line for them, if they still take part there. Its author rings nobody's phone
-/// all day.
+/// The write that adds an inbox notification for a member whom a message mentions or replies to. In a chat it does so
+/// only if they still belong there. After a few such messages from one author in a day, the member's phone no longer
+/// rings.
 /// </summary>
 public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, string Member) : IRoomWrite
 {
-    /// <summary>So many messages of one author ring somebody's phone within a day, from one place.</summary>
+    /// <summary>How often one author can make a member's phone ring in 24 hours, from one room.</summary>
     public const int MaxRings = 3;
 
-    /// <summary>Seq of the message that a line <c>i</c> tells of; null: it tells of none.</summary>
+    /// <summary>
+    /// SQL for the sequence number of the message that the inbox row <c>i</c> is about, or null if there is none.
+    /// </summary>
     public static Sql Message =>
         $"case when i.event like i.place || '/%' then cast(substr(i.event, length(i.place) + 2) as bigint) end";
 
@@ -21,7 +24,7 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
     /// </summary>
     public static Sql IsHidden => LogQueries.IsGone($"i.place", Message);
 
-    /// <summary>The member of a line <c>i</c> takes part in the chat <c>c</c>.</summary>
+    /// <summary>A SQL condition: the member of the inbox row <c>i</c> belongs to the chat <c>c</c>.</summary>
     public static Sql TakesPart =>
         $"""
             exists (select 1 from membership s join node b on b.id = s.node where s.member = i.member

@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors about posting, editing and reacting to messages. Each refusal has a stable code, a Chinese and an English
+/// message for the user, and optionally an HTTP status.
+/// </summary>
 public static class PostRefusals
 {
     public static readonly Refusal Empty = new("post.empty", "请输入内容。", "There is nothing to send.", 400);

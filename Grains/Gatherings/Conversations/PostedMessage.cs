@@ -1,7 +1,10 @@
 namespace Grains.Gatherings;
 
-/// <summary>What a room remembers of a message or question.</summary>
-/// <param name="Excerpts">What a reply may have quoted: one for each version, the latest last.</param>
+/// <summary>
+/// What a meeting or chat keeps in memory about a message or question, enough to decide replies, edits, recalls and
+/// moderation without reading the database.
+/// </summary>
+/// <param name="Excerpts">The start of each version of the text, latest last, as a reply may have quoted it.</param>
 public sealed record PostedMessage(
     string Author,
     string Name,

@@ -3,14 +3,18 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>Who has not accepted the posting rules that hold here cannot post yet.</summary>
+/// <summary>
+/// Tracks the posting rules (code of conduct) of a meeting or chat, and which members have accepted the current
+/// version. A member cannot post until they have. It decides the commands that publish and accept rules, and adds their
+/// writes to the draft, which the grain commits.
+/// </summary>
 public sealed class PostingConsents(EntryLog log)
 {
     private readonly HashSet<(string Node, int Version, string Member)> _consents = [];
     private PostingRules? _standing;
     private int _ownVersion;
 
-    /// <summary>What is stored beside the log.</summary>
+    /// <summary>Loads the stored rules and consents.</summary>
     public void Load(RulesRows rows)
     {
         (_standing, _ownVersion) = (rows.Current, rows.OwnVersion);
@@ -20,7 +24,7 @@ public sealed class PostingConsents(EntryLog log)
         }
     }
 
-    /// <summary>The rules that hold when the room opens are its second entry.</summary>
+    /// <summary>Writes the rules in force to the log when the room opens, as its second entry.</summary>
     public void Notify(Draft draft)
     {
         if (_standing is { } rules)
@@ -52,7 +56,7 @@ public sealed class PostingConsents(EntryLog log)
             return Refuse(PostRefusals.RulesText);
         }
 
-        // A retry after a lost answer is no new version.
+        // A retry after a lost reply must not create a new version.
         if (log.Fold.Rules is { } standing && standing.Node == node && standing.Text == text)
         {
             return Done with { At = draft.At };

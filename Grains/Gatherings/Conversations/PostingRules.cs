@@ -4,7 +4,10 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>发言规则: the posting rules of a node and everything below it, by version.</summary>
+/// <summary>
+/// One version of the posting rules (发言规则), a code of conduct that members must accept before they write. The rules
+/// apply to an organisation (node) and everything below it.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("posting-rules")]
 [method: ExplicitConstructor]
 public sealed record PostingRules(
@@ -16,7 +19,7 @@ public sealed record PostingRules(
     public static PostingRules From(Entry entry) => new(entry.Subject ?? "", (int)(entry.Value ?? 0), entry.Text ?? "");
 }
 
-/// <summary>A new version was published.</summary>
+/// <summary>Stores a newly published version.</summary>
 public sealed record RulesWrite(PostingRules Rules, string By, DateTimeOffset At) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering) =>
@@ -28,8 +31,13 @@ public sealed record RulesWrite(PostingRules Rules, string By, DateTimeOffset At
         );
 }
 
-/// <summary>A member has accepted a version: one row, wherever it was accepted.</summary>
-/// <param name="At">Only its day is stored. People accept just before they write, so the minute would name an unsigned text's author.</param>
+/// <summary>
+/// Stores that a member has accepted a version. There is one row, whichever room they accepted it in.
+/// </summary>
+/// <param name="At">
+/// Only the day is stored. People accept just before they write, so the exact time would identify the author of an
+/// anonymous text.
+/// </param>
 [method: ExplicitConstructor]
 public sealed record ConsentWrite(string Node, int Version, string Member, DateTimeOffset At) : IRoomWrite
 {
@@ -44,14 +52,14 @@ public sealed record ConsentWrite(string Node, int Version, string Member, DateT
 }
 
 /// <summary>
-/// What is stored: the rules that hold for a node now, the newest version of its own (0: none), and who has accepted
-/// which.
+/// The stored data for a node: the rules in force, the newest version that the node itself published (0 for none), and
+/// the members' consents.
 /// </summary>
 public sealed record RulesRows(PostingRules? Current, int OwnVersion, IReadOnlyList<ConsentWrite> Consents);
 
 /// <summary>
-/// Publishes a new version for the gathering's node (≤<see cref="RoomLimits.RulesCodePoints"/>); it holds in this room
-/// at once.
+/// Publishes a new version for the gathering's node (at most <see cref="RoomLimits.RulesCodePoints"/> characters). It
+/// applies in this room at once.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("set-posting-rules")]
 public sealed record SetPostingRules(Actor Actor, [property: Id(0)] string Text) : RoomCommand(Actor), IOrder
@@ -59,7 +67,7 @@ public sealed record SetPostingRules(Actor Actor, [property: Id(0)] string Text)
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideRules(this, draft);
 }
 
-/// <summary>Accepts the version that holds here.</summary>
+/// <summary>Accepts the version that is in force here.</summary>
 [GenerateSerializer, Immutable, Alias("accept-rules")]
 public sealed record AcceptRules(Actor Actor, [property: Id(0)] int Version) : RoomCommand(Actor)
 {

@@ -1,8 +1,9 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// What the room remembers of posting: ids already taken (so that a retry answers the same seq), who wrote what,
-/// and the pace. Rebuilt from the log; the pace starts afresh with an activation.
+/// What a meeting or chat keeps in memory in order to accept posts: the client ids already used (so that a retry gets
+/// the same result), a summary of each message by seq (log sequence number), and rate limits for each member and the
+/// room. It is rebuilt from the log, except that the rate limits reset with each activation.
 /// </summary>
 public sealed class PostingState(RoomOptions options)
 {
@@ -20,14 +21,13 @@ public sealed class PostingState(RoomOptions options)
 
     public bool IsHidden(long seq) => _posts.TryGetValue(seq, out var post) && post.Hidden;
 
-    /// <summary>Who hid it.</summary>
     public string? HiddenBy(long seq) => _posts.TryGetValue(seq, out var post) ? post.HiddenBy : null;
 
     public DateTimeOffset? HiddenAt(long seq) => _posts.GetValueOrDefault(seq)?.HiddenAt;
 
     public bool IsRestored(long seq) => _posts.TryGetValue(seq, out var post) && post.Restored;
 
-    /// <summary>Seq of the latest edit; null where the message stands as it was posted.</summary>
+    /// <summary>The seq of the latest edit, or null if the message was never edited.</summary>
     public long? EditOf(long seq) => _posts.TryGetValue(seq, out var post) ? post.Edit : null;
 
     public void Apply(Entry entry)
@@ -87,13 +87,11 @@ public sealed class PostingState(RoomOptions options)
     public Refusal? ValidateTarget(long? target) =>
         target is { } seq && Find(seq) is not { Question: false } ? PostRefusals.Target : null;
 
-    /// <summary>The beginning of a message, for a reply to it; null where it is hidden or not there.</summary>
+    /// <summary>The start of a message, to quote in a reply. Null if the message is hidden or missing.</summary>
     public Quote? QuoteOf(long? target) =>
         target is { } seq && Find(seq) is { Hidden: false } post ? new Quote(post.Name, post.Excerpts[^1]) : null;
 
-    /// <summary>
-    /// Null: the author may give the message this text. A message that shows nothing else keeps a text.
-    /// </summary>
+    /// <summary>Returns null if the author may make this edit. A message without uploads must keep some text.</summary>
     public Refusal? ValidateEdit(long seq, string author, string text, DateTimeOffset now) =>
         !_posts.TryGetValue(seq, out var post) || post.Hidden || post.Question ? PostRefusals.Target
         : post.Author != author ? PostRefusals.EditOther
@@ -101,7 +99,9 @@ public sealed class PostingState(RoomOptions options)
         : text.Length == 0 && post.Uploads.Length == 0 ? PostRefusals.Empty
         : null;
 
-    /// <summary>Spends one message of the author's and the room's pace, or refuses and spends nothing.</summary>
+    /// <summary>
+    /// Counts one message against the author's and the room's rate limits, or refuses it and counts nothing.
+    /// </summary>
     public Refusal? Spend(string author, int slowSeconds, bool officer, DateTimeOffset now)
     {
         var pace = _paces.TryGetValue(author, out var known) ? known : new Pace(0, now, DateTimeOffset.MinValue);

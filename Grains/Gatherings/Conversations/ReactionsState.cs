@@ -1,8 +1,9 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Reactions: one row per (entry, member, emoji) is the fact; the room learns absolute counters as an entry, at most
-/// one a second, so that a thousand likes cost one line and replay repeats them. Likes earn nothing (rules §4).
+/// The in-memory emoji reactions of a meeting or chat. The database has one row for each message, member and emoji.
+/// Clients get only totals, in at most one log entry a second, so a thousand likes cost one entry and a replay gives
+/// the same counts. Reactions earn no points.
 /// </summary>
 public sealed class ReactionsState
 {
@@ -14,7 +15,7 @@ public sealed class ReactionsState
     private readonly Dictionary<(long Seq, string Emoji), int> _told = [];
     private readonly HashSet<(long Seq, string Emoji)> _pending = [];
 
-    /// <summary>Restores what stands; a counter that the log does not know yet becomes pending.</summary>
+    /// <summary>Loads the stored reactions. A total that differs from the one in the log becomes pending.</summary>
     public void Load(IReadOnlyList<ReactionWrite> standing)
     {
         foreach (var write in standing)
@@ -31,11 +32,11 @@ public sealed class ReactionsState
         }
     }
 
-    /// <summary>Entries of whose reactions the log tells.</summary>
+    /// <summary>The sequence numbers of the messages whose totals are in the log.</summary>
     public IEnumerable<long> Told => _told.Keys.Select(static key => key.Seq).Distinct();
 
     /// <summary>
-    /// What stands under an entry that lies before the part of the log that was read: it was told before.
+    /// Loads the reactions to messages older than the replayed part of the log. Their totals count as already logged.
     /// </summary>
     public void Recall(IReadOnlyList<ReactionWrite> standing)
     {
@@ -46,7 +47,7 @@ public sealed class ReactionsState
         }
     }
 
-    /// <summary>A logged counter entry.</summary>
+    /// <summary>Applies a log entry of totals.</summary>
     public void Apply(Entry entry)
     {
         foreach (var counter in entry.Counters ?? [])
@@ -55,7 +56,7 @@ public sealed class ReactionsState
         }
     }
 
-    /// <summary>Puts or withdraws; false where nothing changed (a retry).</summary>
+    /// <summary>Adds or removes a reaction. Returns false if nothing changed, as on a retry.</summary>
     public bool Set(long seq, string emoji, string member, bool on)
     {
         var changed = on ? Put(seq, emoji, member) : Withdraw(seq, emoji, member);
@@ -67,7 +68,7 @@ public sealed class ReactionsState
         return changed;
     }
 
-    /// <summary>Counters that changed since they were last told; empty where none did.</summary>
+    /// <summary>Returns the totals that changed since they were last logged, and clears the list.</summary>
     public ReactionCount[] TakePending()
     {
         var counters = _pending.OrderBy(k => k.Seq).Select(k => new ReactionCount(k.Seq, k.Emoji, Count(k))).ToArray();
@@ -78,7 +79,7 @@ public sealed class ReactionsState
     public IReadOnlyCollection<string> MembersOf(long seq, string emoji) =>
         _standing.TryGetValue((seq, emoji), out var members) ? [.. members] : [];
 
-    /// <summary>What the member has put under the latest entries that they reacted to.</summary>
+    /// <summary>The member's own reactions, limited to the latest messages.</summary>
     public Reacted[] By(string member) =>
         _byMember.TryGetValue(member, out var own)
             ?

@@ -6,17 +6,18 @@ namespace Grains.Gatherings;
 /// <summary>How an author removed a message. The names are stored; never rename one.</summary>
 public enum TakenBack
 {
-    /// <summary>撤回, within <see cref="RoomLimits.RecallWithin"/>.</summary>
+    /// <summary>Recalled (撤回) within <see cref="RoomLimits.RecallWithin"/>.</summary>
     Recalled,
 
-    /// <summary>Later than that, in a chat.</summary>
+    /// <summary>Deleted after that time, which only a chat allows.</summary>
     Deleted,
 }
 
 /// <summary>
-/// An author removes a message or a question. The log gets a <see cref="EntryKind.Hidden"/> entry, which every client understands.
-/// The same commit erases the text, its quotes and its uploads, so no reader of the database can show them again. Only an
-/// open report keeps them (<see cref="FlagEvidence"/>).
+/// Decides an author's request to remove their own message or question from a meeting or chat. The log gets a
+/// <see cref="EntryKind.Hidden"/> entry, which every client understands. The same commit erases the text, its quotes
+/// and its uploads, so no reader of the database can show them again. A copy is kept only while a report about the
+/// message is open (<see cref="FlagEvidence"/>).
 /// </summary>
 public sealed class TakingBack(EntryLog log, IConversationHost host, PostingState posting, Moderation moderation)
 {
@@ -64,7 +65,7 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
         return Done with { Seq = entry.Seq, At = draft.At };
     }
 
-    // An answer, and the questions of others that were merged into it, would go with it.
+    // Removing such a question would also remove its answer, or other people's questions that were merged into it.
     private bool IsTakenUp(long question) =>
         log.Fold.Questions.Find(question)!.Answered
         || Array.Exists(log.Fold.Questions.All, it => it.MergedInto == question && !it.Hidden);
@@ -72,7 +73,7 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
     private IEnumerable<Sql> Erase(long seq, PostedMessage message, TakenBack how)
     {
         var blank = new Entry(seq, EntryKind.Message, message.At, AuthorName: message.Name);
-        // A call to everybody still counts towards the limit.
+        // Keep the @everyone result, because a removed one still counts towards the limit.
         var marker = EntryBody.Write(blank with { TakenBack = how, ToAll = message.ToAll });
         Sql text = $"update message set body = {marker} where gathering = {log.Id} and seq = {seq}";
         var isReported = moderation.Flags.IsOpen(seq);
@@ -107,6 +108,7 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
     }
 }
 
+/// <summary>The errors about removing one's own message.</summary>
 public static class TakeBackRefusals
 {
     public static readonly Refusal Other = new(

@@ -1,8 +1,8 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// What the sender chose of a log's entry. A log remembers its hash code for each client id and stores nothing more, so
-/// erased words leave no fingerprint.
+/// The content that a sender supplied for a log entry, used to tell an exact retry from a reused client id (idempotency
+/// key). Only its hash code is kept, in memory, so erased text leaves no stored fingerprint.
 /// </summary>
 public readonly record struct Utterance(
     EntryKind Kind,
@@ -29,7 +29,7 @@ public readonly record struct Utterance(
             Joined(post.Meant)
         );
 
-    /// <summary>Null where the first words are gone.</summary>
+    /// <summary>Returns null if the original text has been edited or erased.</summary>
     public static Utterance? From(Entry entry) =>
         entry is { Text: { } text, EditedAt: null }
             ? new Utterance(
@@ -48,7 +48,9 @@ public readonly record struct Utterance(
     private static string? Joined(string[]? members) => members is null ? null : string.Join(' ', members);
 }
 
-/// <summary>The client ids that a log has taken, each with the entry that it made.</summary>
+/// <summary>
+/// The client ids already used in a log, each with the entry that it created, so that a retry creates no duplicate.
+/// </summary>
 public sealed class TakenIds
 {
     private readonly Dictionary<(string Author, string ClientId), (long Seq, int? Hash)> _taken = [];
@@ -58,7 +60,7 @@ public sealed class TakenIds
 
     public bool Contains(string author, string clientId) => _taken.ContainsKey((author, clientId));
 
-    /// <summary>Null where the id is new.</summary>
+    /// <summary>Returns the earlier entry and whether the content matches, or null if the id is new.</summary>
     public (long Seq, Repeat Repeat)? Find(string author, string clientId, Utterance said)
     {
         if (!_taken.TryGetValue((author, clientId), out var first))
@@ -71,7 +73,7 @@ public sealed class TakenIds
             : (first.Seq, Repeat.Unknown);
     }
 
-    /// <summary>What a room answers to a command whose id it knows; null where the id is new.</summary>
+    /// <summary>Returns the answer to a repeated command, or null if the id is new.</summary>
     public RoomAnswer? Answer(Actor actor, string clientId, Utterance said, Draft draft) =>
         Find(actor.Member, clientId, said) is var (seq, repeat)
             ? new RoomAnswer(null, seq, draft.At, clientId) { Repeat = repeat }

@@ -1,8 +1,8 @@
 namespace Grains.Gatherings;
 
 /// <summary>A question that was put to the chair. It does not name who asked.</summary>
-/// <param name="Votes">Those who wanted it answered.</param>
-/// <param name="Answer">Absent if it is open, or was answered by word of mouth.</param>
+/// <param name="Votes">How many members up-voted it.</param>
+/// <param name="Answer">Null if the question is unanswered or was answered orally.</param>
 [GenerateSerializer, Immutable, Alias("recorded-question")]
 public sealed record RecordedQuestion(
     [property: Id(0)] long Seq,
@@ -12,9 +12,11 @@ public sealed record RecordedQuestion(
     [property: Id(4)] string? Answer
 );
 
-/// <summary>What a meeting's people said and asked, as its record holds it.</summary>
-/// <param name="Questions">Every answered one and the ten leading open ones, the most wanted first.</param>
-/// <param name="QuestionsAsked">All that are neither hidden nor merged.</param>
+/// <summary>
+/// The part of a meeting's minutes that holds its rounds of opinions (members answering a prompt) and its questions.
+/// </summary>
+/// <param name="Questions">Every answered question and the top ten open ones, most up-voted first.</param>
+/// <param name="QuestionsAsked">The number of questions that are neither hidden nor merged.</param>
 [GenerateSerializer, Immutable, Alias("discussion")]
 public sealed record Discussion(
     [property: Id(0)] RoundView[] Rounds,

@@ -3,7 +3,10 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>Which duties of organisational life a meeting serves.</summary>
+/// <summary>
+/// Works out which duties a meeting fulfils. A duty is a recurring obligation of a Party organisation, such as holding
+/// a certain kind of meeting each quarter. It is used when a meeting is about to end and when its minutes are signed.
+/// </summary>
 public interface IMeetingDuties
 {
     Task<DutyProof> Get(Actor actor, GatheringInfo info);
@@ -24,9 +27,11 @@ public interface IMeetingDuties
     Task<int> SignDays(DateOnly day, CancellationToken cancellation);
 }
 
-/// <summary>Which duties a gathering that is over can serve, and what it lacks.</summary>
-/// <param name="GroupStudy">It is 集中学习.</param>
-/// <param name="ForBranches">It is held above the branches or by a club, so each branch's own people decide whether it counts there.</param>
+/// <summary>Which duties a finished gathering can fulfil, and what it lacks for that.</summary>
+/// <param name="GroupStudy">It counts as group study (集中学习).</param>
+/// <param name="ForBranches">
+/// It is held above branch level or by a club, so it counts for a branch according to that branch's attendance.
+/// </param>
 /// <param name="Kinds">The kinds that an amendment can give it.</param>
 public sealed record DutyProof(
     DutyClaim[] Duties,
@@ -39,18 +44,20 @@ public sealed record DutyProof(
     GatheringType[] Kinds
 )
 {
-    /// <summary>The year that it was said to be for.</summary>
+    /// <summary>The year whose duty it was declared to fulfil.</summary>
     public int? ForYear { get; init; }
 
     /// <summary>The day on which it was held.</summary>
     public DateOnly? Day { get; init; }
 
-    /// <summary>Its signer can give it the year before that of its day.</summary>
+    /// <summary>The signer may count it for the year before the one in which it was held.</summary>
     public bool? IsYearly { get; init; }
 }
 
 /// <summary>Why a meeting would not count.</summary>
-/// <param name="Duties">Those it would miss. Empty if it serves none, and would only not be 有效组织生活.</param>
+/// <param name="Duties">
+/// The duties that it would miss. Empty if it serves none and would only fail to count as a valid gathering.
+/// </param>
 public sealed record DutyShortfall(DutyClaim[] Duties, bool TooShort, bool TooFew, int ShortestMinutes);
 
 /// <summary>A duty that a gathering can serve.</summary>
@@ -58,7 +65,7 @@ public sealed record DutyShortfall(DutyClaim[] Duties, bool TooShort, bool TooFe
 /// <param name="Proves">The gathering meets what this duty asks, for at least one organisation.</param>
 public sealed record DutyClaim(string Id, string Zh, string En, bool Chosen, bool Proves);
 
-/// <summary>What a signature says that the gathering was.</summary>
+/// <summary>The kind of meeting and the duties that the signer of the minutes confirmed.</summary>
 [GenerateSerializer, Immutable, Alias("served-duties")]
 public sealed record ServedDuties([property: Id(0)] GatheringType Kind, [property: Id(1)] string[] Duties) : IRoomWrite
 {

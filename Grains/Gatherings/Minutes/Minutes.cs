@@ -6,8 +6,8 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The minutes as data: drafted at closing, signed by an officer, then unchangeable. An amendment is a new version
-/// that names its reason; all versions stay readable.
+/// One version of a meeting's minutes. The first is drafted when the meeting closes; an officer's signature creates the
+/// next, which can never change. An amendment is a further version with a reason, and all versions stay readable.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("minutes")]
 public sealed record MinutesVersion(
@@ -58,8 +58,8 @@ public sealed record MinutesBody(
 )
 {
     /// <summary>
-    /// With the two that follow, only in minutes that the first release drafted. They are kept as they
-    /// were stored, and nothing shows them.
+    /// This and the next two properties occur only in minutes that the first release drafted. They are preserved but
+    /// never shown.
     /// </summary>
     [Id(3)]
     public int? Messages { get; init; }
@@ -80,7 +80,10 @@ public sealed record TopPost(
     [property: Id(3)] int Weight
 );
 
-/// <summary>Copied at the signature, because attendance can be corrected later and the log is erased.</summary>
+/// <summary>
+/// The details that are copied into the minutes at signing, because attendance can be corrected later and the log is
+/// eventually erased.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("minutes-record")]
 public sealed record MinutesRecord(
     [property: Id(0)] Counts Counts,
@@ -91,7 +94,10 @@ public sealed record MinutesRecord(
     [Id(3)]
     public ServedDuties? Served { get; init; }
 
-    /// <summary>It calls somebody who has never signed in 未激活. Minutes that were signed without this say 还没加入.</summary>
+    /// <summary>
+    /// Chooses the label for people who never signed in: "not activated" (未激活) if true, or else "not joined yet"
+    /// (还没加入).
+    /// </summary>
     [Id(4)]
     public bool? SaysNotActivated { get; init; }
 
@@ -99,22 +105,22 @@ public sealed record MinutesRecord(
     [Id(5)]
     public RecordField[]? Fields { get; init; }
 
-    /// <summary>True where its counts come from a 台账 that does not name everybody.</summary>
+    /// <summary>True if the counts come from an imported ledger (台账) that does not name everybody.</summary>
     [Id(6)]
     public bool? CountsOnly { get; init; }
 
     [Id(7)]
     public Discussion? Discussion { get; init; }
 
-    /// <summary>The keys of the doubts that its signer saw and signed over.</summary>
+    /// <summary>The keys of the warnings that the signer saw before signing anyway.</summary>
     [Id(8)]
     public string[]? SeenDoubts { get; init; }
 
-    /// <summary>第几次, as it was counted at the signature.</summary>
+    /// <summary>The meeting's ordinal number in its year, as counted at signing.</summary>
     [Id(9)]
     public MeetingNumber? Number { get; init; }
 
-    /// <summary>Of a 党员大会 that names its people.</summary>
+    /// <summary>Set for a general members' meeting (党员大会) whose attendees are listed by name.</summary>
     [Id(10)]
     public VoterCount? Voters { get; init; }
 }
@@ -139,7 +145,7 @@ public sealed record MinutesQuote(
     public string? Author { get; init; }
 }
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>Action names for the audit trail. They are stored: never rename one.</summary>
 public static class MinutesActions
 {
     public const string AddPhoto = "minutes.add-photo";

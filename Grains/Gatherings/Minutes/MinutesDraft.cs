@@ -1,8 +1,8 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Writes the draft of the minutes from what the room knows: who came, in figures, and what was decided. Who spoke how
-/// much stays out.
+/// Builds the first, unsigned version of a meeting's minutes when it closes: the attendance counts, the times and the
+/// decisions. It deliberately leaves out who spoke how much.
 /// </summary>
 public static class MinutesDraft
 {

@@ -5,12 +5,14 @@ public enum Capacity
 {
     Member,
 
-    /// <summary>列席</summary>
+    /// <summary>Sat in without being a participant (列席).</summary>
     Observer,
     Guest,
 }
 
-/// <summary>A person in the minutes. The reason for a 请假 is never part of it.</summary>
+/// <summary>
+/// One person's attendance as a meeting's minutes list it. The reason for an excuse is never included.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("minutes-person")]
 public sealed record MinutesPerson(
     [property: Id(0)] string Member,

@@ -1,5 +1,10 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors about signing and publishing minutes, reading a finished meeting's log, and catching up on a missed
+/// meeting. Each refusal has a stable code, a Chinese and an English message for the user, and optionally an HTTP
+/// status.
+/// </summary>
 public static class MinutesRefusals
 {
     public static readonly Refusal Quotes = new(

@@ -4,7 +4,7 @@ using Dapper;
 
 namespace Grains.Gatherings;
 
-/// <summary>One editable piece of a meeting's record.</summary>
+/// <summary>One editable field of a meeting's record, the document that is signed as its minutes.</summary>
 /// <param name="Key">
 /// <c>place</c>, <c>recorder</c>, <c>chair</c>, <c>lecturer</c>, <c>remarks</c>, <c>title/ITEM</c>, <c>text/ITEM</c>,
 /// <c>speaker/ITEM/ID</c>, <c>speech/ITEM/ID</c>, <c>photo/MEDIA</c>, <c>mark/MEMBER</c> or <c>mark/others</c>. ITEM is a number of the
@@ -58,9 +58,11 @@ public static partial class RecordKeys
     public static RecordField Cleaned(string? key, string? text) =>
         new(key ?? "", PlainText.Clean(text, lines: IsProse(key ?? "")));
 
-    /// <summary>For the fields that are typed, which marks and photos are not.</summary>
+    /// <summary>Validates a field that users type in. Attendance marks and photos are not such fields.</summary>
     /// <param name="agenda">How many items the meeting's own agenda has.</param>
-    /// <param name="isLate">Only then does the hub not know who chaired.</param>
+    /// <param name="isLate">
+    /// The meeting was recorded afterwards. Only then are the chair and the lecturer typed in.
+    /// </param>
     public static Refusal? ValidateTyped(RecordField field, int agenda, bool isLate)
     {
         var ofItem = OfItem().Match(field.Key);

@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors about editing a meeting's record, the text, attendance marks and photos that are signed as its minutes.
+/// Each refusal has a stable code, a Chinese and an English message for the user, and optionally an HTTP status.
+/// </summary>
 public static class RecordRefusals
 {
     public static readonly Refusal Changed = new(

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>Signs or amends the minutes during one turn of a meeting.</summary>
+/// <summary>
+/// Decides an officer's request to sign or amend a closed meeting's minutes, and adds the new version to the draft (the
+/// pending commit). The request must name the latest version, and an amendment needs a reason.
+/// </summary>
 public sealed class Signing(Room room, Draft draft)
 {
     public SignAnswer Sign(Actor actor, int version, string remarks, string? reason, MinutesRecord? record)
@@ -43,7 +46,7 @@ public sealed class Signing(Room room, Draft draft)
             ? MinutesRefusals.Reason
         : null;
 
-    // The answer to a signature was lost and the officer's device asks again.
+    // The officer's device is retrying a signature whose reply was lost.
     private static bool IsRepeat(MinutesVersion latest, Actor actor, int version, string note, string why) =>
         latest.SignedBy == actor.Member
         && latest.Version == version + 1

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>Moves or renames a planned meeting. It keeps its length, and whatever is not given.</summary>
+/// <summary>
+/// An officer's command that moves or renames a planned meeting. Its length and any null fields stay unchanged.
+/// <paramref name="Was"/> holds what the editor started from, to detect a concurrent edit.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("reschedule")]
 public sealed record Reschedule(
     Actor Actor,
@@ -16,6 +19,7 @@ public sealed record Reschedule(
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Planning.DecideReschedule(this, draft);
 }
 
+/// <summary>Cancels a planned meeting. If <paramref name="Quiet"/>, the invited members are not notified.</summary>
 [GenerateSerializer, Immutable, Alias("cancel-meeting")]
 public sealed record CancelMeeting(Actor Actor, [property: Id(0)] string Reason, [property: Id(1)] bool Quiet = false)
     : RoomCommand(Actor),
@@ -26,7 +30,7 @@ public sealed record CancelMeeting(Actor Actor, [property: Id(0)] string Reason,
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Planning.DecideCancel(this, draft);
 }
 
-/// <summary>参加. It takes back an earlier 请假.</summary>
+/// <summary>A member replies that they will attend. This withdraws any earlier excuse.</summary>
 [GenerateSerializer, Immutable, Alias("accept-invitation")]
 public sealed record AcceptInvitation(Actor Actor) : RoomCommand(Actor)
 {

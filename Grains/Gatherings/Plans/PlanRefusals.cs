@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors about planned meetings: changes, recurring series, agenda proposals, papers (attachments) and excuses.
+/// Each refusal has a stable code, a Chinese and an English message for the user, and optionally an HTTP status.
+/// </summary>
 public static class PlanRefusals
 {
     public static readonly Refusal Over = new(

@@ -7,7 +7,10 @@ public enum Recurrence
     Monthly,
 }
 
-/// <summary>Limits and pure rules of planned meetings.</summary>
+/// <summary>
+/// Limits and pure rules for meetings that are planned in advance: who may lead, arrange and sign them, and when a
+/// recurring series meets.
+/// </summary>
 public static class PlanRules
 {
     public const int MaxOccurrences = 26;
@@ -21,25 +24,28 @@ public static class PlanRules
 
     public static readonly TimeSpan WaitForChair = TimeSpan.FromMinutes(30);
 
-    /// <summary>Cancelled, or 未召开. Such a meeting has no roster, so nobody is absent.</summary>
+    /// <summary>
+    /// Whether the meeting was cancelled or not held (未召开). It then has no roster, so nobody is absent.
+    /// </summary>
     public static bool IsCalledOff(this GatheringState state) =>
         state is GatheringState.Cancelled or GatheringState.NotHeld;
 
     public static bool WasPlanned(this GatheringInfo info) => info.OpensAt > info.SummonedAt;
 
     /// <summary>
-    /// Its time has not come. The state alone does not say so, because it changes only at the next tick.
+    /// Whether the opening is still in the future. The state alone cannot tell, because it changes only at the next
+    /// tick.
     /// </summary>
     public static bool IsAhead(this GatheringInfo info, GatheringTerms terms, DateTimeOffset now) =>
         terms.State == GatheringState.Planned && now < info.OpensAt;
 
-    /// <summary>Members had until the opening of a planned meeting to enter 请假.</summary>
+    /// <summary>Whether members can no longer excuse themselves, because the planned meeting has opened.</summary>
     public static bool RepliesClosed(this GatheringInfo info, GatheringTerms terms) =>
         terms.State == GatheringState.Open && info.WasPlanned();
 
     /// <summary>
-    /// Officers from above only sit in, unless they called the gathering. A meeting that votes takes its chair, or its own officer who
-    /// keeps the files.
+    /// Whether the actor may lead the meeting. Officers of higher organisations only observe, unless they summoned it.
+    /// A meeting that votes needs somebody who may chair it, or the organisation's own officer for personnel files.
     /// </summary>
     public static bool MayLead(GatheringInfo info, Actor actor) =>
         RosterScope.IsOfficer(info, actor)
@@ -57,11 +63,11 @@ public static class PlanRules
                 is null
         );
 
-    /// <summary>Its time, agenda and papers.</summary>
+    /// <summary>Whether the actor may change the meeting's time, agenda and papers.</summary>
     public static bool MayArrange(GatheringInfo info, Actor actor) =>
         MayLead(info, actor) || RosterScope.Prepares(info, actor);
 
-    /// <summary>A 党务干事 never signs, not even for a gathering that they called.</summary>
+    /// <summary>A Party clerk (党务干事) never signs the minutes, not even of a gathering that they summoned.</summary>
     public static bool MaySign(GatheringInfo info, Actor actor) => MayLead(info, Rights.WithoutClerk(actor));
 
     /// <summary>Counts from the first date, so a series on the 31st returns to the 31st after a short month.</summary>

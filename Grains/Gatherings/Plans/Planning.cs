@@ -3,7 +3,11 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>A planned meeting is moved, brought forward to now, cancelled, or not held for lack of a chair.</summary>
+/// <summary>
+/// The part of a meeting's room that changes a planned meeting: it reschedules it, starts it early, cancels it, or ends
+/// it as "not held" when no chair turns up. Each method updates the room in memory and adds its SQL, notifications and
+/// audit lines to the draft, which the grain commits.
+/// </summary>
 public sealed class Planning(Room room)
 {
     public RoomAnswer DecideReschedule(Reschedule to, Draft draft)
@@ -87,7 +91,7 @@ public sealed class Planning(Room room)
         : room.IsOver ? PlanRefusals.StartOver
         : null;
 
-    /// <summary>It keeps its length, and the replies: nobody is asked again for a meeting that is beginning.</summary>
+    /// <summary>Moves the opening to now. The meeting keeps its length, and the members' replies stay valid.</summary>
     public void BringForward(Actor actor, Draft draft)
     {
         room.Change(draft, room.Terms with { ClosesAt = draft.At + (room.Terms.ClosesAt - room.Info.OpensAt) });
@@ -99,7 +103,7 @@ public sealed class Planning(Room room)
         draft.Audit(actor.Member, PlanActions.Start, room.Id);
     }
 
-    /// <summary>The orders that a 党务干事 may give until the meeting opens.</summary>
+    /// <summary>Whether this is a command that the Party clerk (党务干事) may give before the meeting opens.</summary>
     public bool IsByClerk(RoomCommand command) =>
         room.Terms.State == GatheringState.Planned
         && command is SetAgenda or Reschedule or CancelMeeting or AcceptProposal
@@ -132,7 +136,9 @@ public sealed class Planning(Room room)
         return Done with { At = draft.At };
     }
 
-    /// <summary>A meeting shorter than the wait for its chair lapses at its planned end.</summary>
+    /// <summary>
+    /// Whether the wait for a chair is over and none has come. The wait ends early at the meeting's planned end.
+    /// </summary>
     public bool LacksChair(DateTimeOffset now) =>
         room.Info.WasPlanned()
         && (now >= room.EndsAt || now >= room.Terms.OpenedAt + PlanRules.WaitForChair)
@@ -145,7 +151,7 @@ public sealed class Planning(Room room)
         draft.Audit("hub", PlanActions.NotHeld, room.Id);
     }
 
-    // Without an opening time and a roster, no figure anywhere counts the meeting or its absent.
+    // Clearing the opening time and the roster keeps the meeting and its absences out of all statistics.
     public void CallOff(Draft draft, GatheringState state, string? reason)
     {
         room.Change(draft, room.Terms with { State = state, OpenedAt = null, ClosedAt = draft.At });
@@ -160,7 +166,7 @@ public sealed class Planning(Room room)
         draft.News.Add(("closed", null));
     }
 
-    // A duty of last year stays open only while its meeting is planned.
+    // A meeting can be planned to fulfil last year's duty, which stays open only while it is planned. So recompute it.
     private void TouchItsYear(Draft draft)
     {
         if (room.Info.ForYear is not null)
@@ -180,7 +186,7 @@ public sealed class Planning(Room room)
 
     private Refusal? ValidateNewTime(DateTimeOffset opensAt, DateTimeOffset now)
     {
-        // The later meetings of a series are beyond the usual limit already.
+        // The later meetings of a series are already beyond the usual limit, so they may move by up to a month.
         var limit = now + RoomLimits.PlanAhead;
         var latest = room.Info.OpensAt > limit ? room.Info.OpensAt.AddMonths(1) : limit;
         return opensAt <= now || opensAt > latest ? GatheringRefusals.OpensAtPast : null;

@@ -2,7 +2,7 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>The names are stored; never rename one.</summary>
+/// <summary>The state of a member's proposal for a meeting's agenda. The names are stored; never rename one.</summary>
 public enum ProposalState
 {
     Open,
@@ -10,7 +10,9 @@ public enum ProposalState
     Declined,
 }
 
-/// <summary>The write that a meeting and the proposals' service share.</summary>
+/// <summary>
+/// The SQL that accepts or declines an open agenda proposal. The meeting's grain and the proposals service share it.
+/// </summary>
 public static class ProposalRows
 {
     public static Sql Close(string id, ProposalState state, string answer, DateTimeOffset now) =>

@@ -2,10 +2,13 @@ using System.Text.Json;
 
 namespace Grains.Gatherings;
 
-/// <summary>Who the author of a message was in the meeting when they wrote it.</summary>
+/// <summary>
+/// The labels shown beside the author of a meeting's message: their post, whether they lead, and their branch. They are
+/// stored with the message, as they were when it was written.
+/// </summary>
 /// <param name="Post">Their <see cref="Role"/> in the organisation that meets or above it, in camelCase.</param>
 /// <param name="Leads">The chair or the lecturer wrote it, or an officer to everybody.</param>
-/// <param name="Branch">The <see cref="Tag"/> of their branch, where several branches meet.</param>
+/// <param name="Branch">The <see cref="Tag"/> of their branch, if several branches meet.</param>
 [GenerateSerializer, Immutable, Alias("byline")]
 public sealed record Byline(
     [property: Id(0)] string? Post,
@@ -18,11 +21,13 @@ public sealed record Byline(
     /// <summary>The end of a branch's random id. Every message carries it to every phone, so it is short.</summary>
     public static string Tag(string branch) => branch[^Math.Min(TagLength, branch.Length)..];
 
-    /// <summary>A virtual branch or life group is not told where its people are at home.</summary>
+    /// <summary>
+    /// Whether bylines show the branch. A virtual branch or life group must not learn its members' home branches.
+    /// </summary>
     public static bool NamesBranches(GatheringInfo meeting) =>
         (meeting.Subtree || meeting.Type.SpansUnits()) && !OutsideTree.IsOutside(meeting.NodePath);
 
-    /// <summary>Null if there is nothing to say.</summary>
+    /// <summary>Returns null if no label applies.</summary>
     internal static Byline? From(GatheringInfo meeting, Actor author, bool leads)
     {
         var (post, branch) = (PostOf(meeting, author), BranchOf(meeting, author));

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>For each member, the messages that answer or mention them. Rebuilt from the log.</summary>
+/// <summary>
+/// For each member of a meeting or chat, the log sequence numbers of the messages that mention them or reply to them.
+/// It is rebuilt from the log, and a member gets their list on entering.
+/// </summary>
 internal sealed class MentionsState(PostingState posting)
 {
     /// <summary>A page shows a higher count as 99+.</summary>
@@ -21,7 +24,7 @@ internal sealed class MentionsState(PostingState posting)
         }
     }
 
-    /// <summary>The latest that are not hidden, oldest first.</summary>
+    /// <summary>The member's latest mentions that are not hidden, oldest first.</summary>
     public long[] GetAll(string member) =>
         _calls.TryGetValue(member, out var calls)
             ? [.. calls.Where(seq => !posting.IsHidden(seq)).TakeLast(MaxTold)]

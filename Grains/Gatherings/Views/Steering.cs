@@ -2,7 +2,7 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>What <see cref="Steering"/> asks of its meeting.</summary>
+/// <summary>What <see cref="Steering"/> needs from its meeting.</summary>
 public interface ISteeredRoom
 {
     string Id { get; }
@@ -10,7 +10,7 @@ public interface ISteeredRoom
 
     bool IsOfficer(Actor actor);
 
-    /// <summary>The chair or the lecturer.</summary>
+    /// <summary>Whether the member is the chair or the lecturer.</summary>
     bool Leads(string member);
 
     bool HasFloor(string member);
@@ -18,7 +18,10 @@ public interface ISteeredRoom
     void Proceed(Draft draft, Proceedings next);
 }
 
-/// <summary>How the chair steers the talk: pins, and a pause.</summary>
+/// <summary>
+/// The part of a meeting's room that decides two tools of the chair: pinning messages, and pausing everybody else's
+/// writing. Both are kept in the meeting's <see cref="Proceedings"/>.
+/// </summary>
 public sealed class Steering(ISteeredRoom room, PostingState posting)
 {
     public const int MaxPins = 3;
@@ -69,7 +72,10 @@ public sealed class Steering(ISteeredRoom room, PostingState posting)
         };
     }
 
-    /// <summary>A pin goes when its message is hidden, or is edited into words that the chair has not chosen.</summary>
+    /// <summary>
+    /// Unpins a message that is hidden, or is edited by anyone but the chair or the lecturer, who did not choose the
+    /// new text.
+    /// </summary>
     public void Follow(Draft draft, Entry entry)
     {
         if (

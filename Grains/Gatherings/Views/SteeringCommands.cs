@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>Pins a message for everybody in the room, or takes the pin away.</summary>
+/// <summary>
+/// An officer's command that pins or unpins a message for everybody in a meeting. <paramref name="Seq"/> is the
+/// message's log sequence number.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("pin-message")]
 public sealed record PinMessage(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] bool On)
     : RoomCommand(Actor),
@@ -9,13 +12,16 @@ public sealed record PinMessage(Actor Actor, [property: Id(0)] long Seq, [proper
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Steering.DecidePin(this, draft);
 }
 
-/// <summary>暂停发言: only officers and the lecturer write until it is lifted.</summary>
+/// <summary>
+/// Pauses or resumes writing (暂停发言). In a pause only officers, the lecturer and the current speaker can write.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("pause-writing")]
 public sealed record PauseWriting(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Steering.DecidePause(this, draft);
 }
 
+/// <summary>The errors about pins and paused writing.</summary>
 public static class SteeringRefusals
 {
     public static readonly Refusal PinTarget = new(

@@ -1,7 +1,9 @@
 namespace Platform.Core;
 
 /// <summary>
-/// Knows the web nodes that are up. All of it is live state: after a restart each node registers again within a second.
+/// The cluster's single registry of gateways, the web nodes that hold users' live connections. It forwards each push to
+/// all of them without waiting, and drops a gateway whose lease has expired. It stores nothing: after a restart, each
+/// node registers again within a second.
 /// </summary>
 [KeepAlive]
 internal sealed class GatewayDirectoryGrain(TimeProvider clock) : Grain, IGatewayDirectoryGrain

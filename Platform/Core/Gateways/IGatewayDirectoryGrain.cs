@@ -1,8 +1,9 @@
 namespace Platform.Core;
 
 /// <summary>
-/// The web nodes that are up, so that a summons reaches every connected member with one message a node.
-/// Holds no member. A node that misses its lease is dropped. Key: <see cref="Key"/>.
+/// The cluster's single registry of gateways, the web nodes that hold users' live connections. Grains use it to reach
+/// connected members with one message for each node; it does not know which node has which member. A node that misses
+/// its lease is dropped. Its key is <see cref="Key"/>.
 /// </summary>
 [Alias("gateway-directory")]
 public interface IGatewayDirectoryGrain : IGrainWithStringKey
@@ -10,8 +11,8 @@ public interface IGatewayDirectoryGrain : IGrainWithStringKey
     const string Key = "gateways";
 
     /// <summary>
-    /// Registers or renews a node (lease 30 s, renewed every second: a directory that has just come up knows all nodes
-    /// a second later).
+    /// Registers a node or renews its 30 s lease. Nodes renew every second, so a new activation knows them all within a
+    /// second.
     /// </summary>
     [Alias("register")]
     Task Register(string node, IGatewayObserver gateway);
@@ -19,15 +20,15 @@ public interface IGatewayDirectoryGrain : IGrainWithStringKey
     [Alias("leave")]
     Task Leave(string node);
 
-    /// <summary>Tells every node, without awaiting one after the other.</summary>
+    /// <summary>Broadcasts the news to every node without waiting for them.</summary>
     [Alias("announce")]
     Task Announce(INews news);
 
-    /// <summary>Tells a member's devices; a node without the member passes over it.</summary>
+    /// <summary>Pushes to a member's devices. Nodes on which the member is not connected ignore it.</summary>
     [Alias("tell")]
     Task Push(string member, MemberPush push);
 
-    /// <summary>The same for many members, with one message a node.</summary>
+    /// <summary>Pushes to many members, with one message for each node.</summary>
     [Alias("tell-each")]
     Task PushEach(MemberNotice[] notices);
 
@@ -37,19 +38,19 @@ public interface IGatewayDirectoryGrain : IGrainWithStringKey
 }
 
 /// <summary>
-/// A web node as the grains see it. Each call is one-way: what is lost is replayed or read again at the next connect.
+/// The callbacks of a web node. Each call is one-way; a client recovers anything lost when it next connects.
 /// </summary>
 [Alias("gateway-observer")]
 public interface IGatewayObserver : IGrainObserver
 {
-    /// <summary>The node tells the member's devices, where it holds any.</summary>
+    /// <summary>Forwards the push to the member's devices on this node, if any.</summary>
     [Alias("told"), OneWay]
     Task OnPush(string member, MemberPush push);
 
     [Alias("told-each"), OneWay]
     Task OnPushEach(MemberNotice[] notices);
 
-    /// <summary>The node tells those of its connected members whom it concerns.</summary>
+    /// <summary>Forwards the news to the connected members whom it concerns.</summary>
     [Alias("news"), OneWay]
     Task News(INews news);
 
@@ -57,5 +58,7 @@ public interface IGatewayObserver : IGrainObserver
     Task Revoked(string member, string[] sessions);
 }
 
-/// <summary>News of a higher area for every web node, which works out whom it concerns.</summary>
+/// <summary>
+/// Marks a broadcast that a higher-level project defines. Each web node works out which of its members it concerns.
+/// </summary>
 public interface INews;

@@ -1,7 +1,9 @@
 namespace Platform.Core;
 
 /// <summary>
-/// Tells officers that a line of their desk is new or finished. Commands reach it by <see cref="Changes.NotifyWorklist"/>.
+/// Notifies officers that their worklist (to-do list) has gained or lost an item at an organisation (node), so that
+/// their pages reload it. Commands trigger it through <see cref="Changes.NotifyWorklist"/>. Its key is
+/// <see cref="Key"/>.
 /// </summary>
 [Alias("desk-grain")]
 public interface IWorklistGrain : IGrainWithStringKey

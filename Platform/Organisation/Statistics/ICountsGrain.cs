@@ -1,47 +1,47 @@
 namespace Platform.Organisation;
 
 /// <summary>
-/// The counts of the whole tree, in memory, folded from the log of changes: nobody scans a roster to know how many
-/// there are. It follows the log every quarter of a second. Answers interleave with the folding and see whole changes
-/// only. Key: <see cref="Key"/>.
+/// Keeps the membership statistics of the whole organisation tree in memory, so that no request scans a roster. It
+/// applies the database's change log four times a second; reads interleave with that but never see a partial change. A
+/// "line" is the hierarchy to sum along, territorial or sector. Its key is <see cref="Key"/>.
 /// </summary>
 [Alias("counts-grain")]
 public interface ICountsGrain : IGrainWithStringKey
 {
     const string Key = "counts";
 
-    /// <summary>The figures of a node and of those right below it; null where there is no such node.</summary>
+    /// <summary>The figures of a node and its direct children, or null if there is no such node.</summary>
     [Alias("read"), AlwaysInterleave, ResponseTimeout(LongCalls.Max)]
     Task<NodeCounts?> Read(string node, Line line);
 
-    /// <summary>Whether the node is one of these or hangs below one of them on the line.</summary>
+    /// <summary>Whether the node is one of these nodes, or a descendant of one in the given hierarchy.</summary>
     [Alias("is-below"), AlwaysInterleave, ResponseTimeout(LongCalls.Max)]
     Task<bool> IsBelow(string node, string[] above, Line line);
 
-    /// <summary>How far the counts are; what they hold is at most this old.</summary>
+    /// <summary>How far the change log has been applied, which bounds the age of the counts.</summary>
     [Alias("where"), AlwaysInterleave, ResponseTimeout(LongCalls.Max)]
     Task<CountsPosition> Where();
 
     /// <summary>
-    /// Watchers of the node's page are told when its figures change, at most once a second (lease 30 s).
+    /// For the next 30 s, notifies viewers of the node's page when its figures change, at most once a second.
     /// </summary>
     [Alias("watch"), AlwaysInterleave]
     Task Watch(string node);
 
     /// <summary>
-    /// Something has been committed: fold it now instead of at the next beat. Answers when it is folded.
+    /// Applies committed changes now instead of at the next tick, and completes when they are applied.
     /// </summary>
     [Alias("poke"), AlwaysInterleave]
     Task CatchUp();
 
     /// <summary>
-    /// Counts everything anew and compares; the new counts stand from then on. One runs at a time: who asks meanwhile
-    /// is told of that one. Answers at once; <see cref="Recounted"/> tells how it goes.
+    /// Starts a full recount, which is compared with the current counts and then replaces them. If one is running, it
+    /// returns that one. It returns at once; poll <see cref="Recounted"/> for progress.
     /// </summary>
     [Alias("recount"), AlwaysInterleave]
     Task<RecountState> Recount();
 
-    /// <summary>The recount that runs or the last that ran; null where none has run since the activation.</summary>
+    /// <summary>The running or latest recount, or null if none has run in this activation.</summary>
     [Alias("recounted"), AlwaysInterleave]
     Task<RecountState?> Recounted();
 }
@@ -49,7 +49,7 @@ public interface ICountsGrain : IGrainWithStringKey
 /// <summary>A position in the log of changes.</summary>
 /// <param name="Seq">The last change that is counted.</param>
 /// <param name="AsOf">When the log was last read to its end: every change committed before is counted.</param>
-/// <param name="Kilobytes">Memory that the counts take, reckoned from the number of nodes.</param>
+/// <param name="Kilobytes">The counts' memory use, estimated from the number of nodes.</param>
 [GenerateSerializer, Immutable, Alias("counts-position")]
 public sealed record CountsPosition(
     [property: Id(0)] long Seq,
@@ -58,7 +58,7 @@ public sealed record CountsPosition(
     [property: Id(3)] int Kilobytes
 );
 
-/// <summary>A node's figures on one line.</summary>
+/// <summary>A node's figures in one hierarchy.</summary>
 [GenerateSerializer, Immutable, Alias("node-counts")]
 public sealed record NodeCounts(
     [property: Id(0)] string Id,
@@ -76,7 +76,7 @@ public sealed record NodeCounts(
 [GenerateSerializer, Immutable, Alias("node-name")]
 public sealed record NodeName([property: Id(0)] string Id, [property: Id(1)] string Name);
 
-/// <summary>A node right below, with its whole subtree.</summary>
+/// <summary>The totals of a direct child, including its whole subtree.</summary>
 /// <param name="Members">The Party's members.</param>
 /// <param name="Registered">Those of them whose formal relation is there.</param>
 /// <param name="People">Everybody on the rosters, activists, applicants and others among them.</param>
@@ -100,9 +100,9 @@ public sealed record ChildCounts(
 
 /// <summary>A recount, running or done.</summary>
 /// <param name="Progress">0–1; 1: done.</param>
-/// <param name="Differences">Figures that differed; 0 is what has to be.</param>
+/// <param name="Differences">How many figures differed. It should be 0.</param>
 /// <param name="Where">The first nodes with a difference.</param>
-/// <param name="Failed">The database could not be read; the counts stand as they were.</param>
+/// <param name="Failed">The database could not be read, so the old counts were kept.</param>
 [GenerateSerializer, Immutable, Alias("recount-state")]
 public sealed record RecountState(
     [property: Id(0)] DateTimeOffset StartedAt,
