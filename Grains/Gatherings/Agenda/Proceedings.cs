@@ -42,9 +42,7 @@ public sealed record Proceedings(
     [Id(10)]
     public GroupSplit? Split { get; init; }
 
-    /// <summary>
-    /// True once the discussion groups have been called back. Their members can still write the group's summary.
-    /// </summary>
+    /// <summary>True once discussion groups have ended. Their members can still write the summary.</summary>
     [Id(20)]
     public bool? HadGroups { get; init; }
 

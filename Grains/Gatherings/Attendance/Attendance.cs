@@ -92,9 +92,7 @@ public sealed record RosterLine(
     [property: Id(6)] bool Eligible
 )
 {
-    /// <summary>
-    /// The member may vote by a policy of the organisation above, although they are formally registered elsewhere.
-    /// </summary>
+    /// <summary>A policy from above lets the member vote here although registered elsewhere.</summary>
     [Id(7)]
     public bool Granted { get; init; }
 
@@ -138,9 +136,7 @@ public sealed record AttendanceMark(
     [property: Id(2)] DateTimeOffset At
 );
 
-/// <summary>
-/// An excuse from attending (请假), entered by the member or by an officer. An empty reason withdraws it.
-/// </summary>
+/// <summary>An excuse (请假), entered by the member or an officer. An empty reason withdraws it.</summary>
 [GenerateSerializer, Immutable, Alias("excuse")]
 [method: ExplicitConstructor]
 public sealed record Excuse(
@@ -200,9 +196,7 @@ public sealed record RosterStatus(
     [Id(9)]
     public MeetingMark? CorrectedFrom { get; init; }
 
-    /// <summary>
-    /// The absent member has never signed in (未激活). The room does not set this: see <see cref="NotJoinedQueries"/>.
-    /// </summary>
+    /// <summary>The absentee never signed in. Filled in later from <see cref="NotJoinedQueries"/>.</summary>
     [Id(10)]
     public bool NotJoined { get; init; }
 
@@ -211,9 +205,7 @@ public sealed record RosterStatus(
     public DateTimeOffset? DroppedAt { get; init; }
 }
 
-/// <summary>
-/// The attendance figures that everyone in the room sees. They are totals, not deltas, so a lost update does no harm.
-/// </summary>
+/// <summary>The figures that everyone in the room sees. They are totals, so a lost update does no harm.</summary>
 /// <param name="Expected">Required to attend (应到).</param>
 /// <param name="Present">Came in at least once (实到).</param>
 /// <param name="Excused">Excused (请假).</param>

@@ -150,9 +150,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
         );
     }
 
-    /// <summary>
-    /// A SQL condition: the gathering's attendance was compacted to totals, so the times of its marks are not real.
-    /// </summary>
+    /// <summary>A SQL condition: attendance was compacted to totals, so the marks' times are not real.</summary>
     public static Sql IsFolded(string gathering) =>
         $"exists (select 1 from gathering f where f.id = {gathering} and f.folded_to is not null)";
 

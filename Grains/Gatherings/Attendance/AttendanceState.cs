@@ -12,9 +12,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     private readonly SortedDictionary<string, Attendee> _people = new(StringComparer.Ordinal);
     private readonly HashSet<string> _changed = [];
 
-    /// <summary>
-    /// Everybody who is <see cref="Attendee.Lost"/>, and those who have reconnected since the last tick.
-    /// </summary>
+    /// <summary>Those who are <see cref="Attendee.Lost"/>, or have reconnected since the last tick.</summary>
     private readonly HashSet<Attendee> _lingering = [];
     private int _expected,
         _present,
@@ -31,9 +29,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     /// <summary>How many Party members of the roster are inside.</summary>
     public int MembersInside { get; private set; }
 
-    /// <summary>
-    /// Raised when somebody is added to the roster, or their devices, on-site status or marks change.
-    /// </summary>
+    /// <summary>Raised when somebody joins the roster, or their devices, on-site status or marks change.</summary>
     public event Action<Attendee>? Moved;
 
     public Attendee? Find(string member) => _people.GetValueOrDefault(member);
@@ -50,9 +46,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         }
     }
 
-    /// <summary>
-    /// Adds a person who may watch without being on the roster, such as an officer of a higher organisation.
-    /// </summary>
+    /// <summary>Adds a person who may watch without being on the roster, such as a higher officer.</summary>
     public Attendee Observer(Actor actor)
     {
         var observer = new Attendee(actor.Member, actor.Name, line: null);
@@ -68,9 +62,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         who.SitsIn = true;
     }
 
-    /// <summary>
-    /// Sets whether the person is physically in the hall. Returns the mark to commit if a stay begins or ends.
-    /// </summary>
+    /// <summary>Sets whether the person is in the hall. Returns a mark to commit if a stay begins or ends.</summary>
     public AttendanceMark? SetOnSite(Attendee who, bool on, DateTimeOffset now)
     {
         (who.OnSite, who.Lost) = (on, null);
@@ -163,9 +155,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         return Mark(who, inside: false, now);
     }
 
-    /// <summary>
-    /// Handles leaving by a route other than the connection. Returns the mark to commit if the stay ends.
-    /// </summary>
+    /// <summary>Handles leaving without a connection. Returns the mark to commit if the stay ends.</summary>
     public AttendanceMark? Depart(Attendee who, Departure departure, DateTimeOffset now)
     {
         if (!departure.SignedOut)
@@ -214,9 +204,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         }
     }
 
-    /// <summary>
-    /// After a reload within one activation, copies the devices of those inside from the discarded state.
-    /// </summary>
+    /// <summary>After a reload in the same activation, keeps the devices of those who are inside.</summary>
     public void TakeOver(AttendanceState discarded, DateTimeOffset now)
     {
         _changed.UnionWith(discarded._changed);
@@ -236,9 +224,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         }
     }
 
-    /// <summary>
-    /// Returns the marks that end the stays of people who did not reconnect in time, dated when they were lost.
-    /// </summary>
+    /// <summary>Ends the stays of those who did not reconnect in time, as of when they were lost.</summary>
     public IEnumerable<AttendanceMark> EndLingering(DateTimeOffset now)
     {
         _lingering.RemoveWhere(static w => w.Lost is null);

@@ -22,17 +22,13 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     public bool Eligible => line is { Eligible: true };
     public bool IsPartyMember => line is not null && Rights.IsPartyMember(line.Category);
 
-    /// <summary>
-    /// Whether the person can earn points. Guests, observers and holders of an enterprise seat cannot.
-    /// </summary>
+    /// <summary>Whether the person earns points. Guests, observers and enterprise seat holders do not.</summary>
     public bool Earns { get; } =
         line is not null
         && Rights.Authorize(line.Belonging, Right.EarnPoints) is null
         && (!inLifeGroup || Rights.IsPartyMember(line.Category));
 
-    /// <summary>
-    /// Whether the person counts as inside now: connected, on site, or disconnected only a moment ago.
-    /// </summary>
+    /// <summary>The person is connected, on site, or was disconnected only a moment ago.</summary>
     public bool Inside { get; private set; }
     public bool Connected => _devices.Count > 0;
     public IEnumerable<string> Nodes => _devices.Keys.Select(static it => it.Node).Distinct();
@@ -42,9 +38,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
 
     public DateTimeOffset? ConferenceAt { get; set; } = line?.ConferenceAt;
 
-    /// <summary>
-    /// The person followed the video conference link and has not left since, so they stay inside without a device.
-    /// </summary>
+    /// <summary>The person followed the video conference link, and stays inside without a device.</summary>
     public bool IsInConference => Inside && ConferenceAt >= _since;
 
     /// <summary>The person sits in as an observer (列席) and is left out of all counts.</summary>
@@ -60,9 +54,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     /// <summary>When this person was last reminded to come.</summary>
     public DateTimeOffset? RemindedAt { get; set; }
 
-    /// <summary>
-    /// When the last device was lost, and the deadline for reconnecting without a break in attendance.
-    /// </summary>
+    /// <summary>When the last device was lost, and the deadline to reconnect without a break.</summary>
     public (DateTimeOffset At, DateTimeOffset Until)? Lost { get; set; }
 
     /// <summary>The person has lost their connection but still counts for the quorum.</summary>
@@ -135,9 +127,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
         }
     }
 
-    /// <summary>
-    /// The only evidence of attendance is an on-site tick, and the finished stays are short enough to be mis-taps.
-    /// </summary>
+    /// <summary>Only an on-site tick shows attendance, and past stays are short enough to be mis-taps.</summary>
     public bool IsOnlyTicked =>
         FirstIn is not null
         && !_hadDevice
@@ -160,9 +150,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
         return _since;
     }
 
-    /// <summary>
-    /// Time inside up to <paramref name="now"/>. The time since a lost connection counts only once the person is back.
-    /// </summary>
+    /// <summary>Total time inside. The time since a lost connection counts only once the person is back.</summary>
     public TimeSpan TimeInside(DateTimeOffset now) => Inside ? _before + ((Lost?.At ?? now) - _since) : _before;
 
     public RosterStatus ToStatus(DateTimeOffset now) =>

@@ -17,9 +17,7 @@ public sealed class Earnings(Room room)
     private readonly Dictionary<(string Member, int Gist), long> _said = [];
     private readonly HashSet<long> _spoke = [];
 
-    /// <summary>
-    /// Sends the awards without waiting. An award that is lost here is still due in the database and is paid later.
-    /// </summary>
+    /// <summary>Does not wait: a lost award is still due in the database, and is paid later.</summary>
     public static void Pay(IGrainFactory grains, IEnumerable<Award> awards)
     {
         foreach (var own in awards.GroupBy(static award => award.Member))

@@ -1,8 +1,6 @@
 namespace Grains.Gatherings;
 
-/// <summary>
-/// A member's attendance as the record of a meeting states it. The names are stored; never rename one.
-/// </summary>
+/// <summary>A member's attendance in a meeting's record. The names are stored; never rename one.</summary>
 public enum MeetingMark
 {
     Present,

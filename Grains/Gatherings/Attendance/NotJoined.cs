@@ -20,14 +20,10 @@ public sealed record NotJoined : IRoomWrite
         );
 }
 
-/// <summary>
-/// Finds the members on a roster who are shown as "not activated" (未激活), because they have never signed in.
-/// </summary>
+/// <summary>Finds the members on a roster who have never signed in, shown as "not activated".</summary>
 public sealed class NotJoinedQueries(HubDatabase database) : IFeature
 {
-    /// <summary>
-    /// Returns which of these members are not activated: now if the gathering is open, or else as flagged at its end.
-    /// </summary>
+    /// <summary>Uses the current state while the gathering is open, and afterwards the flags from its end.</summary>
     public async Task<HashSet<string>> Among(
         GatheringSummary gathering,
         string[] members,

@@ -26,9 +26,7 @@ public sealed record CheckIn(Actor Actor) : RoomCommand(Actor)
         room.RollCall.SetOnSite(Actor, Actor.Member, on: true, draft, byCode: true);
 }
 
-/// <summary>
-/// Stores that an officer set the mark. Officers tick people off when they have time, so its time makes nobody late.
-/// </summary>
+/// <summary>Stores that an officer set the mark. Officers do so at leisure, so its time makes nobody late.</summary>
 internal sealed record TickedOnSite(string Member) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering) =>

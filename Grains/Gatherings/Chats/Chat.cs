@@ -10,9 +10,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public static class ChatLimits
 {
-    /// <summary>
-    /// How many of the latest log entries an activation loads. Older ones are read when a command refers to them.
-    /// </summary>
+    /// <summary>How many recent log entries an activation loads. Older ones are read on demand.</summary>
     public const int Tail = 500;
     public static readonly TimeSpan NoticeLongest = TimeSpan.FromDays(366);
 }

@@ -147,9 +147,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         );
     }
 
-    /// <summary>
-    /// The reactions to all entries after <paramref name="after"/> and to the entries in <paramref name="seqs"/>.
-    /// </summary>
+    /// <summary>The reactions to all entries after <paramref name="after"/>, and to the listed entries.</summary>
     internal Task<IReadOnlyList<ReactionWrite>> Reactions(
         string chat,
         long after,
@@ -176,9 +174,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
                 default
             );
 
-    /// <summary>
-    /// The sequence number of the last entry before the given time. It is a binary search, as log times never decrease.
-    /// </summary>
+    /// <summary>Finds the last entry before this time by binary search, as log times never decrease.</summary>
     public async Task<long> Before(
         string chat,
         long head,
@@ -316,9 +312,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     public Task<long> Head(string chat, CancellationToken cancellation) =>
         database.First<long>($"select coalesce(max(head), 0) from chat where id = {chat}", cancellation);
 
-    /// <summary>
-    /// The files that were sent and not hidden, newest first. Members also see files from before they joined.
-    /// </summary>
+    /// <summary>The files that are not hidden, newest first, including those from before a member joined.</summary>
     public async Task<ChatFile[]> Files(
         string chat,
         DateTimeOffset? before,
@@ -357,9 +351,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             cancellation
         ) > 0;
 
-    /// <summary>
-    /// Returns which of these people lead the node, or did when they wrote a message that is flagged.
-    /// </summary>
+    /// <summary>Which of these people lead the node, or did when they wrote a flagged message.</summary>
     internal async Task<IReadOnlySet<string>> Leaders(string node, string[] members) =>
         members.Length == 0
             ? new HashSet<string>()

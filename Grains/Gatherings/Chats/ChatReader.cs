@@ -15,9 +15,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
     private MentionIndex? _names;
     private DateTimeOffset _namedAt;
 
-    /// <summary>
-    /// A time that is known to be no later than the first entry. It saves a search for members who joined before it.
-    /// </summary>
+    /// <summary>A time no later than the first entry. Members who joined before it need no search.</summary>
     private DateTimeOffset _beforeAll;
 
     /// <param name="readers">Those who have a device in the chat.</param>

@@ -37,9 +37,7 @@ public sealed class Conversation : ITalk
 
     string ITalk.Id => _log.Id;
 
-    /// <summary>
-    /// Builds the personal state that a member gets on entering: their rights, reactions, mentions and appeals.
-    /// </summary>
+    /// <summary>What a member gets on entering: their own rights, reactions, mentions and appeals.</summary>
     public EntranceView EntranceOf(Actor actor, DateTimeOffset since)
     {
         var (member, muted) = (actor.Member, _log.Fold.Muted(actor.Member));

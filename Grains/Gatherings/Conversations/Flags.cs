@@ -18,9 +18,7 @@ public sealed record Flag(Actor Actor, [property: Id(0)] long Seq, [property: Id
     public override string ToString() => $"{nameof(Flag)} {Seq}";
 }
 
-/// <summary>
-/// An officer dismisses the flags on somebody else's message, which stays visible. Hiding it would also settle them.
-/// </summary>
+/// <summary>An officer dismisses the flags on somebody else's message, which stays visible.</summary>
 [GenerateSerializer, Immutable, Alias("dismiss-flags")]
 public sealed record DismissFlags(Actor Actor, [property: Id(0)] long Seq) : RoomCommand(Actor), IOrder
 {

@@ -19,9 +19,7 @@ public interface IConversationHost
     /// <summary>Adds the fields that only this kind of room stores with a new message.</summary>
     Entry Complete(Entry message, Actor author) => message;
 
-    /// <summary>
-    /// Adds a new message's side effects to the pending commit, such as points or notifications for mentions.
-    /// </summary>
+    /// <summary>Adds a new message's side effects, such as points or notifications, to the commit.</summary>
     /// <param name="meant">See <see cref="Post.Meant"/>.</param>
     void Posted(Draft draft, Entry message, string[] meant) { }
 

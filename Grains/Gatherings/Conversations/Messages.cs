@@ -19,9 +19,7 @@ public sealed record Post(
     [property: Id(7)] bool GoodDeed = false
 ) : RoomCommand(Actor)
 {
-    /// <summary>
-    /// If the text mentions a name that several people share, the ids of those whom the author chose.
-    /// </summary>
+    /// <summary>If several people share a mentioned name, the ids of those whom the author chose.</summary>
     [Id(8)]
     public string[]? Meant { get; init; }
 

@@ -3,9 +3,7 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>
-/// What <see cref="Moderation"/> needs from a place with messages: a meeting, a chat, or the thread below a study item.
-/// </summary>
+/// <summary>What <see cref="Moderation"/> needs from a meeting, a chat, or a study item's comment thread.</summary>
 public interface ITalk
 {
     string Id { get; }
@@ -29,9 +27,7 @@ public sealed class Moderation(ITalk talk)
 {
     public FlagsState Flags { get; } = new();
 
-    /// <summary>
-    /// The content of hidden messages, with their latest text. It is loaded before a turn that may restore them.
-    /// </summary>
+    /// <summary>Hidden messages with their latest text, loaded before a turn that may restore them.</summary>
     public Dictionary<long, Entry> Withheld { get; } = [];
 
     public RoomAnswer Flag(Flag flag, Draft draft)
@@ -118,9 +114,7 @@ public sealed class Moderation(ITalk talk)
         );
     }
 
-    /// <summary>
-    /// Removes a message at its author's request. After that only those who decide an open report can see it.
-    /// </summary>
+    /// <summary>The author removes a message. Only those who decide an open report can still see it.</summary>
     public RoomAnswer TakeBack(TakeBack back, Draft draft)
     {
         if (talk.Posting.AuthorOf(back.Seq) != back.Actor.Member)

@@ -13,9 +13,7 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
     /// <summary>How often one author can make a member's phone ring in 24 hours, from one room.</summary>
     public const int MaxRings = 3;
 
-    /// <summary>
-    /// SQL for the sequence number of the message that the inbox row <c>i</c> is about, or null if there is none.
-    /// </summary>
+    /// <summary>SQL for the sequence number of the message that inbox row <c>i</c> is about, or null.</summary>
     public static Sql Message =>
         $"case when i.event like i.place || '/%' then cast(substr(i.event, length(i.place) + 2) as bigint) end";
 

@@ -31,9 +31,7 @@ public sealed record RulesWrite(PostingRules Rules, string By, DateTimeOffset At
         );
 }
 
-/// <summary>
-/// Stores that a member has accepted a version. There is one row, whichever room they accepted it in.
-/// </summary>
+/// <summary>Stores that a member has accepted a version. One row covers all rooms.</summary>
 /// <param name="At">
 /// Only the day is stored. People accept just before they write, so the exact time would identify the author of an
 /// anonymous text.

@@ -99,9 +99,7 @@ public sealed class PostingState(RoomOptions options)
         : text.Length == 0 && post.Uploads.Length == 0 ? PostRefusals.Empty
         : null;
 
-    /// <summary>
-    /// Counts one message against the author's and the room's rate limits, or refuses it and counts nothing.
-    /// </summary>
+    /// <summary>Counts a message against the author's and room's rate limits. A refusal counts nothing.</summary>
     public Refusal? Spend(string author, int slowSeconds, bool officer, DateTimeOffset now)
     {
         var pace = _paces.TryGetValue(author, out var known) ? known : new Pace(0, now, DateTimeOffset.MinValue);

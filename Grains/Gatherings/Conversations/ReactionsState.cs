@@ -35,9 +35,7 @@ public sealed class ReactionsState
     /// <summary>The sequence numbers of the messages whose totals are in the log.</summary>
     public IEnumerable<long> Told => _told.Keys.Select(static key => key.Seq).Distinct();
 
-    /// <summary>
-    /// Loads the reactions to messages older than the replayed part of the log. Their totals count as already logged.
-    /// </summary>
+    /// <summary>Loads reactions to messages older than the replayed log. Their totals are already logged.</summary>
     public void Recall(IReadOnlyList<ReactionWrite> standing)
     {
         foreach (var write in standing)

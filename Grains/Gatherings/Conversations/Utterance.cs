@@ -48,9 +48,7 @@ public readonly record struct Utterance(
     private static string? Joined(string[]? members) => members is null ? null : string.Join(' ', members);
 }
 
-/// <summary>
-/// The client ids already used in a log, each with the entry that it created, so that a retry creates no duplicate.
-/// </summary>
+/// <summary>The client ids used in a log, each with its entry, so that a retry creates no duplicate.</summary>
 public sealed class TakenIds
 {
     private readonly Dictionary<(string Author, string ClientId), (long Seq, int? Hash)> _taken = [];

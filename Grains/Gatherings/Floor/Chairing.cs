@@ -90,9 +90,7 @@ public sealed class Chairing(Room room)
         return IsVacant || (room.IsOpen && chair is not { Connected: true } && away >= RoomLimits.ChairAway);
     }
 
-    /// <summary>
-    /// Counts a chair who marks people as on site as having attended, even if they never open the meeting's page.
-    /// </summary>
+    /// <summary>A chair who marks people as on site has attended, even without entering the room.</summary>
     public void NoteRollCall(Actor actor, Draft draft)
     {
         if (room.IsOpen && !room.Terms.Chaired && MayChair(actor))

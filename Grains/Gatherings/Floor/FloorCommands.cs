@@ -52,9 +52,7 @@ public sealed record PauseFloor(Actor Actor, [property: Id(0)] bool On) : RoomCo
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecidePause(this, draft);
 }
 
-/// <summary>
-/// Sets fair mode and the seconds per speaker (0 for no limit). The current speaker keeps the time already given.
-/// </summary>
+/// <summary>Sets fair mode and the seconds per speaker (0: no limit). The current speaker is unaffected.</summary>
 [GenerateSerializer, Immutable, Alias("set-floor-rules")]
 public sealed record SetFloorRules(Actor Actor, [property: Id(0)] bool Fair, [property: Id(1)] int Seconds)
     : RoomCommand(Actor),
@@ -63,9 +61,7 @@ public sealed record SetFloorRules(Actor Actor, [property: Id(0)] bool Fair, [pr
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideFloorRules(this, draft);
 }
 
-/// <summary>
-/// The current speaker and the queue of raised hands. It is derived from the log, so everyone sees the same queue.
-/// </summary>
+/// <summary>The speaker and the queue of raised hands, derived from the log so that everyone sees the same.</summary>
 /// <param name="Hands">In the order in which they were raised (≤<see cref="RoomLimits.MaxHands"/>).</param>
 /// <param name="Fair">Those who have spoken least go first, though still after points of order.</param>
 /// <param name="Seconds">Time per person; 0: no limit.</param>

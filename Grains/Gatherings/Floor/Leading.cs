@@ -45,9 +45,7 @@ public sealed class Leading(Room room)
         });
     }
 
-    /// <summary>
-    /// Posting rules also apply to later gatherings, so having summoned this one is not enough to set them.
-    /// </summary>
+    /// <summary>Posting rules outlast this gathering, so being its summoner is not enough to set them.</summary>
     public RoomAnswer DecideRules(SetPostingRules set, Draft draft) =>
         Rights.AuthorizeOfficer(set.Actor, room.Info.NodePath) is { } refusal
             ? Refuse(OutsideTree.IsOutside(room.Info.NodePath) ? VirtualRefusals.LeaderOnly : refusal)

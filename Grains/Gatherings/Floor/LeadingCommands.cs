@@ -49,9 +49,7 @@ public sealed record SummonAgain(Actor Actor) : RoomCommand(Actor), IOrder
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideAgain(this, draft);
 }
 
-/// <summary>
-/// Reminds one absent member, at most once a minute. Only that member is notified, and it is audited.
-/// </summary>
+/// <summary>Privately reminds one absent member, at most once a minute. It is audited.</summary>
 [GenerateSerializer, Immutable, Alias("remind")]
 public sealed record Remind(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor), IOrder
 {

@@ -24,9 +24,7 @@ public static class PlanRules
 
     public static readonly TimeSpan WaitForChair = TimeSpan.FromMinutes(30);
 
-    /// <summary>
-    /// Whether the meeting was cancelled or not held (未召开). It then has no roster, so nobody is absent.
-    /// </summary>
+    /// <summary>Whether the meeting was cancelled or not held. It then has no roster, so nobody is absent.</summary>
     public static bool IsCalledOff(this GatheringState state) =>
         state is GatheringState.Cancelled or GatheringState.NotHeld;
 

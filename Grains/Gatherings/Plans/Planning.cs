@@ -136,9 +136,7 @@ public sealed class Planning(Room room)
         return Done with { At = draft.At };
     }
 
-    /// <summary>
-    /// Whether the wait for a chair is over and none has come. The wait ends early at the meeting's planned end.
-    /// </summary>
+    /// <summary>Whether no chair came within the wait, or by the planned end if that is sooner.</summary>
     public bool LacksChair(DateTimeOffset now) =>
         room.Info.WasPlanned()
         && (now >= room.EndsAt || now >= room.Terms.OpenedAt + PlanRules.WaitForChair)

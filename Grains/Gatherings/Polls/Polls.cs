@@ -77,9 +77,7 @@ public sealed record PollForm(
     [JsonIgnore]
     public bool Revisable => !Anonymous;
 
-    /// <summary>
-    /// Returns the form with cleaned texts, or null if it breaks the limits in <see cref="PollRefusals.Form"/>.
-    /// </summary>
+    /// <summary>Returns the form with cleaned texts, or null if it is invalid.</summary>
     public PollForm? Checked()
     {
         var form = this with
@@ -100,9 +98,7 @@ public sealed record PollForm(
         return good ? form : null;
     }
 
-    /// <summary>
-    /// Whether the choices are distinct, valid option indices, at least one and at most <see cref="Most"/>.
-    /// </summary>
+    /// <summary>Whether the choices are distinct options, at least one and at most <see cref="Most"/>.</summary>
     public bool Allows(int[] choices) =>
         choices.Length >= 1
         && choices.Length <= Most
@@ -282,9 +278,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
     public bool IsTold =>
         Told.Turnout == Turnout && (Tally is not { } tally || tally.AsSpan().SequenceEqual(Told.Tally));
 
-    /// <summary>
-    /// The number of ballots. Once an anonymous poll's sealed counts are deleted, only the log has it.
-    /// </summary>
+    /// <summary>The number of ballots. Once an anonymous poll's counts are deleted, only the log has it.</summary>
     public int Turnout => form.Anonymous ? Math.Max(Secret.Ballots, (int)Told.Turnout) : _ballots.Count;
     public int[] Counts => [.. form.Anonymous ? Secret.Counts : _counts];
 
@@ -296,9 +290,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
             ? new OwnVote(form.Id, ballot?.Choices)
             : null;
 
-    /// <summary>
-    /// Detects a retry. Returns null unless a ballot with this id was counted, even if a newer one has replaced it.
-    /// </summary>
+    /// <summary>Detects a retry: null unless a ballot with this id was counted, even if since replaced.</summary>
     public Repeat? RepeatOf(string member, string id, int[] choices)
     {
         if (_taken.TryGetValue((member, id), out var first))
@@ -309,9 +301,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
         return form.Anonymous && Secret.HasTaken(member, id) ? Repeat.Unknown : null;
     }
 
-    /// <summary>
-    /// Counts a named ballot in place of the member's previous one, or reloads the receipt of an anonymous ballot.
-    /// </summary>
+    /// <summary>Counts a named ballot, replacing the member's last, or reloads an anonymous one's receipt.</summary>
     public void Add(Ballot ballot)
     {
         if (ballot.Choices is null)

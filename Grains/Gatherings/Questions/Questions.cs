@@ -11,9 +11,7 @@ public sealed record AskQuestion(Actor Actor, [property: Id(0)] string ClientId,
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Questions.DecideAsk(this, draft);
 }
 
-/// <summary>
-/// Merges the question <paramref name="Seq"/> into <paramref name="Into"/>. Anyone who up-voted either counts once.
-/// </summary>
+/// <summary>Merges one question into another. Anyone who up-voted either counts once.</summary>
 [GenerateSerializer, Immutable, Alias("merge-question")]
 public sealed record MergeQuestion(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] long Into)
     : RoomCommand(Actor),

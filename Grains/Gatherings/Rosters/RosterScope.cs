@@ -10,9 +10,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public static class RosterScope
 {
-    /// <summary>
-    /// True: required to attend. False: may come and speak. Null: the gathering is not for this person.
-    /// </summary>
+    /// <summary>True: must attend. False: may come and speak. Null: the gathering is not for this person.</summary>
     /// <remarks>
     /// An actor carries no data on the sector hierarchy. For kinds that span units, use
     /// <see cref="GatheringQueries.Invited"/>.

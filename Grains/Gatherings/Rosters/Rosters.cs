@@ -65,9 +65,7 @@ public static class Rosters
         return info.Type == GatheringType.JointActivity ? everyone : listed;
     }
 
-    /// <summary>
-    /// The distinct ids of the node and of everything below it, in the territorial or the sector hierarchy.
-    /// </summary>
+    /// <summary>The ids of the node and of everything below it, in the territorial or sector hierarchy.</summary>
     public static Sql Units(GatheringInfo info) => Units(info.Node, info.NodePath);
 
     /// <inheritdoc cref="Units(GatheringInfo)" />
@@ -156,9 +154,7 @@ public static class Rosters
             _ => Members(info),
         };
 
-    /// <summary>
-    /// The unit name to show. A Party group (党小组) is shown with its branch, except at that branch's own meeting.
-    /// </summary>
+    /// <summary>The unit to show. A Party group comes with its branch, except at that branch's meeting.</summary>
     private static Sql UnitOf(GatheringInfo info, Sql node) =>
         $"case when {info.Node} in ({node}.id, {node}.parent) then {node}.name else {BranchOfGroup.PlaceName(node)} end";
 

@@ -20,9 +20,7 @@ public sealed record KindOffer(
     bool TakesGuests
 );
 
-/// <summary>
-/// A deputy or committee member, and whether the secretary has named them to call and chair meetings.
-/// </summary>
+/// <summary>A deputy or committee member, and whether the secretary lets them call and chair meetings.</summary>
 public sealed record StandIn(string Member, string Name, bool Named);
 
 /// <summary>The organisations of a grid (a local area), and which of them is its centre enterprise (中心企业).</summary>
@@ -79,9 +77,7 @@ public sealed class Summoning(
     TimeProvider clock
 ) : IFeature
 {
-    /// <summary>
-    /// Returns the node, or null if the actor neither belongs to it, nor is its officer, nor may call its meetings.
-    /// </summary>
+    /// <summary>Returns the node if the actor belongs to it, is its officer, or may call its meetings.</summary>
     public async Task<NodeRow?> Find(Actor actor, string id) =>
         await organisation.Node(id, default) is { } node
         && (Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path) || Calls(actor, node.Path))
@@ -130,9 +126,7 @@ public sealed class Summoning(
     public async Task<Refusal?> Validate(Actor actor, NodeRow node, GatheringType type) =>
         Validate(actor, node, type, type.IsCommittee() ? (await Committee(node.Id)).Length : 0);
 
-    /// <summary>
-    /// Checks the right to record a past meeting. Either today's committee or that day's must be large enough.
-    /// </summary>
+    /// <summary>Authorizes recording a past meeting. Today's or that day's committee must be large enough.</summary>
     public async Task<Refusal?> AuthorizePast(Actor actor, NodeRow node, GatheringType type, DateTimeOffset heldAt)
     {
         var refusal = await Validate(actor, node, type);
@@ -292,9 +286,7 @@ public sealed class Summoning(
         return Gaps(info, noted);
     }
 
-    /// <summary>
-    /// Appoints or withdraws the secretary's stand-in. The appointment ends when either of the two leaves their post.
-    /// </summary>
+    /// <summary>Appoints or withdraws a stand-in. The appointment ends when either person's post does.</summary>
     public Task<Refusal?> Name(Actor actor, string node, NameStandIn request) =>
         commands.Run(actor.Member, request.RequestId, $"stand-in {node} {request.Member} {request.Named}", async _ =>
         {

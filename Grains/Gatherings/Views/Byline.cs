@@ -21,9 +21,7 @@ public sealed record Byline(
     /// <summary>The end of a branch's random id. Every message carries it to every phone, so it is short.</summary>
     public static string Tag(string branch) => branch[^Math.Min(TagLength, branch.Length)..];
 
-    /// <summary>
-    /// Whether bylines show the branch. A virtual branch or life group must not learn its members' home branches.
-    /// </summary>
+    /// <summary>A virtual branch or life group must not learn its members' home branches.</summary>
     public static bool NamesBranches(GatheringInfo meeting) =>
         (meeting.Subtree || meeting.Type.SpansUnits()) && !OutsideTree.IsOutside(meeting.NodePath);
 

@@ -12,9 +12,7 @@ public sealed record PinMessage(Actor Actor, [property: Id(0)] long Seq, [proper
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Steering.DecidePin(this, draft);
 }
 
-/// <summary>
-/// Pauses or resumes writing (暂停发言). In a pause only officers, the lecturer and the current speaker can write.
-/// </summary>
+/// <summary>Pauses or resumes writing. In a pause only officers, the lecturer and the speaker can write.</summary>
 [GenerateSerializer, Immutable, Alias("pause-writing")]
 public sealed record PauseWriting(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOrder
 {

@@ -37,9 +37,7 @@ public interface IGatewayDirectoryGrain : IGrainWithStringKey
     Task Revoke(string member, string[] sessions);
 }
 
-/// <summary>
-/// The callbacks of a web node. Each call is one-way; a client recovers anything lost when it next connects.
-/// </summary>
+/// <summary>A web node's one-way callbacks. A client recovers anything lost when it next connects.</summary>
 [Alias("gateway-observer")]
 public interface IGatewayObserver : IGrainObserver
 {
@@ -58,7 +56,5 @@ public interface IGatewayObserver : IGrainObserver
     Task Revoked(string member, string[] sessions);
 }
 
-/// <summary>
-/// Marks a broadcast that a higher-level project defines. Each web node works out which of its members it concerns.
-/// </summary>
+/// <summary>Marks a type of broadcast. Each web node works out which of its members it concerns.</summary>
 public interface INews;

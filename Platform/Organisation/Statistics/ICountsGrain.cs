@@ -22,15 +22,11 @@ public interface ICountsGrain : IGrainWithStringKey
     [Alias("where"), AlwaysInterleave, ResponseTimeout(LongCalls.Max)]
     Task<CountsPosition> Where();
 
-    /// <summary>
-    /// For the next 30 s, notifies viewers of the node's page when its figures change, at most once a second.
-    /// </summary>
+    /// <summary>For 30 s, notifies viewers of the node's page of changes, at most once a second.</summary>
     [Alias("watch"), AlwaysInterleave]
     Task Watch(string node);
 
-    /// <summary>
-    /// Applies committed changes now instead of at the next tick, and completes when they are applied.
-    /// </summary>
+    /// <summary>Applies committed changes now instead of at the next tick, and waits for that.</summary>
     [Alias("poke"), AlwaysInterleave]
     Task CatchUp();
 
