@@ -80,8 +80,7 @@ public static class RosterScope
             : CheckOwner(info, actor) is null && IsOfficer(info.Type, info.NodePath, info.Summoner, actor);
 
     /// <summary>
-    /// Refuses an account that was reset access to a life meeting (生活会, confidential self-criticism), whatever its
-    /// post.
+    /// Keeps a reset account out of a life meeting (生活会, confidential self-criticism), whatever its post.
     /// </summary>
     public static Refusal? CheckOwner(GatheringInfo info, Actor actor) =>
         info.Type.IsLife() ? actor.CheckOwner() : null;
