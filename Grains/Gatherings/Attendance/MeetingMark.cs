@@ -1,6 +1,6 @@
 namespace Grains.Gatherings;
 
-/// <summary>What the record of a meeting says about one member. The names are stored; never rename one.</summary>
+/// <summary>A member's attendance in a meeting's record. The names are stored; never rename one.</summary>
 public enum MeetingMark
 {
     Present,
