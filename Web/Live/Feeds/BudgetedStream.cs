@@ -1,7 +1,10 @@
 namespace Web.Live;
 
-/// <summary>A file that is read no faster than the node's budget for traffic lets it be sent. It owns the file.</summary>
-/// <param name="rate">Bytes a second at which it plays.</param>
+/// <summary>
+/// Wraps a media file that is being downloaded, and delays reads so that the download stays within this node's
+/// <see cref="TrafficBudget"/>. It disposes the file.
+/// </summary>
+/// <param name="rate">The file's playback rate, in bytes a second.</param>
 internal sealed class BudgetedStream(
     Stream file,
     TrafficBudget budget,
@@ -14,7 +17,10 @@ internal sealed class BudgetedStream(
     private const int MinPiece = 4 * 1024;
     private const int MaxPiece = 32 * 1024;
 
-    /// <summary>Browsers download minutes ahead. Beyond this lead and pace, that must not hold up anybody's picture.</summary>
+    /// <summary>
+    /// Browsers download minutes ahead. Beyond this lead and this multiple of the playback rate, a download gets only
+    /// spare bandwidth.
+    /// </summary>
     private const double LeadSeconds = 10;
     private const double Pace = 1.25;
     private static readonly TimeSpan RetryAhead = TimeSpan.FromMilliseconds(100);

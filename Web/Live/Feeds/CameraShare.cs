@@ -1,22 +1,25 @@
 namespace Web.Live;
 
-/// <summary>What the screen leaves of a viewer's traffic for the cameras. Where that is too little, they give way for a while.</summary>
+/// <summary>
+/// Divides among a room's cameras the bandwidth per viewer that the shared screen leaves. If too little is left, it
+/// pauses the cameras for a while.
+/// </summary>
 internal sealed class CameraShare
 {
-    /// <summary>Bytes a second for one camera: about three frames.</summary>
+    /// <summary>The minimum bytes a second for one camera, about three frames.</summary>
     private const int MinRate = 4_000;
     private const long PauseMilliseconds = 10_000;
 
-    /// <summary>The screen's rate is its mean over about so long.</summary>
+    /// <summary>The screen's rate is averaged over about this time.</summary>
     private const double MeanMilliseconds = 5_000;
 
     private (long At, long Bytes) _measured;
     private double _screenRate;
     private long _pausedUntil = long.MinValue;
 
-    /// <summary>Bytes a second for each camera and viewer; 0 while the cameras have given way.</summary>
-    /// <param name="rate">What each viewer can be sent in all.</param>
-    /// <param name="screenBytes">All that the present screen has brought so far.</param>
+    /// <summary>Returns the bytes a second for each camera and viewer, or 0 while the cameras are paused.</summary>
+    /// <param name="rate">The total bytes a second that each viewer can be sent.</param>
+    /// <param name="screenBytes">The bytes received from the current screen so far.</param>
     public int Measure(int rate, long screenBytes, int cameras, long now)
     {
         _screenRate *= Math.Exp((_measured.At - now) / MeanMilliseconds);

@@ -6,7 +6,10 @@ using Platform.Organisation;
 
 namespace Web.Live;
 
-/// <summary>Who may see a room's live pictures: those who may hear it.</summary>
+/// <summary>
+/// Creates the <see cref="FeedPass"/> with which a member, an officer, a guest or a hall's screen watches a room's live
+/// video (shared screen and cameras). Whoever may hear the room may also watch it.
+/// </summary>
 public sealed class FeedAccess(
     HubConnections connections,
     ILiveRooms rooms,
@@ -39,7 +42,7 @@ public sealed class FeedAccess(
                 : (await rooms.Submit(id, new SeeFeeds(actor))).Refusal;
     }
 
-    /// <summary>For the wall on an officer's own computer.</summary>
+    /// <summary>Creates a pass for the hall display that an officer opens on their own computer.</summary>
     public FeedPass ForOfficer(string id, HttpContext context)
     {
         var (member, session) = (context.User.Member(), context.User.Session());
@@ -58,7 +61,10 @@ public sealed class FeedAccess(
                 }) { IsHall = true };
     }
 
-    /// <summary>As in any other way of following the room, a guest who watches is counted and seen.</summary>
+    /// <summary>
+    /// Creates a guest's pass. Each renewal also reports the guest as present, as every other way of following the room
+    /// does.
+    /// </summary>
     public static FeedPass? ForGuest(GuestCaller? guest) =>
         guest is null
             ? null

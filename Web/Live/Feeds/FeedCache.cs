@@ -3,20 +3,26 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <param name="Through">Bytes of the frames from the key frame up to this one, without the key frame.</param>
+/// <param name="Through">The total bytes of the frames after the key frame, up to and including this one.</param>
 internal sealed record CachedFrame(uint Number, ReadyMessage Message, long Through);
 
 /// <summary>
-/// One feed on this node: its last key frame and all that followed, so that a latecomer sees a screen at rest at once. One
-/// thread adds, and the fan reads.
+/// Caches one video feed (a shared screen or a camera) on this node: its last key frame and all later frames, so that a
+/// latecomer sees even a static screen at once. One thread adds frames while <see cref="FeedFan"/> reads them.
 /// </summary>
 internal sealed class FeedCache(Feed feed)
 {
-    /// <summary>A sender that gives no key frame when asked is not relayed beyond this.</summary>
+    /// <summary>
+    /// Beyond these limits the cache is emptied, so a sender that supplies no key frame on request is no longer
+    /// relayed.
+    /// </summary>
     private const long MaxBytes = 8 * 1024 * 1024;
     private const int MaxFrames = 2_000;
 
-    /// <summary>Behind by more than a key frame and so much, a viewer is better off with a new one.</summary>
+    /// <summary>
+    /// A viewer who is behind by a key frame's size plus these bytes, or by these frames, is better off with a new key
+    /// frame.
+    /// </summary>
     private const int CatchUpBytes = 128 * 1024;
     private const int CatchUpFrames = 30;
 
@@ -30,12 +36,12 @@ internal sealed class FeedCache(Feed feed)
 
     public CachedFrame[] Frames => _frames;
 
-    /// <summary>Bytes of all frames so far.</summary>
+    /// <summary>The total bytes of all frames received.</summary>
     public long Received => Interlocked.Read(ref _received);
 
     public bool WantsKey => _wantsKey || _frames.Length == 0;
 
-    /// <summary>After a gap it keeps nothing until the next key frame.</summary>
+    /// <summary>Adds a frame. After a gap in the numbers, nothing is kept until the next key frame.</summary>
     public void Add(byte[] frame, long now)
     {
         var (header, frames) = (FrameHeader.From(frame), _frames);
@@ -63,13 +69,16 @@ internal sealed class FeedCache(Feed feed)
     /// <summary>Whether the picture has changed since that frame, and not merely become sharper.</summary>
     public bool HasChangedSince(uint? seen) => seen < _lastChange;
 
-    /// <summary>The index of the frame that a viewer needs next. Somebody who is before the key frame skips to it.</summary>
+    /// <summary>
+    /// Returns the index of the frame that a viewer needs next. A viewer who is before the key frame skips to it.
+    /// </summary>
     /// <param name="seen">The number of the last frame that they were sent.</param>
     public static int Next(CachedFrame[] frames, uint? seen) =>
         frames.Length > 0 && seen - frames[0].Number is { } offset && offset < frames.Length ? (int)offset + 1 : 0;
 
     /// <summary>
-    /// The bytes that these viewers still lack. If a key frame for everybody would be clearly less, it asks for one instead.
+    /// Returns the bytes that these viewers still lack. If a new key frame for everybody would be clearly smaller, it
+    /// requests one and returns 0.
     /// </summary>
     public long Backlog(IEnumerable<uint?> seen, int viewers)
     {
@@ -88,8 +97,9 @@ internal sealed class FeedCache(Feed feed)
     }
 
     /// <summary>
-    /// Whether a viewer should wait for a new key frame instead of reading on. One goes to everybody, so it is asked for only
-    /// if the budget brings it to them within two seconds, and for a slow viewer of a screen only every ten.
+    /// Whether a viewer should wait for a new key frame instead of catching up. A key frame goes to everybody, so it is
+    /// requested only if the budget can deliver it within two seconds, and at most every ten seconds for a slow viewer
+    /// of a screen.
     /// </summary>
     /// <param name="rate">Bytes a second that each viewer can be sent.</param>
     public bool SkipsFrom(CachedFrame[] frames, int next, bool isNewcomer, int rate, long now)

@@ -4,28 +4,37 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// Brings one room's frames to its viewers on this node, in rounds. A viewer who is not ready is passed over, and nothing is
-/// kept for them. Frames and viewers come from any thread; one thread runs the rounds.
+/// Fans the frames of one room's video feeds (a shared screen and cameras) out to the viewers on this node, within the
+/// traffic budget. It works in rounds, each of which visits every viewer. A viewer who is not ready is skipped, and
+/// nothing is queued for them. Any thread may add frames and viewers; one thread runs the rounds.
 /// </summary>
 internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider time)
 {
-    /// <summary>Pages of one person on this node. Another takes the place of the oldest.</summary>
+    /// <summary>
+    /// The most pages that one person may watch with on this node. A further page replaces the oldest.
+    /// </summary>
     private const int MaxPerHolder = 4;
 
-    /// <summary>So that proxies keep the connection, and a viewer who has gone is found.</summary>
+    /// <summary>
+    /// An idle viewer is sent the feed list this often, so that proxies keep the connection and a dead one is noticed.
+    /// </summary>
     private const long KeepAliveMilliseconds = 15_000;
 
-    /// <summary>After so many bytes, each write counting 8 KB more, voice and messages get the thread.</summary>
+    /// <summary>
+    /// After this many bytes, with 8 KB added for each write, a round yields the thread to voice and messages.
+    /// </summary>
     private const int PartBytes = 256 * 1024;
     private const int WriteBytes = 8 * 1024;
 
-    /// <summary>Latecomers who get a new key frame before everybody else.</summary>
+    /// <summary>The most latecomers who are sent a new key frame before everybody else.</summary>
     private const int MaxAwaitingKey = 16;
 
-    /// <summary>A viewer who has lacked a change of the screen for so long is told so.</summary>
+    /// <summary>
+    /// A viewer who has lacked a change of the screen for this long is notified that their picture is out of date.
+    /// </summary>
     private const long BehindMilliseconds = 1_500;
 
-    /// <summary>Less is a round under way.</summary>
+    /// <summary>A smaller backlog is only the round in progress, and is reported as zero.</summary>
     private static readonly TimeSpan MinBacklog = TimeSpan.FromSeconds(0.5);
 
     private readonly Lock _gate = new();
@@ -39,10 +48,13 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     private volatile int _rate = int.MaxValue;
     private OpenFeeds _open = new(-1, []);
 
-    /// <summary>Where the next part begins, so that a budget which runs out does not always pass the same people over.</summary>
+    /// <summary>
+    /// The index of the next viewer. It carries over between rounds, so that a short budget does not always skip the
+    /// same people.
+    /// </summary>
     private int _next;
 
-    /// <summary>Viewers who have not been looked at since the last frame came.</summary>
+    /// <summary>The number of viewers who have not been visited since the last frame arrived.</summary>
     private int _unserved;
 
     public FeedViewer[] Viewers => _viewers;
@@ -52,14 +64,14 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     public void Add(FeedViewer viewer)
     {
         viewer.SentAt = viewer.CameAt = time.Milliseconds();
-        // A poll goes on where the one before it ended.
+        // A polling viewer whose last poll was marked as behind is still behind.
         viewer.LacksSince =
             _list is { } list && viewer.Told == list.Behind.Tag ? viewer.CameAt - BehindMilliseconds : null;
         FeedViewer[] own;
         lock (_gate)
         {
             own = Array.FindAll(_viewers, it => it.Pass.Holder == viewer.Pass.Holder && !it.IsOver);
-            // A latecomer is next, also in a round that the budget makes long.
+            // A new viewer is served next, even in a round that a short budget makes long.
             var next = Math.Min(_next, _viewers.Length);
             _viewers = [.. _viewers[..next], viewer, .. _viewers[next..]];
             _halls = viewer.Pass.IsHall ? [.. _halls, viewer] : _halls;
@@ -80,7 +92,10 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         }
     }
 
-    /// <summary>The frames of a feed that is no longer open are dropped, also those that some viewers have yet to get.</summary>
+    /// <summary>
+    /// Updates the list of open feeds. The frames of a closed feed are dropped, even if some viewers have yet to get
+    /// them.
+    /// </summary>
     public void Take(OpenFeeds open)
     {
         lock (_gate)
@@ -108,7 +123,10 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         }
     }
 
-    /// <summary>Measures what each viewer can be sent, for the room's grain. For the thread that runs the rounds.</summary>
+    /// <summary>
+    /// Measures the viewers and the rate that each can be sent, as a report for the grain. Call it only from the thread
+    /// that runs the rounds.
+    /// </summary>
     public FeedAudience Audience()
     {
         _rate = budget.RatesOf(room)?.ForPictures(_viewers.Length) ?? int.MaxValue;
@@ -157,9 +175,13 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         return backlog < MinBacklog ? TimeSpan.Zero : backlog;
     }
 
-    /// <summary>From now on, the round goes on until every viewer has been looked at.</summary>
+    /// <summary>Starts or extends the round, so that it visits every viewer from now.</summary>
     public void BeginRound() => _unserved = _viewers.Length;
 
+    /// <summary>
+    /// Sends the next part of the round. Hall screens go first, then notices to viewers who are behind, then
+    /// latecomers, then the rest.
+    /// </summary>
     public RoundStep Part()
     {
         var (viewers, now, cost) = (_viewers, time.Milliseconds(), 0L);
@@ -168,7 +190,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
             Visit(hall, now, ref cost);
         }
 
-        // Half a part at most, so that the round goes on meanwhile.
+        // These notices take at most half of a part, so that the round keeps moving.
         while (cost < PartBytes / 2 && _behind.TryDequeue(out var waiting))
         {
             if (_list is { } list && MayBeSent(waiting, now))

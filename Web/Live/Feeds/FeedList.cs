@@ -5,7 +5,10 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>The open feeds as viewers are told them. Guests and screens are among those, so it has nobody's id.</summary>
+/// <summary>
+/// The message that tells viewers which video feeds (shared screen and cameras) are open in a room. It contains no
+/// member ids, because guests and hall screens get it too.
+/// </summary>
 internal sealed class FeedList(OpenFeeds feeds, bool camerasPaused, bool isBehind = false)
 {
     /// <summary>Changes whenever the list does.</summary>
@@ -14,7 +17,7 @@ internal sealed class FeedList(OpenFeeds feeds, bool camerasPaused, bool isBehin
 
     public bool CamerasPaused => camerasPaused;
 
-    /// <summary>The same for a viewer whose picture of the screen is out of date.</summary>
+    /// <summary>The same list, marked for a viewer whose picture of the screen is out of date.</summary>
     public FeedList Behind => field ??= new FeedList(feeds, camerasPaused, isBehind: true);
 
     public ReadyMessage Message => field ??= Encode();

@@ -1,12 +1,12 @@
 namespace Web.Live;
 
 /// <summary>
-/// A viewer's right to a room's pictures. With a seat on this node it lasts exactly as long as the seat. Any other is asked
-/// for again and again, and lapses unless it is confirmed.
+/// A viewer's permission to watch a room's live video. If the viewer has a seat (a joined hub connection) on this node,
+/// it lasts exactly as long as that seat. Otherwise it must be authorized again every few seconds, or it expires.
 /// </summary>
 /// <param name="holder">The id of the member, the guest or the screen.</param>
-/// <param name="findSeat">Null if they have none on this node.</param>
-/// <param name="ask">Null if they may see the room now.</param>
+/// <param name="findSeat">Returns the holder's seat on this node, or null.</param>
+/// <param name="ask">Returns null if the holder may watch now, or else the refusal.</param>
 public sealed class FeedPass(string gathering, string holder, Func<RelaySeat?> findSeat, Func<Task<Refusal?>> ask)
 {
     private const long RenewMilliseconds = 1_500;
@@ -18,7 +18,7 @@ public sealed class FeedPass(string gathering, string holder, Func<RelaySeat?> f
     public string Gathering => gathering;
     public string Holder => holder;
 
-    /// <summary>It is for the hall's screen, which is served first.</summary>
+    /// <summary>Whether it is for the screen in the meeting hall, which is served first.</summary>
     public bool IsHall { get; init; }
 
     public bool Holds(long now) =>
@@ -27,7 +27,7 @@ public sealed class FeedPass(string gathering, string holder, Func<RelaySeat?> f
     public bool IsDue(long now) =>
         _seat is { } seat ? !IsTaken(seat) : now - Volatile.Read(ref _confirmedAt) >= RenewMilliseconds;
 
-    /// <summary>Null if it holds on.</summary>
+    /// <summary>Checks the permission again. Returns null if it is still valid, or else the refusal.</summary>
     public async Task<Refusal?> Renew(long now)
     {
         if (findSeat() is { } seat && IsTaken(seat))

@@ -5,7 +5,10 @@ using Platform.Storage;
 
 namespace Web.Live;
 
-/// <summary>One room's pictures on this node: keeps the lease with the grain, renews the viewers' passes and runs the fan.</summary>
+/// <summary>
+/// Relays one room's live video (shared screen and cameras) from its grain to the viewers on this node. Its loop renews
+/// the subscription (lease) with the grain, renews the viewers' permissions and has <see cref="Fan"/> send the frames.
+/// </summary>
 internal sealed class FeedRelay(
     string gathering,
     string node,
@@ -15,7 +18,7 @@ internal sealed class FeedRelay(
     ILogger log
 ) : IFeedObserver
 {
-    /// <summary>A round is made this often at least, for viewers who have caught up meanwhile.</summary>
+    /// <summary>A send round runs at least this often, for viewers who have become ready meanwhile.</summary>
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(200);
     private const long LeaseMilliseconds = 1_000;
 
@@ -70,7 +73,7 @@ internal sealed class FeedRelay(
         BeginRound();
         do
         {
-            // The rest of a long round takes a new frame along, and the round goes on until the first have it too.
+            // A frame arrived during a long round. Extend the round, so that the viewers already visited get it too.
             if (_woken.Task.IsCompleted)
             {
                 BeginRound();
@@ -99,6 +102,9 @@ internal sealed class FeedRelay(
         Fan.BeginRound();
     }
 
+    /// <summary>
+    /// Renews the lease when it is due or a new key frame is wanted, and renews the viewers' passes that are due.
+    /// </summary>
     private void KeepUp(IFeedObserver observer)
     {
         var (now, wanted) = (time.Milliseconds(), Fan.WantedKeys);
@@ -140,7 +146,7 @@ internal sealed class FeedRelay(
             log.Fault(fault, $"Renewing the lease on the pictures of {gathering}", LogLevel.Warning);
         }
 
-        // The room is over or out of reach. Pages that still want it come again.
+        // The room has ended or cannot be reached. Pages that still want to watch will reconnect.
         Array.ForEach(Fan.Viewers, static viewer => viewer.End());
     }
 

@@ -6,7 +6,10 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>The viewers of live pictures on this node. A room's relay starts with the first, and ends a while after the last.</summary>
+/// <summary>
+/// Serves requests to watch a room's live video on this node, by WebSocket or long poll. It starts a
+/// <see cref="FeedRelay"/> for a room's first viewer, and ends it a while after the last has left.
+/// </summary>
 public sealed class FeedRelays(
     LiveOptions options,
     IGrainFactory grains,
@@ -18,15 +21,17 @@ public sealed class FeedRelays(
 {
     public const string ContentType = "application/octet-stream";
 
-    /// <summary>Longer than a polling viewer stays away between two requests.</summary>
+    /// <summary>
+    /// How long a relay without viewers is kept. It is longer than a polling viewer's pause between two requests.
+    /// </summary>
     private const long EmptyMilliseconds = 10_000;
     private static readonly TimeSpan MaxPoll = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<string, (FeedRelay Relay, long UsedAt)> _relays = new(StringComparer.Ordinal);
 
-    /// <summary>Answers a handshake, or one poll.</summary>
-    /// <param name="after">Of a poll: the last frame of each feed that the page has.</param>
-    /// <param name="list">Of a poll: the tag of the last list that it has.</param>
+    /// <summary>Answers a WebSocket handshake or one long poll.</summary>
+    /// <param name="after">For a poll, the last frame of each feed that the page has.</param>
+    /// <param name="list">For a poll, the tag of the last feed list that the page has.</param>
     public async Task<IResult> Serve(HttpContext context, FeedPass? pass, string? after, string? list)
     {
         if ((pass is null ? CommonRefusals.NotFound : await pass.Renew(time.Milliseconds())) is { } refusal)
@@ -103,7 +108,7 @@ public sealed class FeedRelays(
             relay.Wake();
             if (isNew)
             {
-                // It outlives the request, and must not keep it in memory.
+                // The relay outlives the request, and must not keep its context in memory.
                 using var flow = ExecutionContext.SuppressFlow();
                 _ = Task.Run(() => relay.RunAsync(() => TryRetire(id)));
             }

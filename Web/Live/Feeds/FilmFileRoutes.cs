@@ -8,7 +8,10 @@ using Platform.Http;
 
 namespace Web.Live;
 
-/// <summary>The file of a film, for members, guests and the hall's screen.</summary>
+/// <summary>
+/// The routes that download the file of a film played in a gathering, for members, guests and the screen in the meeting
+/// hall.
+/// </summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
 public sealed class FilmFileRoutes : IRoutes

@@ -3,7 +3,10 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>A viewer without a WebSocket, for one request. It brings its positions along, so any web node can answer it.</summary>
+/// <summary>
+/// A viewer of live video who uses long polling, for the duration of one request. The request carries the viewer's
+/// positions in the feeds, so any web node can answer it.
+/// </summary>
 internal sealed class PollViewer(FeedPass pass) : FeedViewer(pass)
 {
     private const int MaxPositions = 16;
@@ -13,10 +16,15 @@ internal sealed class PollViewer(FeedPass pass) : FeedViewer(pass)
         TaskCreationOptions.RunContinuationsAsynchronously
     );
 
-    /// <summary>Empty if it was ended before there was anything to tell.</summary>
+    /// <summary>
+    /// The messages for the response. It is empty if the poll ended before there was anything to send.
+    /// </summary>
     public Task<ReadyMessage[]> Answer => _answer.Task;
 
-    /// <summary>Reads positions such as <c>7.120,9.4</c>: feeds with their last frames. False if it is anything else.</summary>
+    /// <summary>
+    /// Parses positions such as <c>7.120,9.4</c>, each a feed's number and its last frame. Returns false if they are
+    /// malformed.
+    /// </summary>
     public bool TryStartAfter(string? positions)
     {
         foreach (var position in (positions ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries))

@@ -1,13 +1,17 @@
 namespace Web.Live;
 
-/// <summary>One room's account with the <see cref="TrafficBudget"/>, whose lock guards it. All amounts are bytes.</summary>
-/// <param name="earned">What each room has earned so far.</param>
+/// <summary>
+/// One room's token bucket within the node's <see cref="TrafficBudget"/>, whose lock guards it. All amounts are bytes.
+/// </summary>
+/// <param name="earned">The running total that the budget has granted to each room so far.</param>
 internal sealed class RoomShare(double earned)
 {
-    /// <summary>The hall's screens go first with so much of the share, so that the phones are never left with nothing.</summary>
+    /// <summary>
+    /// Hall screens have priority for this part of the share only, so that the phones are never left with nothing.
+    /// </summary>
     public const double HallPart = 0.75;
 
-    /// <summary>A dense page, and its sharper picture.</summary>
+    /// <summary>Enough for one detailed page of a shared screen and its sharper version.</summary>
     private const double HallBurst = 256 * 1024;
 
     private double _earned = earned;
@@ -17,10 +21,10 @@ internal sealed class RoomShare(double earned)
 
     public double LeftForHall { get; set; } = HallBurst;
 
-    /// <summary>When it last had something to send, in monotonic milliseconds.</summary>
+    /// <summary>When the room last had something to send, in monotonic milliseconds.</summary>
     public long AskedAt { get; set; }
 
-    /// <summary>What it has lately sent in a second, and how much of that was music or a film's sound.</summary>
+    /// <summary>The room's recent bytes a second, and how much of that was music or a film's sound.</summary>
     public (double All, double Sound) Rate { get; private set; }
 
     public void Fill(double earnedByNow, double burst)

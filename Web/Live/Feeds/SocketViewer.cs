@@ -7,8 +7,8 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// A viewer on a WebSocket of its own. It confirms how many messages it has dealt with, and gets no more while one is
-/// unconfirmed for too long: no buffer on the way fills with old pictures.
+/// A viewer of live video on a dedicated WebSocket. The client confirms how many messages it has processed, and is sent
+/// no more while one stays unconfirmed for too long, so that network buffers do not fill with old frames.
 /// </summary>
 internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) : FeedViewer(pass)
 {
@@ -63,7 +63,7 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
         base.End();
         lock (_gate)
         {
-            // The server's connection is not to be touched once it is given back.
+            // The connection must not be touched after it has been returned to the server.
             if (!_isGivenBack)
             {
                 transport.Abort();
@@ -91,7 +91,7 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
         catch (Exception gone)
             when (gone is WebSocketException or IOException or SocketException or OperationCanceledException)
         {
-            // The client has gone, or has been sent away.
+            // The client has gone, or the server has closed the connection.
         }
         finally
         {
@@ -103,7 +103,9 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
         }
     }
 
-    /// <summary>Each has to confirm something new, so a client cannot send more often than the hub does.</summary>
+    /// <summary>
+    /// Accepts a confirmation only if it covers new messages, so a client cannot send more often than the server does.
+    /// </summary>
     private bool TryConfirm(long count)
     {
         lock (_gate)

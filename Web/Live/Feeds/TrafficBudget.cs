@@ -3,16 +3,19 @@ using Platform.Http;
 
 namespace Web.Live;
 
-/// <summary>What gives way to what within a room, the last first. Voice, votes and messages stand before all of them.</summary>
+/// <summary>
+/// The kinds of media traffic in a room, from the highest priority to the lowest. Voice, votes and messages come before
+/// all of them.
+/// </summary>
 public enum Traffic
 {
-    /// <summary>The screen or the film for the hall's screen.</summary>
+    /// <summary>A shared screen or a film, sent to the screen in the meeting hall.</summary>
     Hall,
 
     /// <summary>Music, and a film's sound without its pictures.</summary>
     Sound,
 
-    /// <summary>A screen or a film.</summary>
+    /// <summary>A shared screen or a film, sent to any other viewer.</summary>
     Stage,
     Camera,
 
@@ -21,9 +24,9 @@ public enum Traffic
 }
 
 /// <summary>
-/// Keeps what this node sends into rooms within <see cref="LiveOptions.UplinkMegabits"/>. What the live path has sent is taken
-/// off first, and never waits here. The rooms that send have equal shares of the rest, and borrow what the others leave.
-/// Thread-safe.
+/// A token bucket that keeps the media which this node sends within <see cref="LiveOptions.UplinkMegabits"/>. Live
+/// traffic (voice, votes and messages) never waits here, and is deducted first. The rooms that are sending get equal
+/// shares of the rest, and may borrow what the others leave unused. Thread-safe.
 /// </summary>
 public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProvider time) : IWebFeature, IRoomTraffic
 {
@@ -34,14 +37,16 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
     private const double BurstSeconds = 0.1;
     private const double BytesPerMegabit = 125_000;
 
-    /// <summary>So much of the live path's rate is still planned for a second later, since a speaker's pause is short.</summary>
+    /// <summary>
+    /// This part of the live traffic's rate stays reserved a second later, because a speaker's pauses are short.
+    /// </summary>
     private const double LiveMemory = 0.95;
     private const long IdleMilliseconds = 5_000;
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, RoomShare> _rooms = new(StringComparer.Ordinal);
 
-    /// <summary>The last in each line of those who wait.</summary>
+    /// <summary>The last waiter in the queue of each room and kind.</summary>
     private readonly Dictionary<(string Room, Traffic Kind), Task> _lines = [];
     private double _left;
     private double _earnedByEach;
@@ -74,8 +79,8 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
     }
 
     /// <summary>
-    /// False if the bytes have to wait. A kind may spend only what lies above its floor, so while a kind before it uses the
-    /// room's share up, it gets nothing.
+    /// Deducts the bytes, or returns false if they must wait. Each kind may spend only the balance above its floor, so
+    /// it gets nothing while a kind of higher priority uses up the room's share.
     /// </summary>
     public bool TrySpend(string room, int bytes, Traffic kind)
     {
@@ -156,7 +161,7 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
         var (rate, now, live) = (Rate, time.GetTimestamp(), meter.BytesOnWire);
         var balance = (time.GetElapsedTime(_filled.At, now).TotalSeconds * rate) - (live - _filled.Live) - _liveDebt;
         var earned = Math.Max(0, balance);
-        // A live path that was above the budget by itself leaves a second's debt at most.
+        // If live traffic alone exceeded the budget, at most one second's worth is carried over as debt.
         _liveDebt = Math.Min(earned - balance, rate);
         _left = Math.Min(_left + earned, rate * BurstSeconds);
         _earnedByEach += earned / Math.Max(1, _rooms.Count);

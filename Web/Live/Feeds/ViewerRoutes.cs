@@ -6,7 +6,10 @@ using Platform.Http;
 
 namespace Web.Live;
 
-/// <summary>Taking a room's live pictures, by a WebSocket or by polls (docs/api/pictures.md).</summary>
+/// <summary>
+/// The routes by which members, officers, guests and hall screens watch a room's live video, over a WebSocket or by
+/// long polling (docs/api/pictures.md).
+/// </summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
 public sealed class ViewerRoutes : IRoutes
@@ -60,7 +63,10 @@ public sealed class ViewerRoutes : IRoutes
         Throttle throttle
     ) => await Serve(await access.ForScreen(context), after, list, context, relays, throttle);
 
-    /// <summary>Counted by viewer and apart from their other requests, because a whole hall may share one address.</summary>
+    /// <summary>
+    /// Requests are throttled per viewer and apart from their other requests, because a whole hall may share one IP
+    /// address.
+    /// </summary>
     private static async Task<IResult> Serve(
         FeedPass? pass,
         string? after,

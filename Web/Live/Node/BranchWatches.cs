@@ -6,8 +6,9 @@ using Platform.Storage;
 namespace Web.Live;
 
 /// <summary>
-/// Branch pages that are open on this node: one lease per branch, however many watch. A lost word is made good by the
-/// next one or by the renewal; when the grain cannot be reached, the page keeps its last figure.
+/// Pushes a Party branch's live figures and notices to the branch pages that are open on this web node. The node holds
+/// one subscription (lease) per branch, however many pages watch. A lost update is corrected by the next one or by the
+/// renewal. If the grain cannot be reached, a page keeps its last figures.
 /// </summary>
 public sealed class BranchWatches(
     LiveOptions options,
@@ -24,7 +25,10 @@ public sealed class BranchWatches(
 
     private IBranchObserver Listener => _listener ??= grains.Observe<IBranchObserver>(this);
 
-    /// <summary>Watches a branch; null where it is not there or not for this member.</summary>
+    /// <summary>
+    /// Starts watching and returns the current figures, or null if the branch does not exist or the actor may not see
+    /// it. <paramref name="node"/> is the branch's id in the organisation tree.
+    /// </summary>
     public async Task<BranchLive?> Watch(LiveConnection connection, Actor actor, string node)
     {
         if (await organisation.Node(node, CancellationToken.None) is not { } row || !MayWatch(actor, row.Path))
@@ -53,7 +57,7 @@ public sealed class BranchWatches(
         }
     }
 
-    /// <summary>Reads again where the watched branches stand in the tree.</summary>
+    /// <summary>Reloads the watched branches' paths in the organisation tree, which decide who may watch.</summary>
     public async Task Locate()
     {
         foreach (var node in _watchers.Keys)

@@ -4,8 +4,8 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// Tells the connected members of a chat that something was posted. All chats share one pass over the node's
-/// connections: the first at once, then one a second while there is news.
+/// Notifies the connected members of a branch or group that something was posted in its chat. All chats share one pass
+/// over this web node's connections: the first at once, then one a second while there is news.
 /// </summary>
 public sealed class ChatActivity(HubConnections connections) : IWebFeature
 {

@@ -7,8 +7,9 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// What grains tell this node: points for a member, news of a gathering, sessions that ended. Each is carried to the
-/// member's own connections. What is lost here is replayed at Hello or read again.
+/// The observer through which grains push to this web node (gateway): a member's notices and points, news of gatherings
+/// and chats, and revoked sessions. It forwards each to the connections concerned. A client recovers a lost push at its
+/// next Hello call or by reloading.
 /// </summary>
 public sealed class GatewayListener(
     HubConnections connections,
@@ -25,7 +26,7 @@ public sealed class GatewayListener(
     {
         if (member == MemberNotifications.OpenPages)
         {
-            // The next notices must not wait for its pause.
+            // Do not await this: it pauses between passes, and later notices must not wait for that.
             pages.Notify(push.Notice!).Ignore();
             return;
         }
@@ -43,7 +44,7 @@ public sealed class GatewayListener(
 
         if (push.Notice is { } notice)
         {
-            // These say nothing of the member's standing, and thousands may come with one summons.
+            // These kinds do not affect the member's rights, and one summons may cause thousands, so skip the reload.
             if (
                 notice.Kind is not (NoticeKinds.Inbox or NoticeKinds.Reached or NoticeKinds.Own or NoticeKinds.ChatRead)
             )
@@ -77,7 +78,8 @@ public sealed class GatewayListener(
 
     private async Task Announce(GatheringNews news)
     {
-        // First, so that a connection made from here on reads anew, and one made before is pushed to below.
+        // Clear the cache first, so that a connection made from now on reloads it, and an earlier one gets the push
+        // below.
         running.Forget();
         var only = news.Only is { } some ? new HashSet<string>(some, StringComparer.Ordinal) : null;
         var invited = await running.Invited(news.Gathering.Info, connections.All.Select(static it => it.Member));
@@ -126,7 +128,8 @@ public sealed class GatewayListener(
         }
     }
 
-    // What changed may be where the member belongs: the next summons, and who counts as online, follow from it.
+    // Reloads the member's rights. Their branch may have changed, which decides their next summons and where they count
+    // as online.
     private async Task Refresh(string member, LiveConnection[] devices)
     {
         try
@@ -143,7 +146,7 @@ public sealed class GatewayListener(
         }
         catch (Exception)
         {
-            // The database is away: the standing read before goes on, as everywhere.
+            // The database is unavailable, so the cached rights stay in use, as they do everywhere else.
         }
     }
 

@@ -8,9 +8,10 @@ using Platform.Storage;
 namespace Web.Live;
 
 /// <summary>
-/// This web node among the others: keeps its lease with the directory, and does everything that is done now and then.
-/// Each duty is tried by itself and again at its next turn, so that one that fails holds up no other.
-/// On stop everyone is told to come back at a random moment and gets a short while to go by itself.
+/// The background service of a web node (gateway). It keeps the node registered with the cluster's gateway directory
+/// and runs all periodic upkeep from one timer. Each duty is tried separately and again at its next tick, so one
+/// failure holds up no other. On shutdown, clients are told to reconnect at a random moment and get a short time to
+/// disconnect.
 /// </summary>
 public sealed class GatewayNode(
     LiveOptions options,
@@ -43,10 +44,16 @@ public sealed class GatewayNode(
     public const int TurnsARenewal = 40;
     private static readonly TimeSpan MaxDrain = TimeSpan.FromSeconds(10);
 
-    /// <summary>With the heap of so many sockets, a collection that blocks is heard as a gap in the sound.</summary>
+    /// <summary>
+    /// From this many sockets on, the heap is so large that a blocking garbage collection is heard as a gap in the
+    /// sound.
+    /// </summary>
     private const int Crowd = 1_000;
 
-    /// <summary>Fewer are served in time with half a core, which the system gives them beside any heavy work.</summary>
+    /// <summary>
+    /// From this many seats on, heavy background work is told of the live rooms. Fewer need only the half core that
+    /// they get anyway.
+    /// </summary>
     private const int LiveSeats = 50;
 
     private IGatewayObserver? _listener;
@@ -79,7 +86,8 @@ public sealed class GatewayNode(
             // Heavy work takes only what the rooms leave, so it is no reason to slow them.
             pace.Adjust(Environment.CpuUsage.TotalTime - HeavyWork.Processor, admission.Waiting);
             Try("sweep", connections.Sweep);
-            // New items and reflections reach their readers within a second. A look at the latter may cost a send to thousands.
+            // New study items and reflections (comments) reach their readers within a second. Checking the latter may
+            // cost a send to thousands.
             below = below.IsCompleted && turn % 3 == 0 ? Try("reflections", reflections.Look) : below;
             reading = reading.IsCompleted && turn % 2 == 0 ? Try("study", study.Look) : reading;
             if (turn % (TurnsASecond * sockets.HeartbeatSeconds) == 0)
@@ -98,7 +106,7 @@ public sealed class GatewayNode(
                 }
 
                 routing = routing.IsCompleted ? Try("poll router", polls.Register) : routing;
-                // By itself: the other duties call grains, and an ended session must not wait for a silo.
+                // This runs apart from the duties that call grains, because ending a session must not wait for a silo.
                 checking = checking.IsCompleted ? Try("sessions", sessions.Check) : checking;
                 following = following.IsCompleted ? Try("rights", rights.Check) : following;
                 // A duty that hangs must not be started over and over, nor hold up the sweep.
@@ -190,7 +198,7 @@ public sealed class GatewayNode(
             Thread.Sleep(20);
         }
 
-        // Who has not gone by then is cut.
+        // Close the connections that have not left by now.
         sockets.CloseAll();
         polls.CloseAll();
     }

@@ -4,7 +4,9 @@ using Platform.Organisation;
 
 namespace Web.Live;
 
-/// <summary>The grains that the live path talks to.</summary>
+/// <summary>
+/// Gives the web node's real-time code its references to Orleans grains, so that tests can substitute them.
+/// </summary>
 public interface ILiveGrains
 {
     /// <summary>A gathering, one of its groups or a chat, by its id.</summary>
@@ -26,7 +28,7 @@ public interface ILiveGrains
         where T : IGrainObserver;
 }
 
-/// <summary>The grains as the runtime knows them.</summary>
+/// <summary>Implements <see cref="ILiveGrains"/> with the Orleans grain factory.</summary>
 public sealed class LiveGrains(IGrainFactory factory) : ILiveGrains
 {
     public IRoomGrain Room(string id) =>

@@ -7,9 +7,10 @@ using Platform.Storage;
 namespace Web.Live;
 
 /// <summary>
-/// Brings commands to one gathering, or to the thread below an item: one batch in flight, the next gathers meanwhile, so that a burst costs few calls
-/// and a lone command no wait. A batch that fails is sent again under its id, and gets its first answers; then its callers
-/// are told that the hub is busy. When too many wait, the next is refused at once and memory stays flat.
+/// Sends this web node's commands, in batches, to the grain of one room or of one study item's comment thread. One
+/// batch is in flight while the next fills, so a burst costs few calls and a lone command does not wait. A failed batch
+/// is retried under the same id, so the grain repeats its first answers; after the last attempt the callers get a
+/// refusal. When the queue is full, new commands are refused at once, which bounds memory.
 /// </summary>
 public sealed class CommandBatcher(
     string gathering,
@@ -22,20 +23,23 @@ public sealed class CommandBatcher(
     public const int MaxWaiting = 16_384;
 
     /// <summary>
-    /// How long an attempt waits for its answer: a call into a silo that died has none, and by then the gathering opens
-    /// again elsewhere. One that was merely slow is answered at the second attempt.
+    /// How long the first and the last attempt wait. A call to a dead silo is never answered, and by this time the
+    /// grain is being activated elsewhere. A grain that was merely slow answers the second attempt.
     /// </summary>
     public static readonly TimeSpan MaxAttempt = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// The attempts after the first. A web node may have sent one through the dead silo again, because it hears of the
-    /// death last.
+    /// How long the second and third attempts wait. They may go to the dead silo again, because a web node is the last
+    /// to learn that a silo has died.
     /// </summary>
     public static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan[] Attempts = [MaxAttempt, MaxRetry, MaxRetry, MaxAttempt];
 
-    /// <summary>A gate that rests takes this part of the room's time at most, until the rest is as long as it may be.</summary>
+    /// <summary>
+    /// A batcher that pauses between batches aims to use at most this share of the grain's time, within
+    /// <see cref="MaxRest"/>.
+    /// </summary>
     private const double BusyShare = 0.1;
 
     private readonly Lock _gate = new();
@@ -57,7 +61,10 @@ public sealed class CommandBatcher(
         }
     }
 
-    /// <summary>A second gate to the room for costly batches. It rests between them, so that messages don't wait behind them.</summary>
+    /// <summary>
+    /// Creates a second batcher to the same room, for costly commands. It pauses between batches, so that messages do
+    /// not wait behind them.
+    /// </summary>
     public CommandBatcher Beside(TimeSpan maxRest) => new(gathering, node, submit, logger) { MaxRest = maxRest };
 
     public Task<RoomAnswer> Submit(RoomCommand command)
@@ -83,7 +90,9 @@ public sealed class CommandBatcher(
         return waiter.Task;
     }
 
-    /// <summary>Has one thing done once the batch in flight is answered; false: none is in flight.</summary>
+    /// <summary>
+    /// Runs the action once the batch in flight is answered. Returns false, and does nothing, if none is in flight.
+    /// </summary>
     public bool AfterAnswers(Action act)
     {
         lock (_gate)
@@ -99,13 +108,14 @@ public sealed class CommandBatcher(
 
     private async Task Run()
     {
-        // Whoever comes in the same moment joins the first batch.
+        // Yield, so that commands submitted at the same moment join the first batch.
         await Task.Yield();
         while (Next() is { } batch)
         {
             var started = Stopwatch.GetTimestamp();
             var answers = await Send(batch);
-            // A thread takes up first what it queued last, so this comes after the answers.
+            // A pool thread runs its most recently queued work first, so work that this queues runs after the answers
+            // below.
             Interlocked.Exchange(ref _answered, null)?.Invoke();
             for (var i = 0; i < batch.Length; i++)
             {
@@ -119,7 +129,7 @@ public sealed class CommandBatcher(
             }
         }
 
-        // It came between the last answers and the end.
+        // An action may have been registered between the last answers and the end of the loop.
         Interlocked.Exchange(ref _answered, null)?.Invoke();
     }
 
@@ -141,7 +151,7 @@ public sealed class CommandBatcher(
                     return answers;
                 }
 
-                // An activation that gave up its place; the next call finds its successor.
+                // The activation is shutting down. The next call reaches its successor.
                 faultId ??= answers[0].Refusal!.FaultId;
             }
             catch (DiskFullException)
@@ -169,7 +179,7 @@ public sealed class CommandBatcher(
             if (_waiting.Count == 0)
             {
                 _running = false;
-                // A burst must not leave its array behind.
+                // Drop the queue if a burst has made its array large.
                 _waiting = _waiting.EnsureCapacity(0) > RoomLimits.BatchCommands ? new Queue<Waiter>() : _waiting;
                 return null;
             }

@@ -4,7 +4,10 @@ using Platform.Organisation;
 
 namespace Web.Live;
 
-/// <summary>Gives up seats whose member leaves on purpose, but not over the connection that took them.</summary>
+/// <summary>
+/// Takes a member out of their rooms when they leave on purpose but cannot say so over the connection that joined: they
+/// have signed out, or pressed "leave" while offline.
+/// </summary>
 public sealed class Departures(RelayDirectory relays, ActorReader actors, VisitedRooms visited) : ISignOutListener
 {
     public async Task SignedOutAsync(string member, string[] sessions)
@@ -16,7 +19,9 @@ public sealed class Departures(RelayDirectory relays, ActorReader actors, Visite
         }
     }
 
-    /// <summary>A leave that was made while the device had no connection. Null: it held a seat.</summary>
+    /// <summary>
+    /// Applies a leave that the user made while offline. Returns null if the session held a seat, or else the refusal.
+    /// </summary>
     public async Task<Refusal?> LeaveAsync(LiveConnection by, string gathering)
     {
         if (by.IsProgram || !(await visited.GetAll(by.Member)).Contains(gathering))

@@ -3,18 +3,20 @@ using Grains.Gatherings;
 namespace Web.Live;
 
 /// <summary>
-/// What a large room is spared live: more messages than anybody reads. What is left out is in the log like everything
-/// else, and frames say where it stands; the chair's words and every other kind of entry always go out. Not thread-safe: its room's lock is
-/// its guard.
+/// Limits how many messages a second a large room shows live, because nobody could read more. A message that is left
+/// out is still in the log, and frames give its position. The chair's messages and all other kinds of entry are always
+/// sent. Not thread-safe: the lock of its <see cref="RelayRoom"/> guards it.
 /// </summary>
 public sealed class DisplayCap(LiveOptions options)
 {
     private const long WindowMilliseconds = 1_000;
 
-    // When the last ones were shown: within any second there are no more than the cap.
+    // The times of the messages shown within the last second.
     private readonly Queue<long> _shown = new();
 
-    /// <summary>Whether an entry that comes in now is not shown live to a room of so many.</summary>
+    /// <summary>
+    /// Whether this new entry is left out of the live display, with <paramref name="inside"/> people connected.
+    /// </summary>
     public bool LeavesOut(Entry entry, int inside, long now)
     {
         if (

@@ -5,13 +5,20 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>A frame, the position it leads to, and its size.</summary>
+/// <summary>
+/// An encoded frame for all readers of a room, with the sequence number of its last entry and its size. The other
+/// parameters say which readers need a personal frame instead.
+/// </summary>
 /// <param name="Own">
-/// Who gets a frame of their own, because this one lacks what they wrote or what is theirs alone to know.
+/// Members who need a personal frame, because this one lacks what they wrote or what only they may know.
 /// </param>
-/// <param name="Officers">Officers get one too.</param>
-/// <param name="Repeats">The earliest entry whose words come again: who came after that gets one too.</param>
-/// <param name="NamesParts">It may name the recorder or the lecturer. Readers from whom those names are withheld get one too.</param>
+/// <param name="Officers">Whether officers need a personal frame.</param>
+/// <param name="Repeats">
+/// The earliest entry whose text the frame repeats. Readers who joined the chat after it need a personal frame.
+/// </param>
+/// <param name="NamesParts">
+/// Whether it may name the minute-taker or the lecturer. Readers who may not see those names need a personal frame.
+/// </param>
 public readonly record struct EncodedFrame(
     ReadyMessage Message,
     long Last,
@@ -30,16 +37,18 @@ public readonly record struct EncodedFrame(
 }
 
 /// <summary>
-/// Encodes the event <c>frame</c> from a ring's ready fragments. One buffer for all: a frame costs its own bytes and
-/// three small objects, however many connections get it. Not thread-safe: its room's lock is its guard.
+/// Encodes the <c>frame</c> event, which carries a room's new log entries to its clients, from the JSON fragments in a
+/// <see cref="RelayRing"/>. It reuses one buffer, so a frame costs its own bytes and three small objects however many
+/// connections get it. Not thread-safe: the lock of its <see cref="RelayRoom"/> guards it.
 /// </summary>
 public sealed class FrameWriter(string gathering)
 {
     private readonly ArrayBufferWriter<byte> _buffer = new(4 * 1024);
 
     /// <summary>
-    /// The entries after <paramref name="after"/> up to <paramref name="last"/>; a beat where they are equal. With a
-    /// <paramref name="reader"/> what that one wrote is not left out, and what that one may know is told.
+    /// Encodes the entries after <paramref name="after"/> up to <paramref name="last"/>, or a heartbeat if the two are
+    /// equal. With a <paramref name="reader"/>, the frame is personal: it includes what that reader wrote or alone may
+    /// know.
     /// </summary>
     public EncodedFrame Encode(
         RelayRing ring,
@@ -122,7 +131,7 @@ public sealed class FrameWriter(string gathering)
         return new EncodedFrame(message, last, _buffer.WrittenCount, own, officers, repeats, namesParts);
     }
 
-    // [[reply, what it answers], …], so that the number of replies is right where they are not shown.
+    // Writes [[reply, the entry that it answers], …], so that clients count replies that they are not shown.
     private static void RepliesLeftOut(Utf8JsonWriter writer, RelayRing ring, long after, long last, string? reader)
     {
         var isBegun = false;
@@ -151,7 +160,7 @@ public sealed class FrameWriter(string gathering)
         }
     }
 
-    // [[first, last], …] of what is left out.
+    // Writes [[first, last], …], the ranges of entries that the display cap left out.
     private static void Runs(Utf8JsonWriter writer, RelayRing ring, long after, long last, string? reader)
     {
         writer.WriteStartArray("x"u8);

@@ -5,7 +5,9 @@ using Platform.Storage;
 namespace Web.Live;
 
 /// <summary>
-/// Reads of the log: what was lost on the way, and what those who come back missed. Each is made once for all who wait.
+/// The part of the relay (this node's copy of a live room) that seats connections and reads the room's log from the
+/// database: entries lost between the grain and this node, and older entries that a reconnecting client missed.
+/// Concurrent callers share one read.
 /// </summary>
 public sealed partial class GatheringRelay
 {
@@ -13,7 +15,8 @@ public sealed partial class GatheringRelay
     private Task? _reaching;
 
     /// <summary>
-    /// Seats a connection that has entered and says what it gets first; null where the relay has ended meanwhile.
+    /// Gives a seat to a connection that the grain has admitted, and returns the entries that it missed or else a
+    /// snapshot. Returns null if the relay has ended meanwhile.
     /// </summary>
     public async Task<Joined?> Join(
         LiveConnection connection,
@@ -24,7 +27,8 @@ public sealed partial class GatheringRelay
         IReadOnlySet<string>? unnamed = null
     )
     {
-        // Somebody has entered, so it was reopened. A closed room keeps no lease, and may not have heard.
+        // The grain has admitted somebody, so the room was reopened. The relay of a closed room does not renew its
+        // subscription, and may have missed that.
         if (Room.IsClosed && await Subscribe())
         {
             await Heal();
@@ -45,7 +49,7 @@ public sealed partial class GatheringRelay
         return Ended ? null : joined;
     }
 
-    /// <summary>Entries after a position; null where they are too far back to be replayed here.</summary>
+    /// <summary>Returns the entries after a position, or null if they are too old to be replayed from memory.</summary>
     public async Task<Replayed?> Replay(RelaySeat seat, long after, int count)
     {
         if (after < 0 || !await Reach(after))
@@ -65,7 +69,7 @@ public sealed partial class GatheringRelay
             : null;
     }
 
-    /// <summary>Takes a seat out of the fan.</summary>
+    /// <summary>Stops sending to a seat.</summary>
     public void Leave(RelaySeat seat)
     {
         seat.Left = true;
@@ -112,7 +116,8 @@ public sealed partial class GatheringRelay
         };
     }
 
-    // Who comes from another node may hold an entry whose frame is still on its way here: read before it is taken for false.
+    // A client that comes from another node may hold an entry that has not arrived here yet. Read the log before
+    // rejecting its position.
     private async Task<bool> Knows(string? epoch, long last)
     {
         if (Room.IsBehind(epoch, last))
@@ -124,7 +129,8 @@ public sealed partial class GatheringRelay
         return Room.Knows(epoch, last);
     }
 
-    // Makes the ring reach back to a position, one page at a time, as long as that is worth it.
+    // Loads older entries into the ring, a page at a time, until it covers the position. Returns false if that is too
+    // far back or a read fails.
     private async Task<bool> Reach(long after)
     {
         while (Room.Missing(after) is > 0 and var missing)
@@ -175,6 +181,9 @@ public sealed partial class GatheringRelay
         }
     }
 
+    /// <summary>
+    /// Reads the entries that the grain has announced but this node lacks, or joins the read in progress.
+    /// </summary>
     private Task Heal()
     {
         lock (_reads)

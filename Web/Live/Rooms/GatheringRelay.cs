@@ -6,23 +6,30 @@ using Platform.Storage;
 namespace Web.Live;
 
 /// <summary>
-/// One live gathering on this node: listens to the grain, keeps the room, runs the fan. A lost frame shows at the next
-/// one or at the beat and is read from the database once for everyone. When the grain falls silent or another
-/// activation speaks, it subscribes again and says anew who is inside. When the database is away too, connections keep
-/// what they have, beats go on, and each beat of the grain tries again.
+/// Relays one live room (a gathering, one of its groups or a chat) from its grain to the connections on this web node.
+/// It subscribes to the grain, keeps a copy of the room in <see cref="Room"/> and runs the loop in which
+/// <see cref="Fan"/> sends it out. A lost frame is noticed at the next frame or heartbeat, and its entries are read
+/// from the database once for everyone.
 /// </summary>
+/// <remarks>
+/// If the grain falls silent or is replaced, the relay subscribes again and enters its connections again. If the
+/// database is down too, clients keep what they have, heartbeats go on, and each heartbeat of the grain retries the read.
+/// </remarks>
 public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 {
     public static readonly TimeSpan RenewEvery = TimeSpan.FromSeconds(10);
 
-    /// <summary>Without a word from the grain for so long, the lease is taken to be lost.</summary>
+    /// <summary>If the grain sends nothing for this long, the subscription is assumed to be lost.</summary>
     public const long SilenceMilliseconds = 3_000;
 
-    /// <summary>Least time between two subscriptions.</summary>
+    /// <summary>The minimum time between two subscription calls.</summary>
     public const long MinRenewMilliseconds = 500;
     public const int PageEntries = 300;
 
-    /// <summary>Each batch of a round seals its whole state anew.</summary>
+    /// <summary>
+    /// The longest pause between batches of a round of opinions. They are costly, because each batch encrypts the
+    /// round's whole state again.
+    /// </summary>
     private static readonly TimeSpan RoundRest = TimeSpan.FromMilliseconds(100);
 
     private readonly string _gathering;
@@ -60,15 +67,15 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     public RelayFan Fan { get; }
     public SeatReview Review { get; }
 
-    /// <summary>For what people do in a round of 大家说.</summary>
+    /// <summary>The batcher for commands in a round of opinions (大家说, "everybody speaks").</summary>
     public CommandBatcher RoundGate { get; }
 
-    /// <summary>Since when nobody sits here, in monotonic milliseconds.</summary>
+    /// <summary>When the relay was last in use, in monotonic milliseconds.</summary>
     public long EmptySince { get; private set; }
     public bool IsEmpty => Fan.Members == 0;
     public bool Ended => _stop.IsCancellationRequested;
 
-    /// <summary>Subscribes; false where no such gathering is live.</summary>
+    /// <summary>Subscribes to the grain and starts the loop. Returns false if no such room is live.</summary>
     public async Task<bool> Start()
     {
         EmptySince = _heardAt = _services.Time.Milliseconds();
@@ -99,7 +106,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     public Task Deliver(RoomFrame frame)
     {
         Volatile.Write(ref _heardAt, _services.Time.Milliseconds());
-        // Before the entries: these are not for them any more.
+        // Dismiss removed members first, because they must not get this frame's entries.
         foreach (var member in frame.Gone)
         {
             Review.Dismiss(member);
@@ -117,7 +124,8 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         }
 
         Review.FollowRecorder();
-        // Whoever posted hears first: on its way back from the grain, each step of an answer would wait for a part of the round.
+        // In a large room, answer the poster before sending to everybody. Otherwise each step of the answer's way back
+        // from the grain would wait behind a part of the send round.
         if (Fan.Members <= RelayFan.MaxPart || !_gate.AfterAnswers(Wake))
         {
             Wake();
@@ -138,10 +146,10 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         return Task.CompletedTask;
     }
 
-    /// <summary>Somebody without a seat needs it: the hall's screen, or a guest.</summary>
+    /// <summary>Keeps the relay alive for a listener without a seat: the hall's screen or a guest.</summary>
     public void Keep() => EmptySince = _services.Time.Milliseconds();
 
-    /// <summary>Has the loop look at once what is due.</summary>
+    /// <summary>Makes the loop run now instead of at its next timer.</summary>
     public void Wake()
     {
         if (!Ended && Interlocked.Exchange(ref _woken, 1) == 0)
@@ -151,11 +159,13 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     }
 
     /// <summary>
-    /// One turn: keeps the lease and lets the fan do what is due. Answers when to come again, in milliseconds.
+    /// One pass of the loop: renews the subscription if needed and sends what is due. Returns the milliseconds until
+    /// the next pass.
     /// </summary>
     public long Turn()
     {
-        // Its grain is silent too. Whoever comes wakes the loop, which then finds the silence and subscribes again.
+        // An empty chat does not renew, and its grain sends nothing. The next join signals the loop, which notices the
+        // silence and subscribes again.
         if (IsEmpty && RoomId.IsChat(_gathering))
         {
             return Fan.Round() == 0 ? 0 : RelayDirectory.EmptyMilliseconds;
@@ -201,7 +211,8 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
                 long wait;
                 while ((wait = Turn()) == 0)
                 {
-                    // Behind everything that waits for a thread: the sockets first. If nothing waits, yielding would only wake another thread.
+                    // Let queued work, above all the sockets, run first. If nothing is queued, yielding would only wake
+                    // another thread.
                     if (ThreadPool.PendingWorkItemCount > 0)
                     {
                         await Task.Yield();
@@ -236,7 +247,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         {
             if (before != 0)
             {
-                // It ended and the word of it was lost: the log tells.
+                // The room has ended and this node missed the frame that said so. Read the end from the log.
                 Room.Expect();
                 _ = Heal();
             }
@@ -284,7 +295,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     }
 }
 
-/// <summary>What every relay of a node shares.</summary>
+/// <summary>The dependencies that all relays of a node share.</summary>
 public sealed record RelayServices(
     string Node,
     ILiveGrains Grains,

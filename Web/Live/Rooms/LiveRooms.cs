@@ -3,7 +3,10 @@ using Modules.Meetings;
 
 namespace Web.Live;
 
-/// <summary>Lets HTTP routes use the relays of this node.</summary>
+/// <summary>
+/// Gives HTTP routes access to live rooms through this node's relays (its in-memory copies of the rooms): they can
+/// submit a command, read a room's state and poll its sound.
+/// </summary>
 public sealed class LiveRooms(RelayDirectory relays, HubConnections connections) : IWebFeature, ILiveRooms
 {
     public Task<RoomAnswer> Submit(string gathering, RoomCommand command) => relays.Gate(gathering).Submit(command);
@@ -26,7 +29,7 @@ public sealed class LiveRooms(RelayDirectory relays, HubConnections connections)
 
         relay.Keep();
         var voice = relay.Fan.Voice;
-        // This node may be a moment behind the one that was asked before.
+        // This node may be slightly behind the node that answered the previous poll.
         var last = Math.Max(after, voice.Head);
         var packets = after > 0 ? voice.Between(after, last) : [];
         return new SoundView(last, voice.Open, Convert.ToBase64String(packets));

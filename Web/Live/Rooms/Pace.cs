@@ -1,14 +1,14 @@
 namespace Web.Live;
 
 /// <summary>
-/// How often the rooms of this node are told something. While the node has time to spare, every message goes out at once.
-/// As it fills up, messages wait for each other, because a frame costs about as much with forty of them as with one.
-/// The first message after a quiet spell never waits: the interval only spaces what follows.
+/// Chooses how long the rooms on this web node wait between frames, from the node's load. While the node has time to
+/// spare, every message is sent at once. Under load, messages are collected, because a frame with forty of them costs
+/// about as much as a frame with one. The first message after a quiet spell never waits.
 /// </summary>
 /// <remarks>
-/// It goes by what sending at once <em>would</em> cost, not by what sending costs now. A slower pace therefore doesn't make
-/// the node look idle, and the pace can't swing back and forth. What the node really spends decides only between a brisk
-/// interval and the longest. Thread-safe.
+/// The interval depends on what sending at once <em>would</em> cost, not on what sending costs now. A slower pace
+/// therefore does not make the node look idle, and the pace cannot oscillate. The actual cost only chooses between a
+/// short ("brisk") interval and the longest. Thread-safe.
 /// </remarks>
 public sealed class Pace(TimeProvider time, int cores = 1)
 {
@@ -24,13 +24,16 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private const double SendSeconds = 10e-6;
 
     /// <summary>
-    /// Shares of a core. Sending at once may take the first; where it would take the second, frames are as few as they
-    /// get.
+    /// Shares of a core that sending at once would take. Below the first, nothing waits; from the second on, the full
+    /// interval applies.
     /// </summary>
     private const double SendingEasy = 0.25,
         SendingFull = 0.75;
 
-    /// <summary>The share of a core that one busy room takes on a node with time to spare, and the least of it for frames.</summary>
+    /// <summary>
+    /// The share of a core that one busy room may take on an idle node, and the minimum of that left for sending
+    /// frames.
+    /// </summary>
     private const double BriskShare = 0.42,
         MinBriskFrames = 0.25;
 
@@ -38,7 +41,10 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private const double EntrySeconds = 0.6e-3;
     private const long MinBriskMilliseconds = 50;
 
-    /// <summary>Between these shares, which the frames of all rooms really take, the rooms go from brisk to slowest.</summary>
+    /// <summary>
+    /// As the actual sending of all rooms rises between these shares of a core, the interval goes from brisk to
+    /// longest.
+    /// </summary>
     private const double SentEasy = 0.46,
         SentFull = 0.8;
 
@@ -52,16 +58,24 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// <summary>How much longer frames of sound are on a full node.</summary>
     private const int SoundStretchMilliseconds = 60;
 
-    /// <summary>Newcomers a second and core from which a crowd streams in. That lasts until they are half as many.</summary>
+    /// <summary>
+    /// This many arrivals per second and core start a rush. It ends when the rate has fallen to half.
+    /// </summary>
     private const double RushFrom = 30;
 
-    /// <summary>Frames of sound meanwhile. It is one step, because listeners hear a gap each time that frames get longer.</summary>
+    /// <summary>
+    /// The length of sound frames during a rush. It changes in one step, because listeners hear a gap each time that
+    /// frames get longer.
+    /// </summary>
     private const int RushSoundMilliseconds = 200;
 
-    /// <summary>With so many in the queue it is a rush, however few get their seats.</summary>
+    /// <summary>An admission queue of this length also counts as a rush, however few are admitted.</summary>
     private const int RushQueue = 100;
 
-    /// <summary>A round of sound that has taken this long is late, and counts so for a moment after each of its parts.</summary>
+    /// <summary>
+    /// A send round with sound is late after the first duration, and counts as late for the second after each of its
+    /// parts.
+    /// </summary>
     private const long LateMilliseconds = 100,
         LateForMilliseconds = 20;
 
@@ -81,16 +95,19 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// <summary>The share of this node's sockets that it encrypts itself. Such a send costs a quarter more.</summary>
     public double Encrypted { get; set; }
 
-    /// <summary>A crowd is streaming into a gathering.</summary>
+    /// <summary>Whether a crowd is joining a gathering right now.</summary>
     public bool IsRush => _isRush;
 
-    /// <summary>Newcomers then wait, or each part of a large room's round would stand behind them.</summary>
+    /// <summary>
+    /// Whether sound is being sent late. Arrivals then wait, or each part of a large room's send round would queue
+    /// behind them.
+    /// </summary>
     public bool IsSoundLate => time.Milliseconds() < Volatile.Read(ref _lateUntil);
 
     private double Cost => SendSeconds * (1 + (Encrypted / 4));
 
     /// <summary>
-    /// Milliseconds from one frame to the next in a room with so many connections and entries a second; 0: at once.
+    /// The milliseconds between frames in a room with this many connections and entries a second. Zero means at once.
     /// </summary>
     public long Interval(int members, double rate)
     {
@@ -125,7 +142,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             _isRush && members > SmallRoom ? RushSoundMilliseconds : 0
         );
 
-    /// <summary>The same on a node with time to spare.</summary>
+    /// <summary>Milliseconds of sound in one frame on a node with time to spare.</summary>
     public static long ShortestSound(int members) =>
         members switch
         {
@@ -134,7 +151,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             _ => Math.Clamp((long)Math.Round(members * SendSeconds / SoundShare * 1_000), 60, 300),
         };
 
-    /// <summary>A room with so many connections had sound for so long.</summary>
+    /// <summary>Records that a room with this many connections played sound for this long.</summary>
     public void Played(int members, long milliseconds)
     {
         lock (_gate)
@@ -143,7 +160,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         }
     }
 
-    /// <summary>A round of sound has taken so long, and is not over.</summary>
+    /// <summary>Records that an unfinished send round with sound has taken this long so far.</summary>
     public void StillPlaying(long milliseconds)
     {
         if (milliseconds >= LateMilliseconds)
@@ -152,7 +169,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         }
     }
 
-    /// <summary>Somebody has come into a gathering.</summary>
+    /// <summary>Records that somebody has joined a gathering.</summary>
     public void Arrived()
     {
         lock (_gate)
@@ -161,7 +178,9 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         }
     }
 
-    /// <summary>A round brought so many entries to so many connections, and took so many sends for it.</summary>
+    /// <summary>
+    /// Records that a send round delivered these entries to these connections with this many socket writes.
+    /// </summary>
     public void Told(long entries, int members, int sends)
     {
         lock (_gate)
@@ -173,7 +192,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     }
 
     /// <summary>Updates the pace. Call it a few times a second with the node's total processor time.</summary>
-    /// <param name="waiting">At the <see cref="AdmissionQueue"/>.</param>
+    /// <param name="waiting">The number of clients in the <see cref="AdmissionQueue"/>.</param>
     public void Adjust(TimeSpan processor, int waiting = 0)
     {
         lock (_gate)
@@ -194,6 +213,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         }
     }
 
+    /// <summary>Where a share lies between the two limits, from 0 to 1.</summary>
     private static double Between(double share, double easy, double full) =>
         Math.Clamp((share - easy) / (full - easy), 0, 1);
 }

@@ -5,8 +5,8 @@ using Platform.Http;
 namespace Web.Live;
 
 /// <summary>
-/// The relays and command gates of this node, by gathering. A relay starts with the first who comes and ends when
-/// nobody has sat there for a while; what fails to start is tried anew by the next who comes.
+/// Holds this web node's relay (its copy of a live room) and command batcher for each room. A relay starts when it is
+/// first needed and ends after it has been empty for a while. If it fails to start, the next caller tries again.
 /// </summary>
 public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatcher> gateLogger) : IAsyncDisposable
 {
@@ -29,7 +29,10 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatche
             (services, gateLogger)
         );
 
-    /// <summary>The relay; null where no such gathering is live. Throws where the grain cannot be reached.</summary>
+    /// <summary>
+    /// Returns the room's relay, starting it if needed, or null if no such room is live. Throws if the grain cannot be
+    /// reached.
+    /// </summary>
     public async Task<GatheringRelay?> Open(string gathering)
     {
         var starting = _relays.GetOrAdd(gathering, id => new Lazy<Task<GatheringRelay?>>(() => Start(id)));
@@ -50,7 +53,7 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatche
         return null;
     }
 
-    /// <summary>Those that run here.</summary>
+    /// <summary>The relays that are running.</summary>
     public IEnumerable<GatheringRelay> All => _relays.Keys.Select(Find).OfType<GatheringRelay>();
 
     /// <summary>The relay if it runs here already.</summary>
@@ -66,7 +69,7 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatche
             ? (seat, relay)
             : null;
 
-    /// <summary>Ends relays and gates that nobody needs any more.</summary>
+    /// <summary>Ends the relays that have been empty for long enough, and drops their idle batchers.</summary>
     public async Task Sweep()
     {
         var now = services.Time.Milliseconds();

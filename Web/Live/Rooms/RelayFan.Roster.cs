@@ -2,7 +2,10 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>Roster changes for the officers who watch: rare, few readers, at most once a second.</summary>
+/// <summary>
+/// The part of the room's sender that pushes changes of the roster (the attendance list) to the officers who watch it,
+/// at most once a second.
+/// </summary>
 public sealed partial class RelayFan
 {
     private void SendRoster()
@@ -52,7 +55,8 @@ public sealed partial class RelayFan
         }
     }
 
-    // Who looks from above is told that something changed and reads the page, where each name is as its person chose.
+    // Officers of a higher organisation get only the counts. Their client then reloads the page, which shows each name
+    // as that person has chosen.
     private void SendRosterCounts(RelaySeat seat)
     {
         var (lines, version, counts) = room.Roster(seat.RosterCursor);

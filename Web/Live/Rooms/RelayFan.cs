@@ -5,27 +5,31 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// Carries one room to its connections on this node: who is up to date gets the one frame that was encoded for all,
-/// who has a write under way is skipped and later gets one merged frame, who is past the ring a snapshot. Nothing
-/// waits for a reader. Called by one thread at a time; joins and leaves reach it through a line.
+/// Fans one room's log entries out to its seats (joined connections) on this web node, in send rounds. Seats that are
+/// up to date share one encoded frame. A seat with a write in progress is skipped and later gets one merged frame, and
+/// a seat that is behind the ring of recent entries gets a snapshot, so nothing waits for a slow client. One thread at
+/// a time runs the rounds; any thread may add or remove seats.
 /// </summary>
 public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvider time, LiveMeter meter, Pace pace)
 {
-    /// <summary>After something was told, the head is told once more within this time.</summary>
+    /// <summary>A heartbeat with the head (the newest sequence number) follows this long after the last news.</summary>
     public const long BeatMilliseconds = 1_000;
 
     /// <summary>
-    /// In a silent room the head is told this often: it keeps the connection alive, and a phone asleep.
+    /// The heartbeat interval in a silent room: short enough to keep the connection alive, long enough to let a phone
+    /// sleep.
     /// </summary>
     public const long SilentMilliseconds = 10_000;
 
-    /// <summary>Counts and roster changes are told at most this often.</summary>
+    /// <summary>Counts and roster changes are sent at most this often.</summary>
     public const long CountsMilliseconds = 1_000;
 
-    /// <summary>Who is further behind than this gets counters before it gets text again.</summary>
+    /// <summary>
+    /// A seat that is further behind than this gets a frame with only the counts before it gets entries again.
+    /// </summary>
     public const long BehindMilliseconds = 2_000;
 
-    /// <summary>Connections that are written to before other work has a turn.</summary>
+    /// <summary>A round writes to at most this many connections before it lets other work run.</summary>
     public const int MaxPart = 256;
     private const int LookAhead = 32;
 
@@ -61,10 +65,10 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     /// <summary>Entries a second, over the last seconds.</summary>
     public double Rate => _entries.PerSecond;
 
-    /// <summary>Least milliseconds from one frame with entries to the next; 0: they go out at once.</summary>
+    /// <summary>The minimum milliseconds between frames with entries. Zero means that they are sent at once.</summary>
     public long Interval => pace.Interval(Members, Rate);
 
-    /// <summary>A seat takes part from the next round on in which it is ready.</summary>
+    /// <summary>Adds a seat. It is sent frames from the first round in which it is ready.</summary>
     public void Add(RelaySeat seat)
     {
         lock (_gate)
@@ -75,7 +79,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         }
     }
 
-    /// <summary>A seat left; it is let go at the next round.</summary>
+    /// <summary>Counts a seat as gone. The next round drops it from the list.</summary>
     public void Remove()
     {
         lock (_gate)
@@ -84,7 +88,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         }
     }
 
-    /// <summary>Those who sit here now.</summary>
+    /// <summary>Returns a copy of the current seats.</summary>
     public RelaySeat[] Snapshot()
     {
         lock (_gate)
@@ -94,8 +98,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     }
 
     /// <summary>
-    /// Does what is due; answers in how many milliseconds something is due again. 0: the round goes on, after the
-    /// sockets had a turn.
+    /// Sends what is due and returns the milliseconds until the next call. Zero means that the round is unfinished, and
+    /// should go on once the sockets have had their turn.
     /// </summary>
     public long Round()
     {
@@ -137,7 +141,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
     private void Begin()
     {
-        // Before the seats are taken in: who comes right after is late for the next round, not forgotten until the next beat.
+        // Clear the late flag before taking in new seats. A seat added just afterwards then sets it again, and need not
+        // wait for the next heartbeat.
         (_late, _bytes, _sent, _at, _newest) = (false, 0, 0, 0, _round.Head);
         BeginVoice();
         Seat();
@@ -145,8 +150,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         _resyncs.Clear();
     }
 
-    // Part of a round; true when it is over. The kernel sends on this thread: thousands without a pause would
-    // keep answers and acknowledgements waiting for a whole round.
+    // Sends one part of a round, and returns true if the round is over. The kernel sends on this thread, so thousands
+    // of writes without a pause would keep answers and acknowledgements waiting for a whole round.
     private bool SendSome()
     {
         TakeNewestAlong();
@@ -172,10 +177,10 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             return false;
         }
 
-        // What was said before this node came to the room is no load.
+        // Entries from before this node subscribed do not count as load.
         var entries = Math.Max(0, _round.Head - Math.Max(_toldHead, _round.First - 1));
         _entries.Add(entries);
-        // Beside sound, entries cost no writes of their own.
+        // Entries that travel with sound cost no writes of their own.
         pace.Told(_isSoundRound ? 0 : entries, _seats.Count, _sent);
         var news = _countsDue || _round.Head != _toldHead;
         if (_beatDue || news)
@@ -190,9 +195,9 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             (_toldCounts, _countsAt) = (_round.CountsVersion, _now);
         }
 
-        // A round that takes long on this machine spaces the next one, so that the relay never takes more than half.
+        // A slow round delays the next one, so that the relay never takes more than half of the time.
         var took = time.Milliseconds() - _now;
-        // Sound may take more: a late frame would lengthen every listener's buffer.
+        // Sound may take more than half, because a late frame would lengthen every listener's buffer.
         _nextAt = _now + (_isSoundRound ? Math.Max(EndSoundRound(), 5 * took / 4) : Math.Max(Interval, 2 * took));
         // Newcomers and slow readers get the slowest pace: otherwise each of them would set off one round after another.
         _lateAt = Math.Max(_nextAt, _now + Pace.Longest(_seats.Count));
@@ -202,7 +207,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         return true;
     }
 
-    // Otherwise the last seats of a large room would wait for the rest of this round and for the whole of the next.
+    // Includes entries that arrived during the round. Otherwise the last seats of a large room would wait for the rest
+    // of this round and for the whole of the next.
     private void TakeNewestAlong()
     {
         if (
@@ -217,8 +223,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         }
     }
 
-    // From a seat to its socket are seven objects, and since the last round all have dropped out of the processor's cache.
-    // In a loop without system calls it fetches those of many seats side by side, instead of waiting for each in turn.
+    // A seat reaches its socket through seven objects, which have all left the processor's cache since the last round.
+    // The first loop makes no system calls, so the processor fetches those of many seats in parallel.
     private void Send(ReadOnlySpan<RelaySeat> seats)
     {
         Span<bool> open = stackalloc bool[LookAhead];
@@ -239,7 +245,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private int Send(RelaySeat seat)
     {
         var connection = seat.Connection;
-        // Noted first: the counts go out once, and this seat may be skipped.
+        // Note this first, because the counts are sent only once and this seat may be skipped.
         seat.NeedsCounts |= _countsDue;
         if (!seat.Ready || connection.IsBusy)
         {
@@ -283,7 +289,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     }
 
     /// <summary>
-    /// Writes what follows the seat's position, or with no entries a beat; false where the connection turned out busy.
+    /// Writes the entries after the seat's position, or a frame without any if <paramref name="entries"/> is 0. Returns
+    /// false if the connection is busy or the position has left the ring.
     /// </summary>
     private bool Write(RelaySeat seat, int entries, bool merged)
     {
@@ -353,7 +360,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         return 1;
     }
 
-    // Takes in who came and lets go who left.
+    // Adds the seats that have joined and drops those that have left.
     private void Seat()
     {
         lock (_gate)

@@ -4,9 +4,10 @@ using Modules.Meetings;
 namespace Web.Live;
 
 /// <summary>
-/// The last entries of one gathering, each encoded once. Connections hold a position in it, never a queue.
-/// They are encoded as all may know them. Trimmed by number, bytes and age; who is behind what is left starts again from a snapshot.
-/// Not thread-safe: its room's lock is its guard.
+/// A ring buffer of the latest log entries of one room, each encoded once as the JSON that every reader may see. A
+/// connection holds only a position in it, never a queue of its own. It is trimmed by count, bytes and age, and a
+/// connection that falls behind it restarts from a snapshot. Not thread-safe: the lock of its <see cref="RelayRoom"/>
+/// guards it.
 /// </summary>
 public sealed class RelayRing
 {
@@ -21,10 +22,10 @@ public sealed class RelayRing
     private int _count;
     private long _bytes;
 
-    /// <summary>Seq of the oldest entry held; <see cref="Head"/> + 1 where it is empty.</summary>
+    /// <summary>The sequence number of the oldest entry, or <see cref="Head"/> + 1 if the ring is empty.</summary>
     public long First => Head - _count + 1;
 
-    /// <summary>Seq of the newest entry.</summary>
+    /// <summary>The sequence number of the newest entry.</summary>
     public long Head { get; private set; }
 
     public long Bytes => _bytes;
@@ -38,8 +39,8 @@ public sealed class RelayRing
     }
 
     /// <summary>
-    /// Takes the next entry; true where earlier ones are told otherwise from now on. <paramref name="leftOut"/>: it is
-    /// not shown live.
+    /// Appends the next entry. Returns true if it hides or edits earlier entries, which are then encoded again.
+    /// <paramref name="leftOut"/> says that the display cap keeps it from being shown live.
     /// </summary>
     public bool Add(Entry entry, long now, bool leftOut = false)
     {
@@ -61,7 +62,7 @@ public sealed class RelayRing
     /// </summary>
     public void AddBefore(IReadOnlyList<Entry> entries, long now)
     {
-        // Whatever hides or changes one of these came after it, so it is in the page itself or was seen already.
+        // An entry that hides or edits one of these is newer, so it is in this page or has been seen already.
         foreach (var entry in entries)
         {
             _retractions.Note(entry);
@@ -78,7 +79,7 @@ public sealed class RelayRing
 
     public byte[] Json(long seq) => At((int)(seq - First)).Json;
 
-    /// <summary>The entry as this reader may know it.</summary>
+    /// <summary>Returns the entry's JSON as this reader may see it.</summary>
     public byte[] Json(long seq, Reader reader)
     {
         ref var slot = ref At((int)(seq - First));
@@ -107,19 +108,23 @@ public sealed class RelayRing
             : slot.Json;
     }
 
-    /// <summary>Whom an entry concerns that others may not know of; null where all may know it.</summary>
+    /// <summary>
+    /// For an entry that only its subject and officers may see in full, returns that member. Otherwise returns null.
+    /// </summary>
     public string? Discreet(long seq)
     {
         ref var slot = ref At((int)(seq - First));
         return slot.Entry.IsDiscreet ? slot.Entry.Subject : null;
     }
 
-    /// <summary>The earlier entry whose words come with this one; 0: none do.</summary>
+    /// <summary>The sequence number of the earlier entry whose text this one repeats, or 0.</summary>
     public long Repeats(long seq) => At((int)(seq - First)).Entry.Repeats;
 
     public Entry EntryAt(long seq) => At((int)(seq - First)).Entry;
 
-    /// <summary>Whether it is not shown live to this reader. Its author and those whom it calls always get it.</summary>
+    /// <summary>
+    /// Whether the entry is not shown live to this reader. Its author and the members whom it mentions always get it.
+    /// </summary>
     public bool IsLeftOut(long seq, string? reader)
     {
         ref var slot = ref At((int)(seq - First));
@@ -129,7 +134,7 @@ public sealed class RelayRing
     public long AddedAt(long seq) => At((int)(seq - First)).AddedAt;
 
     /// <summary>
-    /// Drops what is beyond the limits; <paramref name="oldest"/> is the time before which entries go.
+    /// Drops entries beyond the size limits, and those added before the time <paramref name="oldest"/>.
     /// </summary>
     public void Trim(long oldest)
     {
@@ -143,8 +148,8 @@ public sealed class RelayRing
     }
 
     /// <summary>
-    /// The last seq of a run that starts after <paramref name="after"/> and keeps within both limits; at least one
-    /// entry where there is one.
+    /// Returns the last sequence number of the run that starts after <paramref name="after"/> and fits both limits. The
+    /// run has at least one entry, if any exists.
     /// </summary>
     public long Run(long after, int entries, int bytes)
     {

@@ -5,14 +5,15 @@ using Modules.Meetings;
 namespace Web.Live;
 
 /// <summary>
-/// How a connection comes in: from its position where that can be honoured whole, else from a snapshot.
+/// The part of this node's copy of a room that brings a joining connection up to date. It replays the entries after the
+/// client's last position if they all fit in one answer, and otherwise supplies a snapshot of the room.
 /// </summary>
 public sealed partial class RelayRoom
 {
-    /// <summary>Entries that one answer replays; who is further behind gets a snapshot.</summary>
+    /// <summary>The most entries that one answer replays. A client that is further behind gets a snapshot.</summary>
     public const int MaxResume = 500;
 
-    /// <summary>How far back the ring is made to reach by reading.</summary>
+    /// <summary>The most older entries that are loaded from the database into the ring for one client.</summary>
     public const int MaxReach = RelayRing.MaxEntries - MaxResume;
 
     /// <summary>One snapshot serves everyone who comes within this time.</summary>
@@ -23,7 +24,7 @@ public sealed partial class RelayRoom
     private Counts? _snapshotCounts;
 
     /// <summary>
-    /// How many entries would have to be read before <paramref name="after"/> is within the ring; 0: none.
+    /// How many older entries must be loaded before the ring covers the position <paramref name="after"/>.
     /// </summary>
     public long Missing(long after)
     {
@@ -33,7 +34,9 @@ public sealed partial class RelayRoom
         }
     }
 
-    /// <summary>Whether the position is one of this history.</summary>
+    /// <summary>
+    /// Whether a client's position belongs to the current epoch (version of the log) and is not beyond its head.
+    /// </summary>
     public bool Knows(string? epoch, long seq)
     {
         lock (_gate)
@@ -43,7 +46,7 @@ public sealed partial class RelayRoom
     }
 
     /// <summary>
-    /// Whether the position is a little beyond what has come here: another node may have told it first.
+    /// Whether this node is slightly behind a client's position. Another node may have delivered those entries first.
     /// </summary>
     public bool IsBehind(string? epoch, long seq)
     {
@@ -54,8 +57,8 @@ public sealed partial class RelayRoom
     }
 
     /// <summary>
-    /// Entries after a position as a ready JSON array for one reader, at most <paramref name="max"/>; null where the ring does not
-    /// reach back, or where <paramref name="whole"/> is asked and would not fit.
+    /// Returns at most <paramref name="max"/> entries after a position, as a JSON array for one reader. Returns null if
+    /// the ring does not cover the position, or if <paramref name="whole"/> is set and not all entries fit.
     /// </summary>
     public (byte[] Entries, long Last, long Head, int Generation)? Replay(
         long after,
@@ -91,9 +94,10 @@ public sealed partial class RelayRoom
     }
 
     /// <summary>
-    /// The shared snapshot; its head is the position to go on from. Encoded at most once per
-    /// <see cref="SnapshotMilliseconds"/>, and at once after a message was hidden. Who came to a chat after one of its
-    /// messages gets a snapshot without that.
+    /// Returns a snapshot, whose head is the position to continue from. The shared one is encoded at most once per
+    /// <see cref="SnapshotMilliseconds"/>, or at once after a message was hidden. A reader gets a personal one if they
+    /// joined the chat after one of its messages (<paramref name="from"/>), or may not see some names
+    /// (<paramref name="unnamed"/>).
     /// </summary>
     public (SharedSnapshot Snapshot, int Generation) Snapshot(long from = 0, IReadOnlySet<string>? unnamed = null)
     {
@@ -151,7 +155,7 @@ public sealed partial class RelayRoom
     /// <summary>How often a snapshot was encoded.</summary>
     public long SnapshotsEncoded { get; private set; }
 
-    /// <summary>Takes a page that ends right before the ring: from now on positions in it can be honoured.</summary>
+    /// <summary>Prepends a page of older entries. A page that does not end right before the ring is ignored.</summary>
     public void TakeBefore(IReadOnlyList<Entry> page)
     {
         lock (_gate)
@@ -166,7 +170,7 @@ public sealed partial class RelayRoom
     }
 
     /// <summary>
-    /// The range to read so that the ring reaches back to <paramref name="after"/>: one page right before it.
+    /// Returns the next page to read, right before the ring, in order to reach back to <paramref name="after"/>.
     /// </summary>
     public (long After, int Count) PageBefore(long after)
     {

@@ -2,33 +2,37 @@ using Grains.Gatherings;
 
 namespace Web.Live;
 
-/// <summary>What became of a frame from the grain.</summary>
+/// <summary>The result of applying a frame from the room's grain.</summary>
 public enum FrameOutcome
 {
     Applied,
 
-    /// <summary>Entries are missing before it: they have to be read.</summary>
+    /// <summary>Earlier entries are missing and must be read from the database.</summary>
     Gap,
 
-    /// <summary>It belongs to another history or another activation: the room has to subscribe again.</summary>
+    /// <summary>
+    /// The frame is from another epoch of the log or another grain activation, so the relay must subscribe again.
+    /// </summary>
     OtherHistory,
 }
 
 /// <summary>
-/// One gathering as this node knows it: the folded state, the ring of encoded entries, the counts. All of it follows
-/// from the log, so whatever is lost here is read again. Thread-safe; nothing waits inside its lock.
+/// This web node's copy of one live room: the state folded from its log, a ring of recent encoded entries and the
+/// attendance counts. <see cref="GatheringRelay"/> feeds it with the grain's frames, and <see cref="RelayFan"/> reads
+/// frames for clients from it. It all derives from the log, so anything lost can be read again. Thread-safe; nothing
+/// waits inside its lock.
 /// </summary>
 public sealed partial class RelayRoom(string gathering, TimeProvider time, DisplayCap? cap = null)
 {
-    /// <summary>A frame to those who are up to date.</summary>
+    /// <summary>The limits of a frame for connections that are up to date.</summary>
     public const int FrameEntries = 64;
     public const int FrameBytes = 32 * 1024;
 
-    /// <summary>The merged frame to one who fell behind.</summary>
+    /// <summary>The limits of the merged frame for a connection that fell behind.</summary>
     public const int CatchUpEntries = 300;
     public const int CatchUpBytes = 256 * 1024;
 
-    /// <summary>Frames that came too early and are held until the gap before them is closed.</summary>
+    /// <summary>The most out-of-order frames that are held until the gap before them is closed.</summary>
     public const int MaxEarly = 32;
 
     private readonly Lock _gate = new();
@@ -47,7 +51,9 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     public string Epoch { get; private set; } = "";
     public long Incarnation { get; private set; }
 
-    /// <summary>Rises whenever what connections hold is void.</summary>
+    /// <summary>
+    /// Rises whenever the room restarts from a snapshot, which invalidates all connections' positions.
+    /// </summary>
     public int Generation { get; private set; }
     public Counts Counts { get; private set; } = new(0, 0, 0, 0, 0, 0);
 
@@ -58,20 +64,26 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     public long CountsVersion { get; private set; }
     public long Head => _ring.Head;
 
-    /// <summary>The highest head heard of; above <see cref="Head"/> entries are missing.</summary>
+    /// <summary>
+    /// The highest sequence number that the grain has announced. If it is above <see cref="Head"/>, entries are
+    /// missing.
+    /// </summary>
     public long Target { get; private set; }
     public bool IsClosed => _fold?.State is GatheringState.Closed or GatheringState.Signed;
     public Proceedings? Proceedings => _fold?.Proceedings;
 
-    /// <summary>What was read before this entry may hold words that have been hidden or edited since.</summary>
+    /// <summary>
+    /// The last entry that hid or edited a message. Anything read before it may contain outdated text.
+    /// </summary>
     public long LastRetraction { get; private set; }
     public int RosterWatchers { get; set; }
 
-    /// <summary>Messages that were not shown live (<see cref="DisplayCap"/>).</summary>
+    /// <summary>The number of messages that were not shown live (<see cref="DisplayCap"/>).</summary>
     public long LeftOut { get; private set; }
 
     /// <summary>
-    /// Takes the grain's word on a subscription. The first one, and one of another history, start the room anew.
+    /// Applies the snapshot that a subscription returned. The room restarts from it if it is the first, is of another
+    /// epoch or is too far ahead.
     /// </summary>
     public void Start(RoomSnapshot snapshot)
     {
@@ -95,7 +107,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         }
     }
 
-    /// <summary>Its organisation stands elsewhere in the tree now.</summary>
+    /// <summary>Records that the room's organisation has moved to another path in the organisation tree.</summary>
     public void Move(string path) => _charter = _charter! with { NodePath = path };
 
     public FrameOutcome Take(RoomFrame frame)
@@ -110,7 +122,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
 
             if (frame.Epoch == Epoch && frame.Incarnation < Incarnation)
             {
-                // The last words of an activation that was fenced out: what of it is true comes again.
+                // This is a late frame of a replaced activation. Whatever it really committed will arrive again.
                 return FrameOutcome.Applied;
             }
 
@@ -144,7 +156,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         }
     }
 
-    /// <summary>The room now. A snapshot is shared, and may be a little older.</summary>
+    /// <summary>Returns the current state. The shared snapshot, in contrast, may be a little older.</summary>
     public RoomState State()
     {
         lock (_gate)
@@ -153,7 +165,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         }
     }
 
-    /// <summary>There may be one more entry than was heard of.</summary>
+    /// <summary>Assumes that there is one more entry than was announced, so that the relay reads the log.</summary>
     public void Expect()
     {
         lock (_gate)
@@ -163,7 +175,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     }
 
     /// <summary>
-    /// The database holds no more than this: what was heard of beyond it is believed again when it is heard again.
+    /// Stops expecting entries beyond the head, because the database has none. A later frame may announce them again.
     /// </summary>
     public void Settle()
     {
@@ -173,7 +185,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         }
     }
 
-    /// <summary>What the fan needs to know for one round, with what is too old dropped from the ring.</summary>
+    /// <summary>Drops expired entries from the ring, and returns the positions that a send round needs.</summary>
     public (long Head, long First, int Generation, long CountsVersion) Round()
     {
         lock (_gate)
@@ -184,9 +196,9 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     }
 
     /// <summary>
-    /// A frame of what follows <paramref name="after"/>, and the position it leads to; null where that is past the ring.
-    /// The position never leaves what is asked for: without room for more it is a beat. With a <paramref name="reader"/>
-    /// it is that one's own: with what others are spared or may not know.
+    /// Encodes a frame of the entries after <paramref name="after"/>, within both limits, or a heartbeat if there are
+    /// none to send. Returns null if the ring does not cover the position. With a <paramref name="reader"/>, the frame
+    /// is personal and includes what others are not shown or may not know.
     /// </summary>
     public EncodedFrame? Frame(long after, int entries, int bytes, bool counts, Reader? reader = null)
     {
@@ -223,7 +235,10 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         }
     }
 
-    /// <summary>Starts or ends to keep roster changes for watchers; answers the version to watch from.</summary>
+    /// <summary>
+    /// Adds or removes a watcher of the roster (the attendance list), and returns the version to watch from. Changes
+    /// are kept only while somebody watches.
+    /// </summary>
     public long Watch(bool on)
     {
         lock (_gate)
@@ -269,7 +284,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         }
     }
 
-    // Frames that overtook others wait here; those of another history are forgotten.
+    // Applies held frames whose gap has closed, and drops those of another epoch.
     private void TakeEarly()
     {
         while (
@@ -299,7 +314,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         _early[frame.Entries[0].Seq] = frame;
     }
 
-    // By head and not by time: clocks are set, heads only rise.
+    // Counts are ordered by the log's head, not by time, because a clock can be set back.
     private void TakeCounts(RoomFrame frame)
     {
         if (frame.Head >= _countsHead)
@@ -314,7 +329,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         (Counts, _countsHead) = (counts, head);
     }
 
-    /// <summary>False while the room is not known.</summary>
+    /// <summary>Whether the actor may read the roster's reasons for absence. False until the room is loaded.</summary>
     public bool ReadsReasons(Actor actor) => _charter is { } info && RosterScope.ReadsReasons(info, actor);
 
     public Refusal? AuthorizeRoster(Actor actor) =>

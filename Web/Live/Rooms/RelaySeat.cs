@@ -4,14 +4,18 @@ using Modules.Meetings;
 namespace Web.Live;
 
 /// <summary>
-/// Who reads: some entries are told to some alone, and of a chat nothing up to <paramref name="From"/>.
+/// The person for whom a room's entries are encoded. Some entries are only for officers or for one member, and in a
+/// chat the reader sees nothing up to the sequence number <paramref name="From"/>.
 /// </summary>
-/// <param name="Unnamed">See <see cref="UnnamedParts"/>. Null for nearly everybody.</param>
+/// <param name="Unnamed">
+/// The members whose names are withheld from this reader (<see cref="UnnamedParts"/>). Null for nearly everybody.
+/// </param>
 public readonly record struct Reader(string Member, bool Officer, long From = 0, IReadOnlySet<string>? Unnamed = null);
 
 /// <summary>
-/// A connection's place in a room: a position in the ring, no queue. Written by the room's fan alone, except for what
-/// is marked volatile.
+/// One connection's membership of a live room on this node. It holds the connection's position in the room's log
+/// instead of a queue of messages. Only the room's sender, <see cref="RelayFan"/>, writes it, except for the volatile
+/// fields and where noted.
 /// </summary>
 public sealed class RelaySeat(
     LiveConnection connection,
@@ -30,39 +34,44 @@ public sealed class RelaySeat(
     public LiveConnection Connection { get; } = connection;
     public string Gathering { get; } = gathering;
 
-    /// <summary>Follows from the console (<see cref="Enter.Watching"/>).</summary>
+    /// <summary>Whether the device follows from the officers' console (<see cref="Enter.Watching"/>).</summary>
     public bool Watching { get; } = watching;
     public Reader Reader => new(_member, Officer, from, Unnamed);
 
     /// <inheritdoc cref="UnnamedParts.For"/>
     public IReadOnlySet<string>? Unnamed { get; init; }
 
-    /// <summary>Changed by the <see cref="SeatReview"/>, as are the next two.</summary>
+    /// <summary>
+    /// Whether the member is an officer of the room. <see cref="SeatReview"/> changes this and the next two properties.
+    /// </summary>
     public bool Officer { get; set; } = officer;
 
-    /// <summary>The standing by which the room last judged it.</summary>
+    /// <summary>The member's rights when the room last checked this seat.</summary>
     public Actor GivenTo { get; set; } = connection.Actor;
 
-    /// <summary>The device has yet to be told that it may do other things now.</summary>
+    /// <summary>Whether the device has yet to be notified that its permissions have changed.</summary>
     public bool IsOutdated { get; set; }
 
-    /// <summary>Seq of the last entry handed to the connection.</summary>
+    /// <summary>The sequence number of the last entry written to the connection.</summary>
     public long Cursor { get; set; }
 
-    /// <summary>Which of the room's histories the cursor belongs to.</summary>
+    /// <summary>The <see cref="RelayRoom.Generation"/> for which the cursor is valid.</summary>
     public int Generation { get; set; }
 
     /// <summary>
-    /// It was skipped when the counts went out, or has only those of a snapshot, which is shared for a while and may be
-    /// older.
+    /// Whether the next frame must carry the attendance counts. The seat was skipped when they were sent, or has only
+    /// those of a shared snapshot, which may be older.
     /// </summary>
     public bool NeedsCounts { get; set; } = true;
 
-    /// <summary>It was more than <see cref="RelayFan.BehindMilliseconds"/> behind and got counters only.</summary>
+    /// <summary>
+    /// Whether the seat was more than <see cref="RelayFan.BehindMilliseconds"/> behind and has been sent only the
+    /// counts.
+    /// </summary>
     public bool Probed { get; set; }
     public long RosterCursor { get; set; }
 
-    /// <summary>The answer to Join is written: frames may follow.</summary>
+    /// <summary>Whether the answer to Join has been written, so that frames may follow.</summary>
     public bool Ready
     {
         get => _ready;

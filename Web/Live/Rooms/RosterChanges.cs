@@ -3,12 +3,13 @@ using Grains.Gatherings;
 namespace Web.Live;
 
 /// <summary>
-/// Roster lines that changed, the latest of each member, numbered by change: an officer's connection holds the number
-/// it has seen and gets what came after, however long it was busy. Not thread-safe: its room's lock is its guard.
+/// Keeps the latest change of each member's line in a room's roster (attendance list), in order of version. An
+/// officer's connection remembers the last version that it was sent and gets everything newer, however long it was
+/// busy. Not thread-safe: the lock of its <see cref="RelayRoom"/> guards it.
 /// </summary>
 public sealed class RosterChanges
 {
-    /// <summary>Lines in one event.</summary>
+    /// <summary>The most lines in one event.</summary>
     public const int MaxLines = 200;
 
     private readonly Dictionary<string, LinkedListNode<(long Version, RosterStatus Line)>> _byMember = new(
@@ -53,7 +54,7 @@ public sealed class RosterChanges
         return ([.. lines], reached);
     }
 
-    /// <summary>Forgets the lines when nobody watches; versions go on.</summary>
+    /// <summary>Forgets the lines when nobody watches. The version keeps counting.</summary>
     public void Clear()
     {
         _byMember.Clear();

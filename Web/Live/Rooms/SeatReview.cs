@@ -5,8 +5,9 @@ using Microsoft.AspNetCore.Http;
 namespace Web.Live;
 
 /// <summary>
-/// Takes a seat away when its right has gone. The device enters its room again, so the rule that keeps a seat is the very
-/// rule that gave it.
+/// Checks again whether the connections seated in a room may stay, after rights have changed or the grain has
+/// restarted, and removes those that may not. It submits the <c>Enter</c> command again for each, so the same rule
+/// grants a seat and keeps it.
 /// </summary>
 public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILiveGrains grains)
 {
@@ -16,8 +17,8 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
 
     private string Id => relay.Room.Gathering;
 
-    /// <summary>Asks again if the person's rights are not those by which the seat was given.</summary>
-    /// <param name="always">Something of theirs has changed that the standing may not show.</param>
+    /// <summary>Checks the seat again if the person's rights have changed since its last check.</summary>
+    /// <param name="always">Forces the check, after a change that the cached rights may not show.</param>
     public void Follow(RelaySeat seat, bool always = false)
     {
         if (always || !seat.Connection.Actor.HasRightsOf(seat.GivenTo))
@@ -26,7 +27,9 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
     }
 
-    /// <summary>Asks again for everybody if the room's organisation has been moved to this path.</summary>
+    /// <summary>
+    /// Checks all seats again if <paramref name="path"/> shows that the room's organisation has moved in the tree.
+    /// </summary>
     public void FollowTree(string path)
     {
         if (path != relay.Room.Info!.NodePath)
@@ -37,7 +40,10 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
     }
 
-    /// <summary>A 记录人 may have had no other right to be here.</summary>
+    /// <summary>
+    /// Checks the former minute-taker (记录人) after a change, because that role may have been their only right to be
+    /// here.
+    /// </summary>
     public void FollowRecorder()
     {
         var recorder = relay.Room.Proceedings?.Recorder?.Member;
@@ -50,7 +56,9 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
     }
 
-    /// <summary>A new activation knows of no device: it is told of all that sit here.</summary>
+    /// <summary>
+    /// Checks all seats. This also introduces them to a new grain activation, which knows no devices.
+    /// </summary>
     public void ReviewAll()
     {
         foreach (var seat in relay.Fan.Snapshot())
@@ -59,10 +67,12 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
     }
 
-    /// <summary>A command may reach a new activation before <see cref="ReviewAll"/> has.</summary>
+    /// <summary>
+    /// Enters one seat again, because its command may reach a new activation before <see cref="ReviewAll"/> has.
+    /// </summary>
     public Task Remind(RelaySeat seat) => Review(seat);
 
-    /// <summary>Asks again where the room could not be reached.</summary>
+    /// <summary>Repeats the checks for which the grain could not be reached.</summary>
     public void Retry()
     {
         for (var left = _unanswered.Count; left > 0 && _unanswered.TryDequeue(out var seat); left--)
@@ -86,7 +96,8 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         var hasOtherRights = !device.Actor.HasRightsOf(seat.GivenTo);
         seat.IsOutdated |= isOfficer != seat.Officer;
         (seat.Officer, seat.GivenTo) = (isOfficer, device.Actor);
-        // A room that does not hear of a move is fenced out by it, and its successor has everybody asked for again.
+        // A failure can be ignored: a grain that misses a move is fenced out by it, and its successor causes another
+        // review of all seats.
         await _moving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var refusal = await device.Move(() => Enter(seat));
         if (refusal?.Status == StatusCodes.Status503ServiceUnavailable)
@@ -95,7 +106,8 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
         else if (hasOtherRights && refusal?.Rule == GatheringRefusals.NotOpen.Rule)
         {
-            // A room that has just closed judges no seat any more. Its log is read by HTTP, which does.
+            // A room that has just closed no longer checks seats. The client can read its log over HTTP, which does
+            // check rights.
             Dismiss(seat);
         }
         else if (seat is { IsOutdated: true, Left: false })
@@ -136,7 +148,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         return refusal;
     }
 
-    // The device then asks for a seat again, and is told why it gets none.
+    // The notice makes the device join again, and that answer says why it is refused.
     private void Dismiss(RelaySeat seat)
     {
         if (seat.Connection.Seats.Take(Id) is { } taken)

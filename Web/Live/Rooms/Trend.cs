@@ -1,7 +1,8 @@
 namespace Web.Live;
 
 /// <summary>
-/// How much of something there is a second, as a moving average over the last seconds. Not thread-safe.
+/// An exponential moving average of an amount per second, such as a room's messages or the node's processor time.
+/// <see cref="Pace"/> uses it to measure load. Not thread-safe.
 /// </summary>
 /// <param name="since">When it starts, in monotonic milliseconds.</param>
 public sealed class Trend(long since)
