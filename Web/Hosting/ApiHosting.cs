@@ -8,7 +8,10 @@ using Platform.Organisation;
 
 namespace Web.Hosting;
 
-/// <summary>The HTTP API: the routes of every feature, each closed to the unsigned unless it says otherwise.</summary>
+/// <summary>
+/// Maps the HTTP API under <c>/api</c>: it finds every feature's <see cref="IRoutes"/> class and adds the filters that
+/// all routes share. A route requires sign-in unless it declares otherwise.
+/// </summary>
 public static class ApiHosting
 {
     internal static void MapHubApi(this IEndpointRouteBuilder endpoints)
@@ -17,7 +20,7 @@ public static class ApiHosting
         api.AddEndpointFilter(
             static (context, next) =>
             {
-                // Answers are a member's own: no shared cache may keep one. Pictures set a rule of their own afterwards.
+                // Responses are personal, so no cache may keep one. Routes for pictures override this afterwards.
                 context.HttpContext.Response.Headers.CacheControl = "private, no-store";
                 return next(context);
             }
@@ -57,7 +60,7 @@ public static class ApiHosting
         routes.GetCustomAttribute<TagsAttribute>()?.Tags.Single()
         ?? throw new InvalidOperationException($"{routes.Name} needs [Tags], its heading in the API reference.");
 
-    // No feature has to look whether what stands in the path can be an id at all.
+    // Refuses a malformed {id} in the path, so that no feature has to check it.
     private static ValueTask<object?> RefuseNoId(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
         call.HttpContext.Request is { RouteValues: var values } request
         && values.GetValueOrDefault("id") is string id
@@ -68,7 +71,8 @@ public static class ApiHosting
             : next(call);
 
     /// <summary>
-    /// No such route, or one that takes JSON and was sent something else: routing ends here in both cases.
+    /// Handles an unknown route, and also a JSON route that was sent another content type, because routing ends here in
+    /// both cases.
     /// </summary>
     private static Task Unknown(HttpContext context) =>
         context.Request is { ContentType: not null } request && !request.HasJsonContentType()

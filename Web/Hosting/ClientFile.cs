@@ -5,7 +5,8 @@ using System.Text.RegularExpressions;
 namespace Web.Hosting;
 
 /// <summary>
-/// One file of the built client, held in memory with the compressed forms that its build put beside it.
+/// One static file of the built web client, held in memory with the Brotli and gzip versions that the build made.
+/// <see cref="ClientFiles"/> serves it.
 /// </summary>
 internal sealed partial class ClientFile(
     string contentType,
@@ -22,14 +23,18 @@ internal sealed partial class ClientFile(
 
     public string ETag => field ??= $"\"{Convert.ToHexStringLower(SHA256.HashData(_plain))[..32]}\"";
 
-    /// <summary>A name with a hash never means another content; all else is asked for again each time.</summary>
+    /// <summary>
+    /// A file with a hash in its name never changes and is cached for good. Browsers revalidate all others.
+    /// </summary>
     public string CacheControl { get; } = hashed ? "public, max-age=31536000, immutable" : "no-cache";
 
-    /// <summary>The scripts and styles that a page carries within itself.</summary>
+    /// <summary>The hashes of a page's inline scripts and styles, for its Content-Security-Policy.</summary>
     public (string Element, string Sha256)[] Inline { get; } =
         path.EndsWith(".html", StringComparison.Ordinal) ? InlineOf(Encoding.UTF8.GetString(all[path])) : [];
 
-    /// <summary>The bytes in the best encoding that the request accepts; null encoding: as they are.</summary>
+    /// <summary>
+    /// Returns the bytes in the best encoding that the request accepts. The encoding is null for uncompressed bytes.
+    /// </summary>
     public (byte[] Bytes, string? Encoding) For(string accepted) =>
         _brotli is not null && accepted.Contains("br", StringComparison.OrdinalIgnoreCase) ? (_brotli, "br")
         : _gzip is not null && accepted.Contains("gzip", StringComparison.OrdinalIgnoreCase) ? (_gzip, "gzip")

@@ -7,14 +7,17 @@ using Platform.Http;
 namespace Web.Hosting;
 
 /// <summary>
-/// The built client (a few MB), read once at start and served from memory: no request ever becomes a path of the file
-/// system. Unknown pages answer index.html, because the client has a router of its own; unknown files are not found.
+/// Serves the built web client (a few MB) from memory. The files are read once at startup, so no request ever becomes a
+/// file system path. An unknown page gets index.html, because the client has its own router; an unknown file gets 404.
 /// </summary>
 public sealed class ClientFiles
 {
     private const string Index = "/index.html";
 
-    /// <summary>Names or carries all that a room needs, and is the same for everybody (<c>scripts/roomPage.ts</c>).</summary>
+    /// <summary>
+    /// The start page for rooms. It links or inlines all that a room needs, and is the same for everybody
+    /// (<c>scripts/roomPage.ts</c>).
+    /// </summary>
     private const string RoomPage = "/room.html";
     private const string HashedFolder = "/assets/";
     private const string Resources = "wwwroot";
@@ -26,7 +29,10 @@ public sealed class ClientFiles
     /// <summary>Whether a client was built; without one only the API is served.</summary>
     public bool Any => _files.Count > 0;
 
-    /// <summary>Most requests of a first visit are for these files, which need neither a route nor a session.</summary>
+    /// <summary>
+    /// Middleware that serves hashed assets early. They are most of a first visit's requests, and need neither routing
+    /// nor a session.
+    /// </summary>
     public Task ServeHashed(HttpContext context, RequestDelegate next) =>
         context.Request is { Method: "GET", Path.Value: { } path, Headers.Authorization.Count: 0 }
         && path.StartsWith(HashedFolder, StringComparison.Ordinal)
@@ -65,7 +71,7 @@ public sealed class ClientFiles
         }
     }
 
-    // The reporter's page is a client of its own, which knows of no session.
+    // The page for confidential reports is a separate client, which uses no session.
     private ClientFile? StartPageOf(PathString path) =>
         path.StartsWithSegments(Unobserved.Page) ? _files.GetValueOrDefault(Unobserved.Page + Index)
         : path.StartsWithSegments("/room") && _files.TryGetValue(RoomPage, out var room) ? room
@@ -101,7 +107,7 @@ public sealed class ClientFiles
                 .EnumerateFiles(root, "*", SearchOption.AllDirectories)
                 .ToDictionary(file => "/" + Path.GetRelativePath(root, file).Replace('\\', '/'), File.ReadAllBytes);
 
-    /// <summary>The program of a release is one file, and has the client inside.</summary>
+    /// <summary>Reads the client from embedded resources, as a single-file release has it.</summary>
     private static Dictionary<string, byte[]> Embedded() =>
         Assembly.GetEntryAssembly() is not { } program
             ? []

@@ -5,8 +5,8 @@ using Microsoft.Extensions.Options;
 namespace Web.Hosting;
 
 /// <summary>
-/// Leaves short answers as they are: they reach a phone in one round trip either way, and starting a compressor costs
-/// more than making them.
+/// A response compression provider that skips short responses. They reach a phone in one round trip either way, and
+/// starting a compressor costs more than producing them.
 /// </summary>
 internal sealed class Compression(IServiceProvider services, IOptions<ResponseCompressionOptions> options)
     : ResponseCompressionProvider(services, options)

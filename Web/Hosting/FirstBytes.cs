@@ -6,11 +6,15 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace Web.Hosting;
 
-/// <summary>Looks at what a client sends first, and leaves all of it to be read.</summary>
+/// <summary>
+/// Lets Kestrel connection middleware inspect the first bytes that a client sends, without consuming them.
+/// </summary>
 internal static class FirstBytes
 {
-    /// <summary>Null where the client leaves or stays silent, or the server stops.</summary>
-    /// <param name="judge">Answers null while it needs more.</param>
+    /// <summary>
+    /// Returns the verdict on the first bytes, or null if the client leaves or stays silent, or the server stops.
+    /// </summary>
+    /// <param name="judge">Returns its verdict, or null while it needs more bytes.</param>
     public static async ValueTask<T?> PeekAsync<T>(
         ConnectionContext connection,
         ListenOptions listen,

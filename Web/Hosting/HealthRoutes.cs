@@ -7,7 +7,10 @@ using Platform.Storage;
 
 namespace Web.Hosting;
 
-/// <summary>What a supervisor and a load balancer ask. Says no more than anyone may know.</summary>
+/// <summary>
+/// The health checks for supervisors and load balancers: <c>live</c> (the process runs), <c>open</c> (this node accepts
+/// visitors) and <c>ready</c> (it can also write to the database). They are anonymous, so they reveal nothing private.
+/// </summary>
 public static class HealthRoutes
 {
     /// <summary>Version of docs/api/protocol.md that this hub speaks.</summary>

@@ -7,9 +7,10 @@ using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 namespace Web.Hosting;
 
 /// <summary>
-/// The output of an HTTP/2 connection, which carries pages and requests but no WebSocket. Kestrel always invites those
-/// (RFC 8441) and has no option against it, but the live path writes to a socket of its own. So the invitation is switched off
-/// in the first frame, and clients open their WebSocket with HTTP/1.1, as they do behind nginx.
+/// Wraps the output of an HTTP/2 connection so that it carries pages and requests but no WebSockets. Kestrel always
+/// advertises WebSockets over HTTP/2 (RFC 8441) and has no option against it, but the live connection needs a socket of
+/// its own. This clears that setting in the first frame, so clients open their WebSocket with HTTP/1.1, as they do
+/// behind nginx.
 /// </summary>
 public sealed class Http2Pages(PipeReader input, Stream tls) : PipeWriter, IDuplexPipe
 {
@@ -18,7 +19,9 @@ public sealed class Http2Pages(PipeReader input, Stream tls) : PipeWriter, IDupl
     private const byte SettingsFrame = 4;
     private const ushort EnableConnectProtocol = 8;
 
-    /// <summary>Holds a full frame with its headers. Kestrel's own writer encrypts and sends every 4 KB apart.</summary>
+    /// <summary>
+    /// The buffer holds a full frame with its headers. Kestrel's own writer encrypts and sends each 4 KB separately.
+    /// </summary>
     private static readonly StreamPipeWriterOptions Records = new(minimumBufferSize: 32 * 1024, leaveOpen: true);
 
     private readonly PipeWriter _tls = Create(tls, Records);
@@ -77,7 +80,7 @@ public sealed class Http2Pages(PipeReader input, Stream tls) : PipeWriter, IDupl
         await pages.CompleteAsync();
     }
 
-    // A client that is not understood gets GOAWAY instead of settings.
+    // The first frame may be GOAWAY instead of SETTINGS, if Kestrel did not understand the client.
     private static void DeclineSockets(Span<byte> frame)
     {
         if (frame is not [0, 0, var length, SettingsFrame, ..])

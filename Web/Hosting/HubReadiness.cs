@@ -2,10 +2,13 @@ using Microsoft.Extensions.Hosting;
 
 namespace Web.Hosting;
 
-/// <summary>Whether this node takes visitors: from the end of its start to the beginning of its stop, unless it is cut off.</summary>
+/// <summary>
+/// Says whether this web node accepts visitors, for the health checks: it has started, is not stopping and is not cut
+/// off.
+/// </summary>
 public sealed class HubReadiness(IHostApplicationLifetime lifetime)
 {
-    /// <summary>It cannot reach the database or the silos, while other nodes can.</summary>
+    /// <summary>Whether this node cannot reach the database or the Orleans silos, while other nodes can.</summary>
     public bool IsCutOff { get; set; }
 
     public bool Ready =>

@@ -5,15 +5,15 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 namespace Web.Hosting;
 
 /// <summary>
-/// Answers HTTP and HTTPS on one port, told apart by the first byte. A plain connection passes untouched, so the live path
-/// still writes to its socket directly.
+/// Kestrel connection middleware that serves HTTP and HTTPS on one port, told apart by the first byte. A plain
+/// connection is not wrapped, so live connections can still write directly to their socket.
 /// </summary>
 public static class SharedPort
 {
     /// <summary>The type of a TLS record with a handshake. No method of HTTP begins with it.</summary>
     private const byte Handshake = 0x16;
 
-    /// <param name="encrypt">Adds TLS, which plain connections then go around.</param>
+    /// <param name="encrypt">Adds the TLS middleware, which plain connections bypass.</param>
     public static void Use(ListenOptions listen, Action<ListenOptions> encrypt)
     {
         ConnectionDelegate? plain = null;

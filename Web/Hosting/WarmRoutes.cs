@@ -6,7 +6,8 @@ using Platform.Http;
 namespace Web.Hosting;
 
 /// <summary>
-/// The routes between a tap on a summons and a seat. They are compiled after the start, so that no crowd waits for that.
+/// Compiles, right after startup, the route handlers that a member needs between tapping a summons (the call to a
+/// gathering) and entering the room. Handlers are otherwise compiled at first use, and a crowd would wait for that.
 /// </summary>
 public static class WarmRoutes
 {

@@ -21,16 +21,20 @@ using Web.Live;
 namespace Web.Hosting;
 
 /// <summary>
-/// Brings the web node into a host: beside the grains in one process, or alone as a gateway of a cluster. It needs from
-/// the host an <c>IGrainFactory</c>, the storage's services and, where it differs, a <see cref="TimeProvider"/>.
+/// Sets up the web node's services, middleware and routes in a host, either beside the grains in one process or alone
+/// as a gateway of a cluster. The host must supply an <c>IGrainFactory</c> and the storage services, and may supply a
+/// <see cref="TimeProvider"/>.
 /// </summary>
 public static class WebHosting
 {
-    /// <summary>Most bytes of a request body; only pictures may be larger.</summary>
+    /// <summary>The largest request body in bytes. Upload routes raise it for themselves.</summary>
     private const long MaxBody = 64 * 1024;
     private const int MaxHeaders = 16 * 1024;
 
-    /// <summary>What the API answers in text; the client's files come compressed, pictures and sheets are.</summary>
+    /// <summary>
+    /// The content types that are compressed per response. Client files, pictures and spreadsheets are compressed
+    /// already.
+    /// </summary>
     private static readonly string[] Compressed = ["application/json", "text/csv"];
 
     /// <summary>How long a connection may stay without a request, or with half of one.</summary>
@@ -84,7 +88,8 @@ public static class WebHosting
         return services;
     }
 
-    // Below "warning" ASP.NET writes addresses as they were typed, and SignalR the arguments of calls: what people said.
+    // Below the warning level, ASP.NET logs full URLs, and SignalR logs the arguments of calls, which include people's
+    // messages.
     private static void AddQuietLogs(this IServiceCollection services) =>
         services.PostConfigure<LoggerFilterOptions>(static log =>
         {
@@ -98,7 +103,7 @@ public static class WebHosting
             );
             // While this logger is on at any level, every request gets a trace and a log scope that nobody reads.
             log.Rules.Add(new LoggerFilterRule(null, "Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None, null));
-            // It would write a line for each request, and so for each of a reporter's.
+            // It would log a line for each request, including those of people who file confidential reports.
             log.Rules.Add(new LoggerFilterRule(null, typeof(SessionHandler).FullName, LogLevel.None, null));
         });
 
@@ -111,7 +116,8 @@ public static class WebHosting
         services.AddSingleton<SessionCache>();
         services.AddSingleton<SessionTouch>();
         services.AddSingleton<SessionEnds>();
-        // Without what keeps keys in the user's home: a session is a row, and its token means nothing by itself.
+        // Only the core is added, without Data Protection and its keys in the user's home directory. A session is a
+        // database row, and its token means nothing by itself.
         services.AddAuthenticationCore(static options => options.DefaultScheme = Caller.Scheme);
         services.AddWebEncoders();
         new AuthenticationBuilder(services)
@@ -128,7 +134,7 @@ public static class WebHosting
             .AddPolicy(Caller.EvenMustChange, static policy => policy.RequireAuthenticatedUser());
     }
 
-    /// <summary>Puts what guards every request into the pipeline; call before <see cref="MapHubWeb"/>.</summary>
+    /// <summary>Adds the middleware that guards every request. Call it before <see cref="MapHubWeb"/>.</summary>
     public static void UseHubWeb(this IApplicationBuilder app)
     {
         var settings = app.ApplicationServices.GetRequiredService<WebSettings>();
@@ -143,7 +149,8 @@ public static class WebHosting
         app.Use(app.ApplicationServices.GetRequiredService<ClientFiles>().ServeHashed);
         app.Use(app.ApplicationServices.GetRequiredService<WaitingPage>().InvokeAsync);
         app.Use(app.ApplicationServices.GetRequiredService<OverloadLimiter>().ShedAsync);
-        // The length of a compressed answer tells of what is in it: no foreign page may have the hub make one and look on.
+        // The length of a compressed response leaks its content (BREACH), so requests from foreign pages get no
+        // compression.
         app.UseWhen(static context => OwnOrigin.IsOwnPage(context.Request), static own => own.UseResponseCompression());
         app.UseMiddleware<Faults>();
         app.UseMiddleware<OwnOrigin>();
@@ -166,7 +173,7 @@ public static class WebHosting
         endpoints.MapVerificationFiles();
         endpoints.MapHubApi();
         endpoints.MapHubLive();
-        // The last resort, whatever else matches.
+        // Any request that no other route matches is for the web client.
         endpoints
             .Map("{**page}", static context => context.RequestServices.GetRequiredService<ClientFiles>().Serve(context))
             .WithOrder(int.MaxValue)
@@ -178,7 +185,7 @@ public static class WebHosting
         var options = new ForwardedHeadersOptions
         {
             ForwardedHeaders = ForwardedHeaders.XForwardedFor | ForwardedHeaders.XForwardedProto,
-            // From the nearest backwards, as long as each was told by a proxy of these.
+            // Follow the forwarded addresses back from the nearest, as long as each was added by a known proxy.
             ForwardLimit = null,
         };
         options.KnownProxies.Clear();

@@ -7,9 +7,9 @@ using Platform.Storage;
 namespace Web.Live;
 
 /// <summary>
-/// Stands before every method: keeps a token to its scopes, counts refusals against the connection's budget and
-/// turns whatever is thrown into the answer "busy", so that no detail leaves the hub.
-/// That answer carries the id of the log's entry.
+/// The filter around every hub method. It restricts API tokens to their scopes, and counts refusals against the
+/// connection's error budget. It turns any exception into a generic refusal that carries only the id of the log entry,
+/// so that no detail leaks.
 /// </summary>
 public sealed class HubGuard(HubConnections connections, LiveMeter meter, ILogger<HubGuard> logger) : IHubFilter
 {

@@ -16,18 +16,23 @@ using Platform.Storage;
 
 namespace Web.Live;
 
-/// <summary>Wires the live path: everything between a grain's frame and a socket.</summary>
+/// <summary>
+/// Registers and maps the real-time part of a web node: the SignalR hub and everything that carries a room's events
+/// from its grain to the clients' sockets.
+/// </summary>
 public static class LiveServices
 {
     public static readonly TimeSpan MaxHandshake = TimeSpan.FromSeconds(15);
 
-    /// <summary>A socket that asks for nothing is closed after this; also between two requests.</summary>
+    /// <summary>A connection that sends no request for this long is closed, also between two requests.</summary>
     public static readonly TimeSpan MaxSilent = TimeSpan.FromSeconds(12);
 
-    /// <summary>A request's headers are whole within this.</summary>
+    /// <summary>A request's headers must be complete within this time.</summary>
     public static readonly TimeSpan HeadersWithin = TimeSpan.FromSeconds(10);
 
-    /// <summary>Calls of one client that run at once: one that waits for a commit does not hold up a Replay.</summary>
+    /// <summary>
+    /// The calls of one client that may run at once, so that one which waits for a commit does not hold up a Replay.
+    /// </summary>
     public const int CallsAtOnce = 4;
 
     /// <summary>Bytes that may wait for a slow socket before a write counts as busy.</summary>
@@ -91,8 +96,8 @@ public static class LiveServices
             server.Limits.KeepAliveTimeout = MaxSilent;
             server.Limits.RequestHeadersTimeout = HeadersWithin;
         });
-        // A frame is sent by the thread that wrote it: handing it to another costs more than sending it. Whatever runs
-        // on a connection must therefore not block, which holds for all that hangs on a hub.
+        // A frame is sent by the thread that wrote it, because handing it to another costs more than sending it. Code
+        // that runs on a connection must therefore never block, and that includes everything that the hub calls.
         services.Configure<SocketTransportOptions>(static sockets => sockets.UnsafePreferInlineScheduling = true);
         services.Configure<SocketTransportOptions>(static sockets => sockets.Backlog = Backlog);
         services
@@ -117,7 +122,7 @@ public static class LiveServices
     }
 
     /// <summary>
-    /// Maps the hub; who is not signed in, or has to set a password first, gets no socket. Needs
+    /// Maps the hub. A caller who is not signed in, or must first set a password, gets no connection. Requires
     /// <see cref="SocketHandover.Offer"/>.
     /// </summary>
     public static IEndpointConventionBuilder MapHubLive(this IEndpointRouteBuilder endpoints, string path = "/hub")

@@ -7,7 +7,9 @@ using Scalar.AspNetCore;
 
 namespace Web.Reference;
 
-/// <summary>The API's document, and a page on which a member or an operator reads it and tries the API.</summary>
+/// <summary>
+/// Serves the OpenAPI document, and a Scalar page on which a signed-in member or operator can read it and try the API.
+/// </summary>
 [Tags("Api")]
 public sealed class DocumentRoutes : IRoutes
 {
@@ -15,7 +17,9 @@ public sealed class DocumentRoutes : IRoutes
         "<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content='width=device-width'><title>Hub API</title>"
         + "<div id=page></div><script src=/api/reference/scalar.js></script><script src=/api/reference/start.js></script>";
 
-    /// <summary>Nothing from outside: neither fonts nor anybody's services.</summary>
+    /// <summary>
+    /// Starts Scalar with everything switched off that would load external fonts or call external services.
+    /// </summary>
     private const string Start =
         "Scalar.createApiReference('#page', { url: '/api/reference/openapi.json', withDefaultFonts: false, "
         + "telemetry: false, showDeveloperTools: 'never', hideClientButton: true, "
@@ -39,7 +43,8 @@ public sealed class DocumentRoutes : IRoutes
                         ? await next(call)
                         : Answers.Refused(CommonRefusals.NotSignedIn)
             );
-        // Working it out takes many seconds, so the hub carries the client's copy, which a test holds to the routes.
+        // Generating the document takes many seconds, so this serves an embedded copy, which a test compares with the
+        // routes.
         docs.MapLazyGet("/openapi.json", static () =>
             Results.Stream(
                 typeof(DocumentRoutes).Assembly.GetManifestResourceStream("openapi.json")!,
@@ -48,7 +53,7 @@ public sealed class DocumentRoutes : IRoutes
         );
         docs.MapLazyGet("/reference", static (HttpContext context) =>
         {
-            // It sets its styles itself.
+            // Scalar injects inline styles.
             var headers = context.Response.Headers;
             headers.ContentSecurityPolicy = headers
                 .ContentSecurityPolicy.ToString()

@@ -3,15 +3,16 @@ using System.Text.Json.Nodes;
 namespace Web.Reference;
 
 /// <summary>
-/// The operations that other programs may rely on: those that a token opens, and those that <c>docs/api</c> describes. They
-/// change only with an upgrade step in the changelog. All others are the app's own, and change freely.
+/// Defines which HTTP operations other programs may rely on: those that an API token can call, and those that
+/// <c>docs/api</c> describes. They change only with an upgrade step in the changelog. All others are internal to the
+/// app and change freely.
 /// </summary>
 public static class PublicApi
 {
     /// <summary>Marks a public operation in the OpenAPI document.</summary>
     public const string Extension = "x-public";
 
-    /// <summary>The public operations that no token opens.</summary>
+    /// <summary>The public operations that cannot be called with an API token.</summary>
     public static readonly IReadOnlyList<string> Documented =
     [
         "POST /api/sign-in",

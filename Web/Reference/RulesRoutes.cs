@@ -6,7 +6,10 @@ using Platform.Http;
 
 namespace Web.Reference;
 
-/// <summary>The closed catalogue of rules, for anyone: it holds no personal datum.</summary>
+/// <summary>
+/// The route that lists every rule by which the hub may refuse a request. It needs no sign-in, because the list holds
+/// no personal data.
+/// </summary>
 [Tags("Api")]
 public sealed class RulesRoutes : IRoutes
 {

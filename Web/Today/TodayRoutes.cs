@@ -13,8 +13,8 @@ using Platform.Storage.Queries;
 namespace Web.Today;
 
 /// <summary>
-/// 今天 in two requests instead of nine, because everybody opens it in the same lunch break. Each part also has a route
-/// of its own.
+/// The routes for a member's home page, Today (今天). They combine nine requests into two, because everybody opens the
+/// page in the same lunch break. Each part also has a route of its own.
 /// </summary>
 [Tags("Today")]
 [OpenToUnconfirmed]
@@ -84,7 +84,9 @@ public sealed class TodayRoutes : IRoutes
     }
 }
 
-/// <summary>A part that is switched off keeps its field in the answer, with nothing in it.</summary>
+/// <summary>
+/// Tells the handlers which optional features are on. A feature that is off keeps its field in the answer, but empty.
+/// </summary>
 public sealed record TodayParts(PartSwitches Switches, HubCalendar Calendar, TimeProvider Clock)
 {
     internal DateOnly Today => Calendar.DateOf(Clock.Now());

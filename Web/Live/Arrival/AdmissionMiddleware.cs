@@ -9,8 +9,9 @@ using Web.Hosting;
 namespace Web.Live;
 
 /// <summary>
-/// Stands before everything that a handshake costs and turns away whom <see cref="SocketAdmission"/> does not take: at
-/// first by the address, then by the session.
+/// Rejects requests for a live connection as busy when <see cref="SocketAdmission"/> has no room for them, or when this
+/// node is cut off from the cluster. It checks the IP address before any costly work, and checks again after
+/// authentication.
 /// </summary>
 public sealed class AdmissionMiddleware(
     RequestDelegate next,
@@ -45,7 +46,7 @@ public sealed class AdmissionMiddleware(
         {
             try
             {
-                // Authentication further on finds the answer here.
+                // The authentication middleware later reuses this result.
                 if ((await context.AuthenticateAsync()).Succeeded && !admission.TryAdmitAuthenticated(address))
                 {
                     await TurnAway(context, "rate");

@@ -3,16 +3,22 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>The lanes of the <see cref="AdmissionQueue"/>. Visits that are further on come first, so what is begun gets finished.</summary>
+/// <summary>
+/// The priority lanes of the <see cref="AdmissionQueue"/>. Arrivals that are further along go first, so that what was
+/// begun gets finished.
+/// </summary>
 public enum Lane
 {
-    /// <summary>The handshake of a browser that was here a moment ago, such as the chair's. It alternates with the next.</summary>
+    /// <summary>
+    /// The handshake of a browser that was here a moment ago, such as the chair's. It alternates with
+    /// <see cref="Socket"/>.
+    /// </summary>
     Returning,
 
     /// <summary>The handshake of a live socket, or of a program.</summary>
     Socket,
 
-    /// <summary>A page that is connected, and asks for a seat.</summary>
+    /// <summary>A connected page that wants to join a room.</summary>
     Seat,
 
     /// <summary>A page that has loaded, and has yet to open its socket.</summary>
@@ -26,35 +32,46 @@ public enum Lane
 }
 
 /// <summary>
-/// Lets arrivals in as fast as the node gets its work done: a few pass, and the next wait behind everything that the thread
-/// pool has to do meanwhile. So the pool's queue stays short for those inside, and the processor stays busy.
+/// Admits arriving clients only as fast as this web node gets its work done, when a crowd opens a gathering at once. A
+/// batch passes, and the next waits until the thread pool has done the work queued meanwhile. The pool's queue thus
+/// stays short for the people already inside, and the processor stays busy.
 /// </summary>
 /// <remarks>
-/// Nobody holds a place after passing, so a client that is slow or silent delays nobody. An idle node lets each through at once.
+/// Nobody holds a slot after passing, so a slow or silent client delays nobody. An idle node admits each client at
+/// once.
 /// </remarks>
-/// <param name="time">Real time.</param>
+/// <param name="time">The real clock, never a simulated one.</param>
 /// <param name="afterOtherWork">Completes once the work that is queued now has had its turn.</param>
 public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int cores, Func<Task> afterOtherWork)
 {
-    /// <summary>Those who pass together share their reads and commits. With more, the chair would wait behind them.</summary>
+    /// <summary>
+    /// The batch size per core. A batch shares its reads and commits, but a larger one would make the chair wait.
+    /// </summary>
     public const int PassesPerCore = 24;
 
-    /// <summary>However much else there is to do, each core lets one pass this often. A step costs less than half of it.</summary>
+    /// <summary>
+    /// However busy the node is, each core admits one client this often. An admission step costs less than half of this
+    /// time.
+    /// </summary>
     public static readonly TimeSpan Slowest = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>A turn that took longer was a stall, which no burst should follow.</summary>
+    /// <summary>
+    /// The largest batch per core. A wait that would justify more was a stall, and no burst should follow it.
+    /// </summary>
     public const int MaxPasses = 48;
 
     /// <summary>
-    /// Chromium gives a handshake up after 30 s. One that has waited this long goes before the loaded pages, and then waits
-    /// in the <see cref="WaitingPage"/>, where nothing times out.
+    /// Chromium abandons a handshake after 30 s. One that has waited this long goes before the loaded pages, and its
+    /// browser then waits on the <see cref="WaitingPage"/>, where nothing times out.
     /// </summary>
     public static readonly TimeSpan Overdue = TimeSpan.FromSeconds(15);
 
-    /// <summary>Of <see cref="LiveOptions.HandshakesPerCore"/>. The rest is left to those who reconnect.</summary>
+    /// <summary>
+    /// The share of <see cref="LiveOptions.HandshakesPerCore"/> for new pages. The rest is left for reconnects.
+    /// </summary>
     private const double ShareOfSockets = 0.9;
 
-    /// <summary>Pages may pass together for this much of their rate.</summary>
+    /// <summary>Pages may pass in a burst of this many seconds' worth of their rate.</summary>
     private const double BurstSeconds = 0.1;
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(2);
 
@@ -71,7 +88,9 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
         new(options, TimeProvider.System, Environment.ProcessorCount, () => AfterOtherWorkAsync(pace));
 
     /// <summary>Completes when it is the caller's turn, and never fails.</summary>
-    /// <param name="gone">A caller who has gone is let through without using up a turn.</param>
+    /// <param name="gone">
+    /// Signals that the caller has disconnected. It is then released without counting towards a batch.
+    /// </param>
     public Task PassAsync(Lane lane, CancellationToken gone = default)
     {
         var waiter = new Waiter(time.GetTimestamp(), gone);
@@ -95,12 +114,14 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
         return waiter.Task;
     }
 
-    // Work leads to more work, which would otherwise have newcomers before it at every step.
+    // Waits until the thread pool is idle, because work leads to more work, which would otherwise queue behind new
+    // arrivals at every step.
     private static async Task AfterOtherWorkAsync(Pace pace)
     {
         var began = Stopwatch.GetTimestamp();
         await Task.Yield();
-        // Yielding again would not do: while the shared queue has anything, no thread takes what lies in another's own.
+        // Poll instead of yielding again: while the global queue has items, no thread steals from another's local
+        // queue.
         while (
             (ThreadPool.PendingWorkItemCount > 0 || pace.IsSoundLate)
             && Stopwatch.GetElapsedTime(began) < Slowest * PassesPerCore
@@ -120,7 +141,9 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
         }
     }
 
-    /// <summary>Null where nobody waits. 0 where pages wait for their rate.</summary>
+    /// <summary>
+    /// Admits a batch and returns its size: null if nobody waits, or 0 if only pages wait and their rate is used up.
+    /// </summary>
     private int? LetSomePass(int max)
     {
         lock (_gate)
@@ -144,7 +167,7 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
         }
     }
 
-    // The last pass of a turn is not for the overdue, so that the pages' line never stands still.
+    // The last place in a batch is not given to overdue handshakes, so that the lane of pages always moves.
     private Lane? NextLane(bool isLast) =>
         First(Lane.Returning) is not null && !(_wasReturning && First(Lane.Socket) is not null) ? Lane.Returning
         : First(Lane.Socket) is not null ? Lane.Socket
@@ -157,7 +180,8 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
 
     private Waiter? First(Lane lane) => _lanes[(int)lane].TryPeek(out var first) ? first : null;
 
-    // A page's socket comes a round trip later, when it is too late to hold it back, and SocketAdmission would refuse it.
+    // Pages are rate-limited here, because a page's socket comes a round trip later, when SocketAdmission could only
+    // refuse it.
     private bool TrySpendPage()
     {
         var (now, rate) = (time.GetTimestamp(), ShareOfSockets * options.HandshakesPerCore * cores);

@@ -3,8 +3,8 @@ using System.Buffers;
 namespace Web.Live;
 
 /// <summary>
-/// Reads from the first record of TLS (RFC 8446, 4.1.2) in which lane its handshake waits. Nothing is verified: a client
-/// that pretends gains an earlier turn, and no more.
+/// Parses a TLS ClientHello (RFC 8446, 4.1.2) to choose the lane of the <see cref="AdmissionQueue"/> in which the
+/// handshake waits. Nothing is verified, because a client that lies gains only an earlier turn.
 /// </summary>
 public static class ClientHello
 {
@@ -17,7 +17,9 @@ public static class ClientHello
         SessionTicket = 35,
         PreSharedKey = 41;
 
-    /// <summary>Null until the record is whole. What cannot be read counts as new, and is left to TLS.</summary>
+    /// <summary>
+    /// Returns the lane, or null until the record is complete. An unreadable record counts as new and is left to TLS.
+    /// </summary>
     public static Lane? LaneOf(ReadOnlySequence<byte> received)
     {
         var reader = new SequenceReader<byte>(received);

@@ -6,15 +6,22 @@ using Platform.Organisation;
 
 namespace Web.Live;
 
-/// <summary>The one request of a page that was opened by a gathering's link.</summary>
+/// <summary>
+/// The route that a page opened from a gathering's link calls first. It holds the request until it is the member's turn
+/// to enter, and then returns their profile, so that a crowd is admitted gradually.
+/// </summary>
 [Tags("Gatherings")]
 [OpenToUnconfirmed]
 public sealed class EntranceRoutes : IRoutes
 {
-    /// <summary>Within the patience of proxies, and soon enough for a page to notice a dead network.</summary>
+    /// <summary>
+    /// The longest that a request is held: less than proxies wait, and short enough for a page to notice a dead
+    /// network.
+    /// </summary>
     public static readonly TimeSpan MaxHeld = TimeSpan.FromSeconds(20);
 
-    // A whole office without sessions taps from one address, and each has to be led to the sign-in.
+    // There is no rate limit by address, because a whole office may open the link from one address, and each person
+    // without a session must be led to the sign-in.
     public void Map(IEndpointRouteBuilder api) =>
         api.MapLazyGet("/gatherings/{id}/entrance", Wait).Shows(Shown.Office).DisableRateLimiting();
 

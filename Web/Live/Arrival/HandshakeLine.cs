@@ -8,8 +8,8 @@ using Web.Hosting;
 namespace Web.Live;
 
 /// <summary>
-/// Has a TLS connection wait at the <see cref="AdmissionQueue"/> before anything is computed for it. It joins the line only when
-/// its greeting is whole, so a silent one takes nobody's turn.
+/// Kestrel connection middleware that makes a connection wait in the <see cref="AdmissionQueue"/> before its costly TLS
+/// handshake. It joins the queue only when its ClientHello is complete, so a silent client takes nobody's turn.
 /// </summary>
 public static class HandshakeLine
 {
@@ -54,12 +54,14 @@ public sealed class HandshakeWait(TimeSpan length, CancellationToken closed)
     public bool WasOverdue { get; } = length >= AdmissionQueue.Overdue;
     public CancellationToken Closed => closed;
 
-    /// <summary>Its place in the anteroom, once it has one.</summary>
+    /// <summary>Completes when its turn on the waiting page has come. Null until it is queued there.</summary>
     public Task? Turn { get; set; }
 
     public void Add(TimeSpan more) => Interlocked.Add(ref _ticks, more.Ticks);
 
-    /// <summary>It counts for the first request that asks.</summary>
+    /// <summary>
+    /// Returns the connection's waiting time and resets it, so that only the first request counts it.
+    /// </summary>
     public static TimeSpan Take(HttpContext request) =>
         new(request.Features.Get<HandshakeWait>() is { } wait ? Interlocked.Exchange(ref wait._ticks, 0) : 0);
 }

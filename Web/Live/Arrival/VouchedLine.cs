@@ -6,8 +6,10 @@ using Platform.Organisation;
 namespace Web.Live;
 
 /// <summary>
-/// A sign-in commits by itself, so only a few run at once: thousands would stand before every other write, the chair's included.
-/// A place is held only while the database works, never for a client or a provider.
+/// Limits how many sign-ins that an external provider has vouched for run at once. Each commits separately, so
+/// thousands would delay every other write, including the chair's. A slot is held only during the database work, never
+/// while waiting for a client or provider. If the sign-in leads to a gathering, the time at which the member began to
+/// wait is recorded.
 /// </summary>
 public sealed class VouchedLine(EntranceWaits waits, TimeProvider time) : IVouchedLine, IDisposable
 {

@@ -3,15 +3,16 @@ using Grains.Gatherings;
 namespace Web.Live;
 
 /// <summary>
-/// Members on their way into a gathering. Each has one place on this node, which outlasts a reload or a lost connection, and
-/// waits only once for a gathering. Those who lead it do not wait.
+/// Queues members who are entering a gathering, through the <see cref="AdmissionQueue"/>. Each member has one place on
+/// this web node, which survives a reload or a lost connection, and waits only once per gathering. Its officers, chair
+/// and lecturer do not wait.
 /// </summary>
 public sealed class WaitingLine(AdmissionQueue admission, RelayDirectory relays, EntranceWaits waits, TimeProvider time)
 {
     private readonly Dictionary<string, Place> _places = new(StringComparer.Ordinal);
 
     /// <summary>Completes when the member may go on.</summary>
-    /// <param name="waited">Before the member was known.</param>
+    /// <param name="waited">How long the connection had waited before the member was identified.</param>
     public Task TurnOf(Actor actor, string gathering, Lane lane, TimeSpan waited = default)
     {
         var since = time.GetUtcNow() - waited;

@@ -4,8 +4,9 @@ using Web.Hosting;
 namespace Web.Live;
 
 /// <summary>
-/// Where a browser waits on whose handshake went out of turn because it was <see cref="AdmissionQueue.Overdue"/>. It gets a small
-/// page that reloads itself, and the room's when its turn has come. Sending the app to all of them would leave no time for seats.
+/// Middleware that holds back browsers whose TLS handshake was admitted early because it was
+/// <see cref="AdmissionQueue.Overdue"/>. They get a small page that reloads itself, and the room's real page once their
+/// turn has come. Sending the app to all of them at once would leave no time to let people into the room.
 /// </summary>
 public sealed class WaitingPage(AdmissionQueue admission, ClientFiles files, TimeProvider time) : IMiddleware
 {

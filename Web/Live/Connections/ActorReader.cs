@@ -6,9 +6,10 @@ using Platform.Storage.Queries;
 namespace Web.Live;
 
 /// <summary>
-/// Standings of connected members, believed for <see cref="LiveOptions.ActorTrust"/> and read once for all of a
-/// member's connections, those of many who come at once together. The <see cref="RightsWatch"/> and the end of a term
-/// end the belief earlier. When the database is away, a standing read before goes on; without one the call fails.
+/// Caches each member's <see cref="Actor"/> (their branch, offices and rights) on this web node for
+/// <see cref="LiveOptions.ActorTrust"/>, and combines concurrent reads into one query. An entry expires earlier when
+/// <see cref="RightsWatch"/> sees a change or a term of office ends. While the database is unavailable, an expired
+/// entry is used; without one, the call fails.
 /// </summary>
 public sealed class ActorReader(IOrganisationStore store, LiveOptions options, TimeProvider time) : IRecentActors
 {
@@ -17,7 +18,7 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
 
     public bool IsEmpty => _held.IsEmpty;
 
-    /// <summary>The standing of the connection's member, read anew where it is too old.</summary>
+    /// <summary>Returns the connection's actor, reloaded if it is too old.</summary>
     public async ValueTask<Actor> Get(LiveConnection connection)
     {
         if (await Find(connection.Member) is { } actor)
@@ -28,14 +29,14 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
         return connection.Actor;
     }
 
-    /// <summary>The member's standing; null where there is no such member any more.</summary>
+    /// <summary>Returns the member's actor, or null if the member no longer exists.</summary>
     public async ValueTask<Actor?> Find(string member)
     {
         var now = time.Milliseconds();
         if (
             _held.TryGetValue(member, out var held)
             && now - held.At < (long)options.ActorTrust.TotalMilliseconds
-            // Somebody who has just been confirmed tries again at once.
+            // An unconfirmed member is always reloaded, because they try again as soon as they have been confirmed.
             && await held.Actor is var known and not { AwaitsConfirmation: true }
             && known?.Offices.Any(o => o.Until?.ToUnixTimeMilliseconds() <= now) != true
         )
@@ -63,21 +64,19 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
 
     public Task<Actor?> Now(string member, CancellationToken cancellation) => _reads.OfAsync(member, cancellation);
 
-    /// <summary>Reads the standing anew although it may still be trusted: something of it has changed.</summary>
+    /// <summary>Reloads the member's actor although it has not expired, because it is known to have changed.</summary>
     public ValueTask<Actor?> Again(string member)
     {
         Forget(member);
         return Find(member);
     }
 
-    /// <summary>Believes nothing more of the member: what was read may have changed a moment ago.</summary>
+    /// <summary>Drops the member's cached actor, which may have just changed.</summary>
     public void Forget(string member) => _held.TryRemove(member, out _);
 
     public void ForgetAll() => _held.Clear();
 
-    /// <summary>
-    /// Forgets a member who has no connection here any more, and who does not come back within the trust.
-    /// </summary>
+    /// <summary>Drops the expired entries of members who are not connected to this node.</summary>
     public void Sweep(Func<string, bool> connected)
     {
         var now = time.Milliseconds();

@@ -1,12 +1,15 @@
 namespace Web.Live;
 
-/// <summary>Counts what one client does wrong, and how much it sends at all, in windows of five seconds.</summary>
+/// <summary>
+/// Counts one live connection's errors and messages in windows of five seconds, so that the hub can close a faulty or
+/// flooding client. Once the budget is spent, it stays spent.
+/// </summary>
 public sealed class ErrorBudget(TimeProvider time)
 {
     /// <summary>Errors in a window before the connection is closed with <c>too-many-errors</c>.</summary>
     public const int MaxErrors = 20;
 
-    /// <summary>Messages of any kind in a window; more is a flood and treated like too many errors.</summary>
+    /// <summary>The most messages of any kind in a window. More are treated like too many errors.</summary>
     public const int MaxMessages = 500;
     public const long WindowMilliseconds = 5_000;
 
@@ -21,7 +24,7 @@ public sealed class ErrorBudget(TimeProvider time)
 
     public bool Message() => Add(errors: 0, messages: 1);
 
-    /// <summary>Counts; true from the moment that the budget is spent.</summary>
+    /// <summary>Adds to the counts, and returns whether the budget is spent.</summary>
     private bool Add(int errors, int messages)
     {
         lock (_gate)

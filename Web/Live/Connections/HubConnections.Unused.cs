@@ -1,8 +1,8 @@
 namespace Web.Live;
 
 /// <summary>
-/// What SignalR's manager offers and this hub does not use: broadcasts, groups and users. They would wait for their
-/// slowest reader or scan every connection, so calling one is a mistake that shows at once.
+/// The members of SignalR's lifetime manager that this hub does not use: broadcasts, groups and users. They would wait
+/// for their slowest reader or scan every connection, so each throws to expose a mistaken call at once.
 /// </summary>
 public sealed partial class HubConnections
 {

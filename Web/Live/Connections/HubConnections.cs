@@ -10,9 +10,10 @@ using Platform.Storage;
 namespace Web.Live;
 
 /// <summary>
-/// All connections of this node, by connection and by member; what is personal goes straight to a member's own.
-/// It takes the place of SignalR's own manager, whose groups and users would scan every connection.
-/// A connection whose member cannot be read is told to come back; one that is cut gives its seats up as lost.
+/// The registry of this web node's live connections, by connection id and by member, so that personal events go
+/// straight to a member's devices. It replaces SignalR's own lifetime manager, whose groups and users would scan every
+/// connection. It also closes connections: it sends a <c>bye</c> event with the reason, aborts those that do not leave,
+/// and gives up their seats in rooms.
 /// </summary>
 public sealed partial class HubConnections(
     RelayDirectory relays,
@@ -23,16 +24,16 @@ public sealed partial class HubConnections(
     ILogger<HubConnections> logger
 ) : HubLifetimeManager<ActivityHub>
 {
-    /// <summary>Connections of one member; one more ends the oldest.</summary>
+    /// <summary>The most connections of one member. One more closes the oldest.</summary>
     public const int MaxConnections = 10;
 
-    /// <summary>How long a write may be stuck.</summary>
+    /// <summary>How long a write may be stuck before the connection is closed.</summary>
     public const long StuckMilliseconds = 10_000;
 
-    /// <summary>Time for a farewell to reach the client before its connection is cut.</summary>
+    /// <summary>The time for a <c>bye</c> event to reach the client before its connection is aborted.</summary>
     public const long FarewellMilliseconds = 500;
 
-    /// <summary>Twice the age up to which a page relies on <see cref="IsCalm"/> for what it has read.</summary>
+    /// <summary>Twice the maximum age of loaded data that a page keeps when <see cref="IsCalm"/> is true.</summary>
     public const long CalmMilliseconds = 10_000;
 
     private readonly ConcurrentDictionary<string, LiveConnection> _all = new(StringComparer.Ordinal);
@@ -44,30 +45,34 @@ public sealed partial class HubConnections(
     private long _stuckFrom;
     private long _newsAt = time.Milliseconds();
 
-    /// <summary>A member's first device came or the last one went.</summary>
+    /// <summary>
+    /// Raised with true when a member's first device connects, and with false when the last disconnects.
+    /// </summary>
     public event Action<LiveConnection, bool>? MemberChanged;
 
-    /// <summary>Any of a member's devices came. Programs do not count.</summary>
+    /// <summary>Raised when any device connects, but not for a program with an API token.</summary>
     public event Action<LiveConnection>? DeviceCame;
 
-    /// <summary>A connection went.</summary>
+    /// <summary>Raised when a connection has ended.</summary>
     public event Action<LiveConnection>? Left;
 
     public ICollection<LiveConnection> All => _all.Values;
 
-    /// <summary>The same without a copy.</summary>
+    /// <summary>Enumerates the connections without copying them, unlike <see cref="All"/>.</summary>
     public IEnumerable<LiveConnection> Each => _all.Select(static it => it.Value);
 
-    /// <summary>Whether nobody is here nor just coming in.</summary>
+    /// <summary>Whether there is no connection, not even one that is being set up.</summary>
     public bool IsEmpty => Volatile.Read(ref _arriving) == 0 && _all.IsEmpty;
 
     /// <summary>
-    /// No news of a gathering or a study item went out lately, so a page that has only just connected missed none.
+    /// Whether no news of a gathering or study item was sent lately, so that a page which has just connected missed
+    /// none.
     /// </summary>
     public bool IsCalm => time.Milliseconds() - Volatile.Read(ref _newsAt) >= CalmMilliseconds;
 
     /// <summary>
-    /// Everyone who can be told news now. Whoever connects later learns from <see cref="IsCalm"/> that there was some.
+    /// Returns all connections and records that news is being sent. Later connections learn of that from
+    /// <see cref="IsCalm"/>.
     /// </summary>
     public ICollection<LiveConnection> ForNews()
     {
@@ -103,8 +108,8 @@ public sealed partial class HubConnections(
         Interlocked.Increment(ref _arriving);
         try
         {
-            // SignalR's handshake may come long after the socket's, and the session may have ended in between.
-            // A token that has is found by the next comparison.
+            // SignalR's handshake may come long after the socket's, and the session may have ended in between. An ended
+            // API token is found by the next periodic check.
             if (
                 (caller.Scopes is not null || await sessions.FindAsync(session, CancellationToken.None) is not null)
                 && await actors.Find(member) is { } actor
@@ -149,7 +154,7 @@ public sealed partial class HubConnections(
         return Task.CompletedTask;
     }
 
-    /// <summary>Takes a connection in; the oldest of the member's beyond the limit is told to go.</summary>
+    /// <summary>Registers a connection. If the member now has too many, their oldest is closed.</summary>
     public void Add(LiveConnection live)
     {
         _all[live.Id] = live;
@@ -192,8 +197,8 @@ public sealed partial class HubConnections(
     }
 
     /// <summary>
-    /// Tells everyone to come back, and whoever still comes in; each goes by itself or is cut after so many
-    /// milliseconds.
+    /// Tells all current and future connections to reconnect later, because the node is stopping. Each is aborted after
+    /// <paramref name="within"/> milliseconds unless it has left.
     /// </summary>
     public void Drain(long within)
     {
@@ -204,7 +209,7 @@ public sealed partial class HubConnections(
         }
     }
 
-    /// <summary>Sends everybody on to the other nodes, which are waiting for them.</summary>
+    /// <summary>Closes all connections with a short reconnect delay, so that the clients move to other nodes.</summary>
     public void SendOn()
     {
         foreach (var live in Each)
@@ -213,7 +218,10 @@ public sealed partial class HubConnections(
         }
     }
 
-    /// <summary>Says why; the client goes by itself, or is cut after so many milliseconds.</summary>
+    /// <summary>
+    /// Sends a <c>bye</c> event with the reason. The connection is aborted after <paramref name="within"/> milliseconds
+    /// unless it has left.
+    /// </summary>
     public void Farewell(LiveConnection live, ByeCode code, long within = FarewellMilliseconds, int? returnAfter = null)
     {
         if (live.TryCutAt(time.Milliseconds() + within))
@@ -223,7 +231,9 @@ public sealed partial class HubConnections(
         }
     }
 
-    /// <summary>Cuts what is stuck or was told farewell.</summary>
+    /// <summary>
+    /// Aborts the connections whose time after a <c>bye</c> is up, and closes those with a stuck write.
+    /// </summary>
     public void Sweep()
     {
         var now = time.Milliseconds();
@@ -245,7 +255,9 @@ public sealed partial class HubConnections(
         }
     }
 
-    /// <summary>Also notes when the next write can be stuck at the earliest, which spares looking at everybody until then.</summary>
+    /// <summary>
+    /// Closes connections with a stuck write, and notes the earliest time at which another scan can find one.
+    /// </summary>
     private void SendOffStuck(long now)
     {
         _stuckFrom = now + StuckMilliseconds;
@@ -257,7 +269,8 @@ public sealed partial class HubConnections(
             }
             else
             {
-                // It waits behind the stuck write, and most likely in vain; the cut is what helps.
+                // The bye event queues behind the stuck write and will probably never arrive. The abort that follows
+                // ends it.
                 LogSlow(live.Id);
                 meter.Slow();
                 Farewell(live, ByeCode.Slow);
@@ -298,7 +311,7 @@ public sealed partial class HubConnections(
         }
     }
 
-    // It was never taken in: the farewell goes out and SignalR's own close follows it.
+    // Rejects a connection that was never registered: sends the bye event, waits briefly and aborts.
     private static void Refuse(HubOutlet outlet, ByeCode code)
     {
         _ = Say();

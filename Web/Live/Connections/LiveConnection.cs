@@ -4,13 +4,16 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// One client's connection: who it is, where it sits, and whether a write is under way. Never more than one write of
-/// the live path is in flight; a room skips a busy connection, personal events wait in a short line.
-/// When a write fails the connection is aborted; its seats are given up by the disconnect that follows.
+/// The server's state for one client's hub connection: who it is, which rooms it has joined (its seats) and whether a
+/// write is in progress. At most one write is in flight. A room skips a busy connection, and personal events wait in a
+/// short queue. A failed write aborts the connection, and the disconnect that follows gives up its seats.
 /// </summary>
 public sealed class LiveConnection
 {
-    /// <summary>Personal events that may wait; what does not fit is replayed at the next Hello.</summary>
+    /// <summary>
+    /// The most personal events that may be queued. Further ones are dropped, and the client recovers them at its next
+    /// Hello.
+    /// </summary>
     public const int MaxWaiting = 32;
 
     /// <summary>Rooms one connection may be in at once.</summary>
@@ -21,12 +24,12 @@ public sealed class LiveConnection
     private readonly Action _written;
     private readonly Lock _gate = new();
 
-    // Only while something waits: most connections never do.
+    // Allocated only while something waits, which on most connections is never.
     private Queue<ReadyMessage>? _waiting;
     private ValueTask _write;
 
-    // One more than the moment at which the write under way began, 0 where there is none: one value, so that nobody sees a
-    // write without its beginning.
+    // The start time of the write in progress plus one, or 0 if there is none. Flag and time are one value, so that no
+    // thread sees a write without its start time.
     private long _busySince;
     private long _cutAt;
     private Task _lastMove = Task.CompletedTask;
@@ -42,28 +45,34 @@ public sealed class LiveConnection
     public string Member => Actor.Member;
     public string Session { get; }
 
-    /// <summary>Until then its session is compared with the database only if it is listed as ended.</summary>
+    /// <summary>Until this time, the session is looked up in the database only if it is listed as ended.</summary>
     public DateTimeOffset SessionGoodUntil { get; set; }
 
-    /// <summary>Set for a program. <see cref="Session"/> is then the id of its token.</summary>
+    /// <summary>
+    /// The scopes of a program's API token, or null for a person. For a program, <see cref="Session"/> is the token's
+    /// id.
+    /// </summary>
     public TokenScope[]? Scopes { get; init; }
 
     /// <summary>False for long polling, which cannot carry binary messages.</summary>
     public bool IsWebSocket { get; init; }
 
-    /// <summary>A program is not its owner: it makes nobody online or present, and hears nothing private.</summary>
+    /// <summary>
+    /// Whether the client uses an API token. A program does not make its owner online or present, and gets no private
+    /// events.
+    /// </summary>
     public bool IsProgram => Scopes is not null;
 
-    /// <summary>The person's standing as last read.</summary>
+    /// <summary>The member's identity and rights, as last loaded.</summary>
     public Actor Actor { get; set; }
     public ErrorBudget Errors { get; }
     public SeatMap Seats { get; } = new();
 
-    /// <summary>When it is cut, in monotonic milliseconds; 0: not at all.</summary>
+    /// <summary>When the connection will be aborted, in monotonic milliseconds, or 0 if that is not planned.</summary>
     public long CutAt => Volatile.Read(ref _cutAt);
     public bool Gone { get; set; }
 
-    /// <summary>It shows places, slots, claims or marks, and hears of every change to them.</summary>
+    /// <summary>Whether its page wants the change notices of <see cref="OpenPages"/>.</summary>
     public bool WatchesPages { get; set; }
 
     /// <summary>Null until it listens or speaks.</summary>
@@ -72,8 +81,8 @@ public sealed class LiveConnection
     public bool IsBusy => Volatile.Read(ref _busySince) != 0;
 
     /// <summary>
-    /// Enters or leaves a room once the last such move is done. Calls run side by side, and a leave must not overtake
-    /// its join.
+    /// Runs a join or leave after the previous one has finished. Hub calls run concurrently, and a leave must not
+    /// overtake its join.
     /// </summary>
     public async Task<T> Move<T>(Func<Task<T>> move)
     {
@@ -89,13 +98,13 @@ public sealed class LiveConnection
         }
     }
 
-    /// <summary>How long the write under way has been stuck; 0 where none is.</summary>
+    /// <summary>How many milliseconds the write in progress has taken, or 0 if there is none.</summary>
     public long BusyFor(long now) =>
         Volatile.Read(ref _busySince) is not 0 and var since ? Math.Max(0, now + 1 - since) : 0;
 
     /// <summary>
-    /// Writes unless a write is under way; false: skipped. Allocates nothing of its own. <paramref name="now"/>:
-    /// monotonic milliseconds, lately.
+    /// Starts a write, or returns false if one is in progress. It allocates nothing. <paramref name="now"/> is a recent
+    /// time in monotonic milliseconds.
     /// </summary>
     public bool TryWrite(ReadyMessage message, long now)
     {
@@ -108,7 +117,9 @@ public sealed class LiveConnection
         return true;
     }
 
-    /// <summary>Writes now or as soon as the write under way ends, in order; drops it where too many wait.</summary>
+    /// <summary>
+    /// Writes the message now, or queues it behind the write in progress. It is dropped if the queue is full.
+    /// </summary>
     public void Push(ReadyMessage message)
     {
         if (Volatile.Read(ref _waiting) is null && TryWrite(message, _time.Milliseconds()))
@@ -130,14 +141,17 @@ public sealed class LiveConnection
         Flush();
     }
 
-    /// <summary>The answer that seats it is being written: frames may follow once it is out.</summary>
+    /// <summary>
+    /// Marks the seat as ready for frames once the answer to Join, which is being written, has been sent.
+    /// </summary>
     public void Seat(RelaySeat seat) => _outlet.Seat(seat);
 
-    /// <summary>Sets when it is cut; false where that is set already.</summary>
+    /// <summary>Plans the abort, or returns false if one is planned already.</summary>
     public bool TryCutAt(long at) => Interlocked.CompareExchange(ref _cutAt, at, 0) == 0;
 
     /// <summary>
-    /// Ends it. Never throws: it is called for one among many, and where a write ends, with nobody above to catch.
+    /// Ends the connection. It never throws, because it is called in loops over many connections and from write
+    /// callbacks, where nothing would catch.
     /// </summary>
     public void Abort()
     {
@@ -155,7 +169,7 @@ public sealed class LiveConnection
         }
         catch (Exception)
         {
-            // It is over already.
+            // The connection has already ended.
         }
     }
 
@@ -202,7 +216,7 @@ public sealed class LiveConnection
     private void End()
     {
         _write = default;
-        // A fence: who pushed before this and found it busy is seen below.
+        // This is a memory fence, so the check below sees any message that was queued while the connection was busy.
         Interlocked.Exchange(ref _busySince, 0);
         if (Volatile.Read(ref _waiting) is not null)
         {

@@ -4,7 +4,10 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>The way out to one client. What is encoded already goes past SignalR.</summary>
+/// <summary>
+/// Writes already encoded messages to one client's transport, bypassing SignalR's serialization. Each
+/// <see cref="LiveConnection"/> has one.
+/// </summary>
 public abstract class Outlet
 {
     public abstract string Id { get; }
@@ -12,13 +15,15 @@ public abstract class Outlet
     /// <summary>False once nothing written can reach the client any more.</summary>
     public virtual bool IsOpen => true;
 
-    /// <summary>Hands the bytes over; incomplete while the client's buffer is full.</summary>
+    /// <summary>Writes the message. The task stays incomplete while the client's buffer is full.</summary>
     public abstract ValueTask WriteAsync(ReadyMessage message);
 
-    /// <summary>The answer that seats it is being written: once it is out, the seat is ready.</summary>
+    /// <summary>
+    /// Marks a room's seat as ready for frames once the answer to Join, which is being written, has been sent.
+    /// </summary>
     public virtual void Seat(RelaySeat seat) => seat.Ready = true;
 
-    /// <summary>Ends the connection once what was written is out.</summary>
+    /// <summary>Ends the connection after what was written has been sent.</summary>
     public abstract void Abort();
 
     /// <summary>Ends the connection although a write is stuck.</summary>

@@ -3,7 +3,8 @@ using System.Security.Cryptography;
 namespace Web.Live;
 
 /// <summary>
-/// When a client that is sent away may return: spread at random, so that thousands do not come back at once.
+/// Chooses the milliseconds after which a client that the server disconnects may reconnect. The delay is random, so
+/// that thousands do not return at once.
 /// </summary>
 public static class ReconnectDelay
 {
@@ -11,10 +12,10 @@ public static class ReconnectDelay
     private const int MaxMilliseconds = 10_000;
     private const int MaxDrainMilliseconds = 5_000;
 
-    /// <summary>For those who have waited for seconds already.</summary>
+    /// <summary>A short delay, for clients that have been waiting for seconds already.</summary>
     public static int Soon() => RandomNumberGenerator.GetInt32(1, 2 * MinMilliseconds);
 
-    /// <summary>0: do not return by itself.</summary>
+    /// <summary>The delay for this reason. Zero means that the client must not reconnect automatically.</summary>
     public static int ReturnAfter(ByeCode code) =>
         code.Code switch
         {

@@ -1,6 +1,9 @@
 namespace Web.Live;
 
-/// <summary>The rooms of one connection: almost always one, so an array is searched. Thread-safe.</summary>
+/// <summary>
+/// The seats of one connection, one for each room that it has joined. There is almost always just one, so it searches
+/// an array. Thread-safe.
+/// </summary>
 public sealed class SeatMap
 {
     private readonly Lock _gate = new();
@@ -11,7 +14,7 @@ public sealed class SeatMap
 
     public RelaySeat? Find(string gathering) => Array.Find(Volatile.Read(ref _seats), s => s.Gathering == gathering);
 
-    /// <summary>Puts a seat in and answers the one that it takes the place of.</summary>
+    /// <summary>Adds a seat, and returns the seat in the same room that it replaces, if any.</summary>
     public RelaySeat? Put(RelaySeat seat)
     {
         lock (_gate)
@@ -22,7 +25,7 @@ public sealed class SeatMap
         }
     }
 
-    /// <summary>Takes a seat out.</summary>
+    /// <summary>Removes and returns the seat in a room, if any.</summary>
     public RelaySeat? Take(string gathering)
     {
         lock (_gate)

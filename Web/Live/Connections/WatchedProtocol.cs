@@ -7,9 +7,10 @@ using Microsoft.AspNetCore.SignalR.Protocol;
 namespace Web.Live;
 
 /// <summary>
-/// SignalR's protocol on one connection, watched on both ways: what comes in is counted (a call that cannot be bound
-/// is an error, more messages than anyone types are a flood), and when the answer to Join has gone out the seat gets
-/// its frames, so that no frame overtakes the answer. A malformed message ends this connection and no other.
+/// Wraps SignalR's protocol for one connection. It counts incoming messages and unbindable calls against the
+/// connection's <see cref="ErrorBudget"/>, and calls <paramref name="spent"/> when that is used up. It also lets a room
+/// send frames only after the answer to Join has gone out, so that no frame overtakes it. A malformed message ends only
+/// this connection.
 /// </summary>
 public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connection, Action<LiveConnection> spent)
     : IHubProtocol
@@ -47,7 +48,8 @@ public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connectio
             spent(connection);
         }
 
-        // Every listener says this every few seconds, and making a hub for it would cost more than all the rest.
+        // Every listener confirms its sound every few seconds. Handle that here and pass on a ping instead, because
+        // creating a hub instance for it would cost more than everything else.
         if (
             message
                 is InvocationMessage { Target: nameof(ActivityHub.Heard), InvocationId: null, Arguments: [int bytes] }
@@ -58,7 +60,7 @@ public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connectio
             message = PingMessage.Instance;
         }
 
-        // Streams are not part of the protocol; a stream item or its end would find nobody.
+        // Stop reading from a connection that has been aborted.
         return connection.Gone ? throw new InvalidDataException("The connection is closing.") : true;
     }
 }

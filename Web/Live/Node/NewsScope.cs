@@ -4,13 +4,15 @@ using Modules.Meetings;
 namespace Web.Live;
 
 /// <summary>
-/// Whom a gathering concerns: those its roster would name, and the officers of its node or above. The same rule freezes
-/// the roster.
+/// Decides who is sent news of a gathering: the members whom its roster (attendance list) would name, its minute-taker,
+/// and the officers of its organisation or a higher one. The roster itself is drawn up by the same rule.
 /// </summary>
 public static class NewsScope
 {
-    /// <summary>How the member stands to it; null where it is not for this member.</summary>
-    /// <param name="invited">For kinds that span units: <see cref="GatheringQueries.Invited"/>.</param>
+    /// <summary>Returns the member's relation to the gathering, or null if it does not concern them.</summary>
+    /// <param name="invited">
+    /// For gatherings that invite by list, the result of <see cref="GatheringQueries.Invited"/>.
+    /// </param>
     public static Mine? Find(GatheringInfo info, GatheringTerms terms, Actor actor, Dictionary<string, bool>? invited)
     {
         var officer = RosterScope.IsOfficer(info, actor);

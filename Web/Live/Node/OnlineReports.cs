@@ -5,13 +5,14 @@ using Platform.Storage;
 namespace Web.Live;
 
 /// <summary>
-/// Tells each node which of its members are connected here, those of its subtree and those who belong beside their home roster: at most once a second where something
-/// changed, and every ten seconds in any case. A report names only who came and went, so that people who stay cost the silo nothing.
-/// After a fault, or where the grain has lost count, the whole set follows.
+/// Reports to each organisation's grain which of its members are connected to this web node. A member counts for every
+/// organisation that they belong to and for all above those. A report is sent at most once a second after a change, and
+/// every ten seconds in any case. It names only who came and went, unless a call has failed or the grain has lost
+/// count; then the whole set is sent.
 /// </summary>
 public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogger<OnlineReports> logger)
 {
-    /// <summary>Calls that leave together share their packets.</summary>
+    /// <summary>Reports are sent in groups of this size, so that the calls share network packets.</summary>
     private const int AtOnce = 64;
 
     private readonly Dictionary<string, Branch> _branches = new(StringComparer.Ordinal);
@@ -26,7 +27,9 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
         }
     }
 
-    /// <summary>A connected member's standing was read anew: may belong elsewhere now.</summary>
+    /// <summary>
+    /// Called when a connected member's rights were reloaded, because they may belong to other organisations now.
+    /// </summary>
     public void Refreshed(Actor actor)
     {
         lock (_gate)
@@ -136,7 +139,7 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
         /// <summary>Who has come or gone since the last report.</summary>
         public HashSet<string>? Moved { get; set; }
 
-        /// <summary>The grain is believed to hold the last report.</summary>
+        /// <summary>Whether the grain is believed to hold the last report.</summary>
         public bool IsKnown { get; set; }
     }
 }

@@ -1,14 +1,16 @@
 namespace Web.Live;
 
 /// <summary>
-/// Pages of places, slots, claims and marks that are open on this node, whoever has them open. A notice holds a kind and
-/// an id and nothing else, so anybody may listen; what they may see is decided when they read.
+/// Broadcasts change notices to the pages on this node that show places, slots, claims or marks which others may change
+/// at any moment. A notice holds only a kind and an id, so anybody may receive it. Rights are checked when the page
+/// reloads the data.
 /// </summary>
 public sealed class OpenPages(HubConnections connections) : IWebFeature
 {
-    /// <summary>In a rush, pages hear of the first change at once and of the others this often.</summary>
+    /// <summary>The first change is pushed at once, and repeats of the same notice at most this often.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(400);
 
+    /// <summary>The notices that are in their pause, and whether each was repeated meanwhile.</summary>
     private readonly Dictionary<Notice, bool> _again = [];
 
     public async Task Notify(Notice notice)

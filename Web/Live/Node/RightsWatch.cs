@@ -3,8 +3,9 @@ using Platform.Organisation;
 namespace Web.Live;
 
 /// <summary>
-/// Keeps the standing of everybody connected here up to date. Commands and feeds judge by that standing each time, and a
-/// room is asked again about each seat. A check that fails is made again whole.
+/// Keeps the cached rights (<see cref="Actor"/>) of everybody connected to this web node up to date.
+/// <see cref="GatewayNode"/> calls it every second. It reads whose rights have changed, reloads them, and has their
+/// seats in live rooms checked again. A check that fails is repeated from the same position.
 /// </summary>
 public sealed class RightsWatch(
     RightsChanges changes,
@@ -21,7 +22,7 @@ public sealed class RightsWatch(
     private Task _checking = Task.CompletedTask;
     private RightsCursor? _cursor;
 
-    /// <summary>Reads what has changed, after any check that is under way. It waits for no grain.</summary>
+    /// <summary>Reads and applies the changes, after any check in progress. It does not wait for any grain.</summary>
     public Task Check()
     {
         lock (_gate)
@@ -58,7 +59,8 @@ public sealed class RightsWatch(
 
         foreach (var seat in concerned.SelectMany(static connection => connection.Seats.All))
         {
-            // A chat goes by the rows of membership, which a standing does not show whole.
+            // Access to a chat depends on membership rows that the cached rights do not fully show, so force that
+            // check.
             relays
                 .Find(seat.Gathering)
                 ?.Review.Follow(
@@ -86,7 +88,7 @@ public sealed class RightsWatch(
         {
             online.Refreshed(actor);
 
-            // The page's menus, rosters and chats follow the standing.
+            // The page's menus, rosters and chats depend on the rights, so have it reload them.
             connection.Push(Events.Notice(new Notice(NoticeKinds.Me, actor.Member)));
         }
 

@@ -6,10 +6,10 @@ using Platform.Storage.Queries;
 namespace Web.Live;
 
 /// <summary>
-/// The gatherings that run, for those who come in. Read once for everyone who asks within a second, so that thousands
-/// who come back at once cost one query. News makes it read again: whoever connected too late to be pushed an opening finds
-/// it in the list. When the database is away the last list goes on, the first time an empty one:
-/// the page asks over HTTP and says so.
+/// Caches the list of running gatherings for one second, for clients that connect, so that thousands of reconnects cost
+/// one query. News of a gathering clears it, so a client that connected too late for the push finds the gathering in
+/// the list. While the database is unavailable, the last list is returned, or an empty one; the page then asks over
+/// HTTP and shows the error.
 /// </summary>
 public sealed class RunningGatheringsCache(
     GatheringQueries gatherings,
@@ -26,10 +26,12 @@ public sealed class RunningGatheringsCache(
     private Task<IReadOnlyList<GatheringBrief>>? _reading;
     private long _readAt;
 
-    /// <summary>Those that concern the member, with the live counts where the room is on this node.</summary>
+    /// <summary>
+    /// Returns the gatherings that concern the member, with live counts if the room is relayed on this node.
+    /// </summary>
     public async ValueTask<IReadOnlyList<LiveBrief>> For(Actor actor)
     {
-        // More than a page of gatherings at once is a province; there each member's own are asked for.
+        // If a full page of gatherings is running, the shared list may be incomplete, so query the member's own.
         var live = await Read() is { Count: < Paging.Max } all
             ? all
             : await Briefs(gatherings.OfMember(actor.Member, GatheringScope.Live, count: Paging.Max));
@@ -50,7 +52,8 @@ public sealed class RunningGatheringsCache(
     }
 
     /// <summary>
-    /// Who is invited, for the kinds where only the database knows. Null for other kinds, and while it is away.
+    /// Returns which of the members are invited to a gathering that invites by list. Returns null for other gatherings,
+    /// and while the database is unavailable.
     /// </summary>
     public async ValueTask<Dictionary<string, bool>?> Invited(GatheringInfo info, IEnumerable<string> members)
     {
@@ -64,7 +67,7 @@ public sealed class RunningGatheringsCache(
         }
     }
 
-    /// <summary>What was read, or is being read, may lack what the news is of.</summary>
+    /// <summary>Clears the cache, including a read in progress, which may have missed the latest news.</summary>
     public void Forget()
     {
         lock (_gate)

@@ -5,9 +5,10 @@ using Platform.Storage;
 namespace Web.Live;
 
 /// <summary>
-/// Closes connections whose sign-in session or token ended: at once where the word of it arrives, else at the next check.
-/// That compares only sessions that are new here, due to expire or listed as ended. When the database is away nobody is sent
-/// off, and the next check compares all. So does the first check after a failover.
+/// Closes the live connections whose sign-in session or API token has ended: at once if a revocation reaches this node,
+/// otherwise at the next periodic check. A check looks up only the sessions that are new here, about to expire or
+/// listed as recently ended. While the database is unavailable nobody is disconnected. The next check then looks up all
+/// sessions, as does the first after a database failover.
 /// </summary>
 public sealed class SessionWatch(
     HubConnections connections,
@@ -19,7 +20,9 @@ public sealed class SessionWatch(
     ILogger<SessionWatch> logger
 )
 {
-    /// <summary>In case somebody has switched the triggers off.</summary>
+    /// <summary>
+    /// Every session is looked up this often, in case the database triggers that list ended sessions were switched off.
+    /// </summary>
     private static readonly TimeSpan CompareAtLeastEvery = TimeSpan.FromMinutes(2);
 
     private long _checkedAt;
@@ -29,8 +32,8 @@ public sealed class SessionWatch(
     private long _confirmedAt;
 
     /// <summary>
-    /// When the session was last known to be open because a connection here has it. Null for officers, whose sessions also
-    /// depend on a second factor.
+    /// Returns when a check last confirmed the session through one of its connections, or null if none has. It is
+    /// always null for officers, whose sessions also depend on a second factor.
     /// </summary>
     private DateTimeOffset? ConfirmedAt(Session session)
     {
@@ -42,7 +45,9 @@ public sealed class SessionWatch(
             : null;
     }
 
-    /// <summary>From now on, requests of connected members need not read their session.</summary>
+    /// <summary>
+    /// Lets HTTP requests of connected members rely on these checks instead of reading their session.
+    /// </summary>
     public void Start() => sessions.ConfirmedAt = ConfirmedAt;
 
     public void Revoked(string member, string[] ended)
@@ -57,7 +62,7 @@ public sealed class SessionWatch(
         }
     }
 
-    /// <summary>Compares when it is time to.</summary>
+    /// <summary>Runs a check if one is due.</summary>
     public async Task Check()
     {
         var now = time.Milliseconds();
@@ -94,7 +99,7 @@ public sealed class SessionWatch(
         }
     }
 
-    /// <summary>Null if the list may be incomplete.</summary>
+    /// <summary>Returns the recently ended sessions, or null if that list may be incomplete.</summary>
     private async Task<HashSet<string>?> ListedSinceLastCheck(DateTimeOffset now)
     {
         var since = now - DateTimeOffset.FromUnixTimeMilliseconds(_confirmedAt);

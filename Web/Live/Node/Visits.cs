@@ -6,7 +6,8 @@ using Platform.Storage;
 namespace Web.Live;
 
 /// <summary>
-/// Tells a member's grain that the member is here, once a day and node. What fails is told at the next connection.
+/// Reports a member's first connection of the day on this web node to the member's grain, which counts it as a visit.
+/// Reports are throttled, and put off while a crowd arrives. A failed one is repeated at the member's next connection.
 /// </summary>
 public sealed class Visits(
     ILiveGrains grains,
@@ -17,7 +18,8 @@ public sealed class Visits(
 ) : IDisposable
 {
     /// <summary>
-    /// The others wait here. In the silo, thousands of them would take the database from those who enter a room.
+    /// The most reports in flight. Thousands at once would take the database away from the people who are entering a
+    /// room.
     /// </summary>
     public const int AtOnce = 64;
 
@@ -27,7 +29,7 @@ public sealed class Visits(
     private static readonly TimeSpan RushSpan = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10);
 
-    /// <summary>While people wait for their seats.</summary>
+    /// <summary>The longest that a report is put off while a crowd is joining a gathering.</summary>
     private static readonly TimeSpan MaxCrowd = TimeSpan.FromMinutes(5);
 
     private readonly SemaphoreSlim _places = new(AtOnce);

@@ -4,8 +4,8 @@ using Platform.Storage.Journal;
 namespace Web.Live;
 
 /// <summary>
-/// Tells the operators' page once a second how this node does. What cannot be told is told a second later: a page with
-/// a gap is all that comes of it.
+/// Sends this web node's metrics and its busiest rooms to the operations grain once a second, for the operators' page.
+/// A failed report only leaves a gap in that page's charts.
 /// </summary>
 public sealed class WebNodeFigures(
     LiveOptions options,
@@ -15,7 +15,7 @@ public sealed class WebNodeFigures(
     TimeProvider time
 )
 {
-    /// <summary>Rooms told of: the busiest of this node.</summary>
+    /// <summary>The most rooms in a report. The busiest are chosen.</summary>
     public const int MaxRooms = 50;
     private const double Mega = 1024 * 1024;
 
@@ -53,7 +53,7 @@ public sealed class WebNodeFigures(
         {
             Polling = (int)metrics.Total(LiveMeter.PollingName),
         };
-        // How much is said in a chat is for nobody to know.
+        // Chats and a gathering's groups are left out, because even how much is said in them is private.
         var rooms = relays
             .All.Where(static relay => !RoomId.IsChat(relay.Room.Gathering) && !RoomId.IsGroup(relay.Room.Gathering))
             .Select(relay => new RoomFigures(

@@ -9,12 +9,13 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>Who has negotiated, and from where.</summary>
+/// <summary>The identity and IP address of a client that has negotiated a connection.</summary>
 public sealed record PollCaller(string Member, string Session, TokenScope[]? Scopes, string Address);
 
 /// <summary>
-/// The long-polling connections of this node. A connection's id begins with the name of the node that negotiated it,
-/// and other nodes pass its requests on. Only the session that negotiated it can use it.
+/// Holds this web node's long-polling connections, SignalR's fallback for clients without a WebSocket. A connection's
+/// id begins with the name of the node that negotiated it, and other nodes forward its requests there through a router
+/// grain. Only the session that negotiated a connection can use it.
 /// </summary>
 public sealed class LivePolls(
     IServiceProvider services,
@@ -28,7 +29,9 @@ public sealed class LivePolls(
     private const int NameLength = 16;
     private const int IdLength = NameLength + 32;
 
-    /// <summary>A client may first wait for a WebSocket that never opens.</summary>
+    /// <summary>
+    /// How long a negotiated id stays valid. A client may first wait for a WebSocket that never opens.
+    /// </summary>
     private const long OfferMilliseconds = 120_000;
     private static readonly TimeSpan RouterPatience = TimeSpan.FromSeconds(3);
 
@@ -50,12 +53,12 @@ public sealed class LivePolls(
     {
         var id = _name + RandomNumberGenerator.GetHexString(IdLength - NameLength, lowercase: true);
         _offers[id] = (caller, Environment.TickCount64);
-        // A client that goes on to a WebSocket needs no router.
+        // Ignore a failure, because a client that goes on to use a WebSocket needs no router.
         await Register().WaitAsync(RouterPatience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return id;
     }
 
-    /// <summary>Answers here, or has the connection's node answer.</summary>
+    /// <summary>Answers the request here, or forwards it to the node that holds the connection.</summary>
     public async Task<LongPollAnswer> RouteAsync(LongPollRequest request, CancellationToken gone)
     {
         if (request.Connection.Length != IdLength || request.Connection.StartsWith(_name, StringComparison.Ordinal))
@@ -74,7 +77,7 @@ public sealed class LivePolls(
         }
         catch (Exception fault) when (fault is OrleansException or TimeoutException or OperationCanceledException)
         {
-            // A process on the way is going, or has gone.
+            // The other node or the router's silo is stopping or has stopped.
             return LongPollAnswer.Unknown;
         }
         finally
@@ -85,7 +88,7 @@ public sealed class LivePolls(
 
     Task IPollHost.Asked(LongPollRequest request, IPollHost asker, long ticket)
     {
-        // A node takes these calls one at a time, and the next must not wait for a poll that is held.
+        // Observer calls run one at a time, and the next must not wait for a poll that is being held open.
         Task.Run(async () => await Router.Reply(asker, ticket, await AnswerAsync(request, CancellationToken.None)))
             .Ignore();
         return Task.CompletedTask;

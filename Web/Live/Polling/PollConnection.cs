@@ -4,8 +4,8 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// A connection made of HTTP requests, by SignalR's long polling. Where an answer may have been lost it ends, and the
-/// client resumes as after a broken socket.
+/// A hub connection over SignalR's long polling: GET requests fetch the server's messages, and POST requests bring the
+/// client's. If a response may have been lost, the connection ends, and the client resumes as after a broken socket.
 /// </summary>
 internal sealed class PollConnection(string id, PollMailbox mailbox) : LiveTransport(id, new OutboundFrames(mailbox))
 {
@@ -62,14 +62,16 @@ internal sealed class PollConnection(string id, PollMailbox mailbox) : LiveTrans
         Inbound.Reader.CancelPendingRead();
     }
 
-    /// <summary>SignalR is done with it.</summary>
+    /// <summary>Called when SignalR has finished with the connection.</summary>
     public ValueTask CloseAsync()
     {
         mailbox.Seal();
         return Inbound.Reader.CompleteAsync();
     }
 
-    /// <summary>A client that has just called waits for its answer, and is not held back.</summary>
+    /// <summary>
+    /// Waits out the minimum gap between responses, unless the client has just made a call and awaits its answer.
+    /// </summary>
     private async Task KeepGapAsync()
     {
         var (called, now) = (Volatile.Read(ref _called).Task, Environment.TickCount64);

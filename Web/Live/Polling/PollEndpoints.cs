@@ -8,7 +8,10 @@ namespace Web.Live;
 /// <summary>The HTTP side of SignalR's negotiation and long polling.</summary>
 internal static class PollEndpoints
 {
-    /// <summary>A WebSocket ignores the id and proves its caller again, so it may open on any web node.</summary>
+    /// <summary>
+    /// Answers the negotiate request. A WebSocket ignores the id and authenticates again, so it may open on any web
+    /// node.
+    /// </summary>
     public static async Task NegotiateAsync(HttpContext context)
     {
         var (user, scopes) = (context.User, context.Features.Get<ApiToken>()?.Scopes);
@@ -45,7 +48,7 @@ internal static class PollEndpoints
 
         var answer = await PollsOf(context).RouteAsync(poll, context.RequestAborted);
 
-        // A page's policies would outweigh most answers.
+        // The security headers meant for pages would be larger than most of these responses.
         response.Headers.Clear();
         response.Headers.CacheControl = "no-store";
         response.Headers.XContentTypeOptions = "nosniff";

@@ -3,8 +3,8 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// Stands in for a socket's send buffer: it takes whole frames and keeps their messages for the next poll. While it is
-/// full a write waits, so a slow client is treated as on a socket.
+/// The send buffer of a long-polling connection. It accepts whole WebSocket frames and keeps their payloads for the
+/// next poll. A write waits while it is full, so a slow client is treated as it would be on a socket.
 /// </summary>
 internal sealed class PollMailbox : MemoryStream
 {
@@ -31,7 +31,7 @@ internal sealed class PollMailbox : MemoryStream
         }
     }
 
-    /// <summary>Everything that waits; null once it is sealed and empty.</summary>
+    /// <summary>Removes and returns the buffered messages. Returns null once the mailbox is sealed and empty.</summary>
     public byte[]? Take()
     {
         lock (_gate)
@@ -50,7 +50,7 @@ internal sealed class PollMailbox : MemoryStream
         }
     }
 
-    /// <summary>Takes nothing more. What it holds, such as a farewell, can still be fetched.</summary>
+    /// <summary>Stops accepting writes. What is buffered, such as a <c>bye</c> event, can still be fetched.</summary>
     public void Seal()
     {
         lock (_gate)

@@ -8,15 +8,18 @@ using Platform.Storage.Queries;
 namespace Web.Live;
 
 /// <summary>
-/// The beginning of a round's result and each author's own opinion, for a whole room that asks at once. Over HTTP, each
-/// phone would first need a new TLS handshake, which costs several times as much as the answer.
+/// Reads the top results of a round of opinions (大家说), and single opinions, for hub methods. A whole room asks for
+/// these at the same moment. Over HTTP each phone would first need a new TLS handshake, which costs several times as
+/// much as the answer.
 /// </summary>
 public sealed class RoundReader(GatheringAccess access, RoundResults results, ShownPeople shown) : IWebFeature
 {
-    /// <summary>As many as a phone shows before the reader asks for more.</summary>
+    /// <summary>The number of opinions that a phone shows before the reader asks for more.</summary>
     private const int Leading = 3;
 
-    /// <summary>Those who ask in the same moment share one reading. It begins after they asked, so a hiding shows at once.</summary>
+    /// <summary>
+    /// Concurrent callers share one read. It starts after they asked, so a hidden opinion disappears at once.
+    /// </summary>
     private readonly GatheredReads<RoundView> _published = new(async keys =>
     {
         var pages = new Dictionary<string, RoundView>();
@@ -41,7 +44,9 @@ public sealed class RoundReader(GatheringAccess access, RoundResults results, Sh
             )
             : new RoundRead(CommonRefusals.NotFound);
 
-    /// <summary>A published result for somebody in the room who is no officer. The seat shows that they may read.</summary>
+    /// <summary>
+    /// Reads a published result for a non-officer who is in the room. Their seat proves that they may read it.
+    /// </summary>
     public Task<RoundRead> ReadSeated(Actor actor, GatheringInfo info, int round) =>
         Shown(Seated(actor, info), _published.OfAsync($"{info.Id}/{round}"));
 

@@ -3,7 +3,8 @@ using Modules.Study;
 namespace Web.Live;
 
 /// <summary>
-/// Hears the beats of the pages that are open here, and hands on once a minute what came together for each reader.
+/// Measures how long members read study items. It collects the heartbeats that open pages send to this web node, and
+/// passes each reader's time to their reading grain once a minute.
 /// </summary>
 public sealed class ReadingReports(Readership readers, LessonPlayback lessons, IGrainFactory grains, TimeProvider clock)
     : IWebFeature
@@ -22,7 +23,7 @@ public sealed class ReadingReports(Readership readers, LessonPlayback lessons, I
         }
     }
 
-    /// <param name="all">Also what has not been a minute yet: this node ends.</param>
+    /// <param name="all">Also reports time collected for less than a minute, because the node is stopping.</param>
     public Task Report(bool all = false)
     {
         lessons.Sweep();

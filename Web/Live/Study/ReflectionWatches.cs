@@ -5,18 +5,21 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// Items that are open on this node. One small question for all of them tells whether somebody has written below one; what is
-/// new is read and encoded once, however many look on. It asks the database, so nothing is missed that a message could lose.
+/// Pushes new reflections (members' comments on a study item) to the pages on this node that show that item. One small
+/// periodic query finds which watched items have new ones, and those are read and encoded once for all watchers. It
+/// polls the database, so no lost message can make it miss one.
 /// </summary>
 public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
 {
-    /// <summary>Of more at once the latest are told; the others stand on the page when it is read again.</summary>
+    /// <summary>
+    /// The most reflections in one push. The latest are sent, and the others appear when the page reloads.
+    /// </summary>
     private const int MaxTold = 20;
 
     private readonly Lock _gate = new();
     private readonly ConcurrentDictionary<string, Watched> _items = new(StringComparer.Ordinal);
 
-    /// <summary>From here on the page is told what comes; whoever reads the thread afterwards misses nothing.</summary>
+    /// <summary>Starts pushing to the page. If it reads the thread after this call, it misses nothing.</summary>
     public async Task<Refusal?> Watch(LiveConnection page, Actor actor, string item)
     {
         if (await reflections.Officer(actor, item) is null)
@@ -33,7 +36,7 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
             _items.GetOrAdd(item, static (_, head) => new Watched(head), head).Pages[page.Id] = page;
         }
 
-        // Who went away meanwhile was not seen by the disconnect.
+        // If the page disconnected during the reads above, the disconnect handler did not find this watch.
         if (page.Gone)
         {
             Unwatch(page);
@@ -89,7 +92,9 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
         }
     }
 
-    /// <summary>Asked each time, because the item's readership can change as well as a reader's standing.</summary>
+    /// <summary>
+    /// Rights are checked at each push, because the item's readership and a reader's rights can both change.
+    /// </summary>
     private async Task<List<LiveConnection>> Entitled(string item, Watched watched)
     {
         var readers = new List<LiveConnection>();

@@ -3,7 +3,10 @@ using Platform.Storage;
 
 namespace Web.Live;
 
-/// <summary>Twice a second, tells those who are connected here what has appeared, changed or gone for them.</summary>
+/// <summary>
+/// Pushes new, changed and withdrawn study items (reading material for members) to the connected members whom they
+/// concern. <see cref="GatewayNode"/> has it poll the database twice a second.
+/// </summary>
 public sealed class StudyWatch(HubDatabase database, Readership readers, HubConnections connections, TimeProvider clock)
     : IWebFeature
 {
@@ -14,11 +17,12 @@ public sealed class StudyWatch(HubDatabase database, Readership readers, HubConn
         foreach (var news in await _feed.Next(clock.Now()))
         {
             var message = Events.Study(news);
-            // Most stand on the same few hundred rosters.
+            // Most members belong to the same few hundred organisations, so cache the answer for each.
             var known = new Dictionary<string, bool>(StringComparer.Ordinal);
             foreach (var connection in connections.ForNews())
             {
-                // Anyone may have an open item on their screen, and an officer any item from below.
+                // A withdrawal goes to more people: anyone may be viewing a public item, and an officer any item of a
+                // lower organisation.
                 if (
                     (
                         news.IsGone

@@ -21,7 +21,10 @@ public sealed record Highlighted(byte[] Json) : IHandWrittenAnswer
     }
 }
 
-/// <summary>One reading of a room's 重点 serves everybody on this node who asks at about the same time.</summary>
+/// <summary>
+/// Caches a room's highlights (重点, the digest of its key messages) briefly, so that one database read serves
+/// everybody on this node who asks at about the same time.
+/// </summary>
 public sealed class SharedHighlights(HighlightsReader reader, TimeProvider time) : IWebFeature
 {
     private const long KeptMilliseconds = 2_000;
@@ -48,7 +51,7 @@ public sealed class SharedHighlights(HighlightsReader reader, TimeProvider time)
         }
     }
 
-    // Counts may be a moment old. What was hidden, edited or pinned may not.
+    // Counts may be slightly out of date, but a message that was hidden, edited or pinned must show at once.
     private bool Holds(Reading reading, RelayRoom room) =>
         !reading.Answer.IsFaulted
         && reading.Head >= room.LastRetraction

@@ -2,7 +2,10 @@ using Grains.Gatherings;
 
 namespace Web.Live;
 
-/// <summary>What one connection listens to and speaks into: one room each, at most.</summary>
+/// <summary>
+/// The audio state of one live connection: the room that it listens to and the microphone that it speaks into, at most
+/// one of each.
+/// </summary>
 public sealed class ConnectionVoice
 {
     public RelaySeat? Listening { get; set; }
@@ -12,6 +15,7 @@ public sealed class ConnectionVoice
     public SoundAllowance Allowance { get; } = new();
 }
 
+/// <summary>A microphone that a connection has opened, with the grain of the room that receives its sound.</summary>
 public sealed record OwnMicrophone(int Number, IRoomGrain Grain)
 {
     // The interfaces share no method for it, because a method's wire name includes its interface.

@@ -5,15 +5,16 @@ namespace Web.Live;
 /// <summary>How a connection wants a room's sound.</summary>
 public enum SoundForm
 {
-    /// <summary>It is only told whose microphone is open.</summary>
+    /// <summary>It gets no sound, only the list of open microphones.</summary>
     Silent,
     Text,
     Binary,
 }
 
 /// <summary>
-/// A seat's wish to listen. The client confirms what it has received, and gets no more while too much is unconfirmed: no
-/// buffer on the way, a proxy's included, fills with old sound that a message would have to wait behind.
+/// The state of one connection that listens to a room's sound. The client confirms the bytes that it has received, and
+/// is sent no more while too many are unconfirmed. That keeps network and proxy buffers from filling with old sound,
+/// behind which messages would have to wait.
 /// </summary>
 public sealed class Ear(SoundForm form)
 {
@@ -24,10 +25,10 @@ public sealed class Ear(SoundForm form)
 
     public SoundForm Form => form;
 
-    /// <summary>Seq of the last run that it was sent or has missed.</summary>
+    /// <summary>The sequence number of the last run of sound packets that it was sent or has missed.</summary>
     public long Played { get; set; }
 
-    /// <summary>The last list of microphones that it was told.</summary>
+    /// <summary>The last list of microphones that it was sent.</summary>
     public ReadyMessage? Microphones { get; set; }
 
     public bool IsReady => form != SoundForm.Silent && Volatile.Read(ref _unconfirmed) < MaxUnconfirmedBytes;

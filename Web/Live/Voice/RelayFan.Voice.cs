@@ -4,16 +4,21 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// Sound in a room's rounds. While somebody speaks, the packets set the pace and messages go out in the same writes. Each
-/// part of a round takes the newest packets along, so the last seat of a large room is no further behind than the first. A
-/// listener whose connection is busy misses the round's sound, and never gets it later.
+/// The part of the room's sender that delivers live sound to listening seats. While somebody speaks, sound packets set
+/// the pace of the send rounds, and messages go out in the same writes. Each part of a round includes the newest
+/// packets, so the last seat of a large room is no further behind than the first. A listener whose connection is busy
+/// misses that round's sound for good.
 /// </summary>
 public sealed partial class RelayFan
 {
-    /// <summary>A round may come so much early, so that the packet which fills it sets it off, and no timer.</summary>
+    /// <summary>
+    /// A round may start this much early, so that the packet which completes its frame starts it instead of a timer.
+    /// </summary>
     private const long EarlyMilliseconds = 8;
 
-    /// <summary>What leads to <see cref="_partHead"/>, by the run that it follows.</summary>
+    /// <summary>
+    /// The encoded sound up to <see cref="_partHead"/>, by the last run of packets that a listener has.
+    /// </summary>
     private readonly Dictionary<long, SoundFrame> _sounds = [];
     private volatile bool _hasEars;
 
@@ -32,12 +37,12 @@ public sealed partial class RelayFan
 
     public RelayVoice Voice { get; } = new(gathering, time);
 
-    /// <summary>Whether anybody here has asked for sound. Otherwise the room is served as one without.</summary>
+    /// <summary>Whether any seat listens. If none does, the rounds ignore sound.</summary>
     public bool HasEars => _hasEars || _hadEars;
 
     private bool IsVoiceDue => _hasEars && (_hasNewEar || Voice.Head > _roundHead || Voice.Microphones != _microphones);
 
-    /// <summary>When a timer has to set off the next round, because no packet has.</summary>
+    /// <summary>When a timer must start the next round, if no packet has started it.</summary>
     private long OverdueAt => _nextAt + (_isSoundRound ? _patience : 0);
 
     public void Listen(RelaySeat seat, SoundForm form)
@@ -48,7 +53,7 @@ public sealed partial class RelayFan
 
     private void BeginVoice()
     {
-        // The round finds out anew whether anybody listens.
+        // Each listener that the round serves sets the flag again.
         _hadEars = _hasEars;
         (_hasEars, _hasNewEar) = (false, false);
         _microphones = _hadEars ? Voice.Microphones : null;
@@ -115,7 +120,9 @@ public sealed partial class RelayFan
         }
     }
 
-    /// <summary>Tells the pace of a round with sound, and returns the milliseconds until the next may begin.</summary>
+    /// <summary>
+    /// Records a round with sound for the pacing, and returns the milliseconds until the next may begin.
+    /// </summary>
     private long EndSoundRound()
     {
         var interval = pace.SoundInterval(_seats.Count);

@@ -3,10 +3,13 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>The open microphones of one room on this node, and its last moments of sound. Thread-safe.</summary>
+/// <summary>
+/// This web node's copy of one room's audio: the open microphones and the last second of sound, as numbered runs of
+/// packets from the grain. Listeners are served from it. Thread-safe.
+/// </summary>
 public sealed class RelayVoice(string gathering, TimeProvider time)
 {
-    /// <summary>Older sound is given to nobody.</summary>
+    /// <summary>Sound older than this is dropped.</summary>
     public const long KeptMilliseconds = 1_000;
 
     /// <summary>A microphone counts as sounding for so long after its last sound.</summary>
@@ -23,10 +26,12 @@ public sealed class RelayVoice(string gathering, TimeProvider time)
 
     public Microphone[] Open { get; private set; } = [];
 
-    /// <summary>Seq of the newest run.</summary>
+    /// <summary>The sequence number of the newest run.</summary>
     public long Head => Volatile.Read(ref _head);
 
-    /// <summary>The event that tells <see cref="Open"/>: the same object until that changes.</summary>
+    /// <summary>
+    /// The encoded event that lists <see cref="Open"/>. It is the same object until the list changes.
+    /// </summary>
     public ReadyMessage Microphones
     {
         get
@@ -53,7 +58,7 @@ public sealed class RelayVoice(string gathering, TimeProvider time)
         }
     }
 
-    /// <summary>A run that was overtaken on its way here is dropped.</summary>
+    /// <summary>Adds a run of packets. One that arrives after a newer run is dropped.</summary>
     public void Add(SoundRun run)
     {
         lock (_gate)

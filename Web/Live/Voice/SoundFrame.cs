@@ -2,7 +2,10 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>Packets in each form that somebody needs, alone or with a frame of entries. Each is encoded once.</summary>
+/// <summary>
+/// The sound packets of one send round in a room. It caches their encoding as a binary or text message, alone or joined
+/// to a frame of log entries, so that each form is encoded once for all listeners.
+/// </summary>
 internal sealed class SoundFrame(byte[] packets)
 {
     private readonly Dictionary<(ReadyMessage Frame, SoundForm Form), ReadyMessage> _withFrames = [];

@@ -15,7 +15,7 @@ public interface IHubAnswer
 }
 
 /// <summary>
-/// An answer that writes its own JSON, for speed and so that bytes that were encoded once can be part of many answers. A record
+/// An answer that writes its own JSON, for speed and so that bytes encoded once can be part of many answers. A record
 /// in AnswerRecords.cs describes that JSON.
 /// </summary>
 public interface IHandWrittenAnswer : IHubAnswer
@@ -69,7 +69,7 @@ public sealed class HubAnswerConverter : JsonConverter<IHubAnswer>
 }
 
 /// <summary>The answer to a command: committed, or refused.</summary>
-/// <param name="Worth">Of a reflection: whether it earns a point, or why not.</param>
+/// <param name="Worth">For a reflection (a comment on a study item), whether it earns a point, or why not.</param>
 public sealed record Ack(
     Refusal? Refusal,
     long Seq = 0,
@@ -114,7 +114,7 @@ public sealed record Ack(
     }
 }
 
-/// <summary>The answer to Join: entries that follow the position told, or a snapshot.</summary>
+/// <summary>The answer to Join: the entries after the client's last position, or a snapshot of the room.</summary>
 public sealed record Joined : IHandWrittenAnswer
 {
     /// <summary>The seat that may get frames once this answer is written.</summary>
@@ -127,7 +127,7 @@ public sealed record Joined : IHandWrittenAnswer
     public SharedSnapshot? Snapshot { get; init; }
     public byte[]? Entries { get; init; }
 
-    /// <summary>For Arrive, as is the next.</summary>
+    /// <summary>Set only in the answer to Arrive, as is <see cref="IsListening"/>.</summary>
     public Welcome? Welcome { get; init; }
     public bool IsListening { get; init; }
 
@@ -236,16 +236,18 @@ public sealed record Replayed : IHandWrittenAnswer
     }
 }
 
-/// <summary>The answer to Hello: what the connection missed and what runs.</summary>
+/// <summary>The answer to Hello: the points that the client missed and the gatherings that are running.</summary>
 public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[] Points, IReadOnlyList<LiveBrief> Live)
     : IHandWrittenAnswer
 {
     public Refusal? Refusal { get; init; }
 
-    /// <summary>What the page read a moment before it connected still holds.</summary>
+    /// <summary>
+    /// Whether no news was sent lately, so that what the page loaded just before connecting is still valid.
+    /// </summary>
     public bool Calm { get; init; }
 
-    /// <summary>The node keeps to <see cref="LiveTransport.Pulse"/>.</summary>
+    /// <summary>Whether the node sends something at least every <see cref="LiveTransport.Pulse"/>.</summary>
     public bool HasPulse { get; init; }
 
     public void WriteTo(Utf8JsonWriter writer)
@@ -285,10 +287,10 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
     }
 }
 
-/// <summary>A gathering that runs, and how the asking member stands to it.</summary>
+/// <summary>A running gathering, and the calling member's relation to it.</summary>
 public sealed record LiveBrief(GatheringBrief Brief, Mine Mine);
 
-/// <summary>The answer to WatchBranch; empty to one who may not.</summary>
+/// <summary>The answer to WatchBranch. It is empty if the caller may not watch the branch.</summary>
 public sealed record BranchWatched(BranchLive? Live) : IHandWrittenAnswer
 {
     public Refusal? Refusal { get; init; }
@@ -304,7 +306,7 @@ public sealed record BranchWatched(BranchLive? Live) : IHandWrittenAnswer
     }
 }
 
-/// <summary>Done, with nothing to tell; or refused.</summary>
+/// <summary>An answer without data: success, or a refusal.</summary>
 public sealed record Done(Refusal? Refusal = null) : IHandWrittenAnswer
 {
     public void WriteTo(Utf8JsonWriter writer) { }

@@ -5,7 +5,10 @@ using Platform.Http;
 
 namespace Web.Live;
 
-/// <summary>Writes a gathering as the protocol's <c>Brief</c>, and its counts.</summary>
+/// <summary>
+/// Writes the JSON summary of a gathering (<c>Brief</c> in docs/api/protocol.md) for the hub's events and answers: its
+/// topic, times and attendance counts, and optionally the reader's own relation to it.
+/// </summary>
 public static class BriefJson
 {
     public static void Write(Utf8JsonWriter writer, GatheringInfo info, GatheringTerms terms, Counts counts, Mine? mine)
@@ -66,7 +69,7 @@ public static class BriefJson
         writer.WriteEndObject();
     }
 
-    /// <summary>The property <c>counts</c>.</summary>
+    /// <summary>Writes the property <c>counts</c>.</summary>
     public static void Write(Utf8JsonWriter writer, Counts counts)
     {
         writer.WriteStartObject("counts"u8);
@@ -81,7 +84,7 @@ public static class BriefJson
         writer.WriteEndObject();
     }
 
-    /// <summary>The property <c>voting</c>, in a meeting that votes.</summary>
+    /// <summary>Writes the property <c>voting</c>, if the meeting votes.</summary>
     public static void Voting(Utf8JsonWriter writer, Counts counts)
     {
         if (counts.Voting is { } voting)

@@ -6,15 +6,16 @@ using Platform.Http;
 namespace Web.Live;
 
 /// <summary>
-/// Writes an entry as the protocol's <c>Entry</c>. Of a hidden message neither text, picture nor recording is written: whoever
-/// comes after the hiding never receives them.
+/// Writes an entry of a room's log (a message, poll, question and so on) as the compact JSON that clients receive,
+/// <c>Entry</c> in docs/api/protocol.md. The text and attachments of a hidden message are omitted, so a client that
+/// joins after the hiding never receives them.
 /// </summary>
 public static class EntryJson
 {
     public static byte[] Encode(Entry entry, bool hidden) =>
         HubJson.Encode((entry, hidden), static (writer, of) => Write(writer, of.entry, of.hidden));
 
-    /// <summary>For a member whom the message answers or mentions.</summary>
+    /// <summary>Encodes a message for a member whom it answers or mentions.</summary>
     public static byte[] EncodeForCalled(Entry entry) => HubJson.Encode(entry, static (writer, message) =>
         {
             writer.WriteStartObject();
@@ -30,7 +31,9 @@ public static class EntryJson
         writer.WriteEndObject();
     }
 
-    /// <summary>The protocol's <c>Message</c>: the entry with what later entries did to it.</summary>
+    /// <summary>
+    /// Writes the protocol's <c>Message</c>: the entry with its reactions, reply count and hidden flag.
+    /// </summary>
     public static void Write(Utf8JsonWriter writer, RoomMessage message)
     {
         writer.WriteStartObject();
@@ -51,7 +54,7 @@ public static class EntryJson
         writer.WriteEndObject();
     }
 
-    /// <summary>The protocol's <c>Poll</c>: its opening with how it stands.</summary>
+    /// <summary>Writes the protocol's <c>Poll</c>: the entry that opened it, with its current tally.</summary>
     public static void Write(Utf8JsonWriter writer, PollState poll)
     {
         writer.WriteStartObject();
@@ -62,7 +65,7 @@ public static class EntryJson
         writer.WriteEndObject();
     }
 
-    /// <summary>The protocol's <c>Question</c>: the entry with how it stands.</summary>
+    /// <summary>Writes the protocol's <c>Question</c>: the entry with its votes and answer.</summary>
     public static void Write(Utf8JsonWriter writer, QuestionState question)
     {
         writer.WriteStartObject();
@@ -82,7 +85,7 @@ public static class EntryJson
         writer.WriteEndObject();
     }
 
-    /// <summary>The property <c>proceedings</c>, unless there are none.</summary>
+    /// <summary>Writes the property <c>proceedings</c>, if there are any.</summary>
     public static void Write(Utf8JsonWriter writer, Proceedings? proceedings)
     {
         if (proceedings?.ToJson() is { } json)
@@ -94,7 +97,7 @@ public static class EntryJson
 
     private static void Fields(Utf8JsonWriter writer, Entry entry, bool hidden)
     {
-        // Only what a member said can be hidden; a decision that is named by mistake stays on record.
+        // Only messages and questions can be hidden. A decision that is marked as hidden by mistake stays on record.
         hidden &= entry.Kind is EntryKind.Message or EntryKind.Question;
         writer.WriteNumber("s"u8, entry.Seq);
         writer.WriteString("k"u8, EnumNames.Get(entry.Kind));

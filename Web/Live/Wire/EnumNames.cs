@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Web.Live;
 
-/// <summary>The names of an enum's values as they are sent: camelCase, encoded once.</summary>
+/// <summary>Gives the hand-written JSON writers the camelCase name of an enum value, encoded once and cached.</summary>
 public static class EnumNames
 {
     public static JsonEncodedText Get<T>(T value)

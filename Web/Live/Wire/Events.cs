@@ -104,7 +104,7 @@ public static class Events
     public static ReadyMessage Microphones(string gathering, Microphone[] open) =>
         Serialize(nameof(IActivityClient.Microphones), new MicrophonesEvent(gathering, open));
 
-    /// <summary>For a connection that takes no binary messages.</summary>
+    /// <summary>Encodes sound packets as Base64, for a connection that cannot receive binary messages.</summary>
     public static ReadyMessage Sound(byte[] packets) =>
         Encode(nameof(IActivityClient.Sound), packets, static (writer, of) => writer.WriteBase64StringValue(of));
 

@@ -3,7 +3,10 @@ using Grains.Gatherings;
 
 namespace Web.Live;
 
-/// <summary>Writes the protocol's <c>Floor</c>: who speaks, who waits, by which rules.</summary>
+/// <summary>
+/// Writes the JSON for the floor (the right to speak) in a gathering's snapshot: the raised hands, the current speaker
+/// and the speaking rules. It is <c>Floor</c> in docs/api/protocol.md.
+/// </summary>
 public static class FloorJson
 {
     public static void Write(Utf8JsonWriter writer, FloorState floor)

@@ -6,8 +6,9 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// The hub's own JSON: one writer setting for all events and raw answers, and the envelope of a SignalR invocation.
-/// An event is encoded once and shared by every connection that gets it.
+/// Encodes messages of SignalR's JSON protocol by hand, so that an event is encoded once and shared by every connection
+/// that gets it. It holds the writer options for all events and hand-written answers, and writes the envelope of an
+/// invocation.
 /// </summary>
 public static class HubJson
 {

@@ -4,12 +4,18 @@ using Platform.Http;
 
 namespace Web.Live;
 
-/// <summary>Whether the arguments of hub methods are well formed.</summary>
+/// <summary>
+/// Checks that the arguments of hub methods are well formed, and parses some of them, before a command goes to a grain.
+/// It checks no rights.
+/// </summary>
 public static class RequestShape
 {
     private const int MaxMeant = 100;
 
-    /// <summary>Only meetings and chats take a choice among namesakes.</summary>
+    /// <summary>
+    /// Checks the ids that say which of several members with the same name a message mentions. Only meetings and chats
+    /// accept them.
+    /// </summary>
     public static bool Meant(string? room, string?[]? members) =>
         members is null
         || (room is not null && !RoomId.IsThread(room) && members.Length <= MaxMeant && members.All(Shape.Id));
@@ -18,11 +24,14 @@ public static class RequestShape
         picture is null || Shape.Picture(picture.Media, picture.Width, picture.Height);
 
     public static bool Clip(ClipRequest? clip) =>
-        // As long as was taken in with the upload.
+        // The length has no upper limit here, because the upload has checked it.
         clip is null
         || (Shape.Id(clip.Media) && clip.Kind is "voice" or "video" && clip.Seconds > 0 && clip.Bytes > 0);
 
-    /// <summary>Files are for chats and gatherings; notices and good deeds for chats alone.</summary>
+    /// <summary>
+    /// Checks a post's optional parts. Files are allowed in chats and gatherings, pinned notices and good deeds only in
+    /// chats.
+    /// </summary>
     public static bool Extras(string? room, PostRequest message) =>
         message is { File: null, Until: null, Good: false }
         || (
@@ -32,7 +41,7 @@ public static class RequestShape
             && message.Until is null or (>= 0 and <= VirtualQueries.MaxMoment)
         );
 
-    /// <summary>A poll's form as the grain gets it; null where it can mean none.</summary>
+    /// <summary>Converts a poll request to the form that the grain takes, or returns null if it is malformed.</summary>
     public static PollForm? Poll(PollRequest? poll) =>
         poll is { Options: { Length: <= 64 } options }
         && Shape.ClientId(poll.Id)

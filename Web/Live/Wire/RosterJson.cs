@@ -3,7 +3,10 @@ using Grains.Gatherings;
 
 namespace Web.Live;
 
-/// <summary>Writes a roster line as it stands, for officers only.</summary>
+/// <summary>
+/// Writes the JSON for one member's line in a gathering's roster (attendance list), with their current presence. Only
+/// officers are sent it.
+/// </summary>
 public static class RosterJson
 {
     public static void Write(Utf8JsonWriter writer, RosterStatus status)

@@ -5,8 +5,9 @@ using Grains.Gatherings;
 namespace Web.Live;
 
 /// <summary>
-/// The protocol's <c>Snapshot</c>, encoded once for everyone and closed for each: the shared bytes end before the
-/// last brace, then follow the bits that differ (who is muted, for officers; whether I am).
+/// The JSON snapshot of a room that a client gets when it joins or has fallen behind. The common part is encoded once
+/// for all readers, without its closing brace. <see cref="WriteTo"/> appends what differs: the list of muted members
+/// for officers, and whether the reader is muted.
 /// </summary>
 /// <param name="Open">UTF-8 JSON of the object without its last brace.</param>
 /// <param name="Muted">The property <c>muted</c> with a leading comma, for officers.</param>
