@@ -23,18 +23,14 @@ internal sealed partial class ClientFile(
 
     public string ETag => field ??= $"\"{Convert.ToHexStringLower(SHA256.HashData(_plain))[..32]}\"";
 
-    /// <summary>
-    /// A file with a hash in its name never changes and is cached for good. Browsers revalidate all others.
-    /// </summary>
+    /// <summary>A file with a hash in its name never changes. Browsers revalidate all others.</summary>
     public string CacheControl { get; } = hashed ? "public, max-age=31536000, immutable" : "no-cache";
 
     /// <summary>The hashes of a page's inline scripts and styles, for its Content-Security-Policy.</summary>
     public (string Element, string Sha256)[] Inline { get; } =
         path.EndsWith(".html", StringComparison.Ordinal) ? InlineOf(Encoding.UTF8.GetString(all[path])) : [];
 
-    /// <summary>
-    /// Returns the bytes in the best encoding that the request accepts. The encoding is null for uncompressed bytes.
-    /// </summary>
+    /// <summary>Returns the bytes in the best accepted encoding, which is null if uncompressed.</summary>
     public (byte[] Bytes, string? Encoding) For(string accepted) =>
         _brotli is not null && accepted.Contains("br", StringComparison.OrdinalIgnoreCase) ? (_brotli, "br")
         : _gzip is not null && accepted.Contains("gzip", StringComparison.OrdinalIgnoreCase) ? (_gzip, "gzip")

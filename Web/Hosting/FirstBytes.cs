@@ -11,9 +11,7 @@ namespace Web.Hosting;
 /// </summary>
 internal static class FirstBytes
 {
-    /// <summary>
-    /// Returns the verdict on the first bytes, or null if the client leaves or stays silent, or the server stops.
-    /// </summary>
+    /// <summary>Returns the verdict, or null if the client leaves or stays silent, or the server stops.</summary>
     /// <param name="judge">Returns its verdict, or null while it needs more bytes.</param>
     public static async ValueTask<T?> PeekAsync<T>(
         ConnectionContext connection,

@@ -19,9 +19,7 @@ public sealed class Http2Pages(PipeReader input, Stream tls) : PipeWriter, IDupl
     private const byte SettingsFrame = 4;
     private const ushort EnableConnectProtocol = 8;
 
-    /// <summary>
-    /// The buffer holds a full frame with its headers. Kestrel's own writer encrypts and sends each 4 KB separately.
-    /// </summary>
+    /// <summary>Holds a full frame with its headers. Kestrel's own writer sends each 4 KB separately.</summary>
     private static readonly StreamPipeWriterOptions Records = new(minimumBufferSize: 32 * 1024, leaveOpen: true);
 
     private readonly PipeWriter _tls = Create(tls, Records);

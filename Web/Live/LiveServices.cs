@@ -30,9 +30,7 @@ public static class LiveServices
     /// <summary>A request's headers must be complete within this time.</summary>
     public static readonly TimeSpan HeadersWithin = TimeSpan.FromSeconds(10);
 
-    /// <summary>
-    /// The calls of one client that may run at once, so that one which waits for a commit does not hold up a Replay.
-    /// </summary>
+    /// <summary>Concurrent calls per client, so that one waiting for a commit does not hold up a Replay.</summary>
     public const int CallsAtOnce = 4;
 
     /// <summary>Bytes that may wait for a slow socket before a write counts as busy.</summary>

@@ -17,9 +17,7 @@ public sealed class DocumentRoutes : IRoutes
         "<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content='width=device-width'><title>Hub API</title>"
         + "<div id=page></div><script src=/api/reference/scalar.js></script><script src=/api/reference/start.js></script>";
 
-    /// <summary>
-    /// Starts Scalar with everything switched off that would load external fonts or call external services.
-    /// </summary>
+    /// <summary>Starts Scalar without external fonts or services.</summary>
     private const string Start =
         "Scalar.createApiReference('#page', { url: '/api/reference/openapi.json', withDefaultFonts: false, "
         + "telemetry: false, showDeveloperTools: 'never', hideClientButton: true, "

@@ -44,9 +44,7 @@ public enum Lane
 /// <param name="afterOtherWork">Completes once the work that is queued now has had its turn.</param>
 public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int cores, Func<Task> afterOtherWork)
 {
-    /// <summary>
-    /// The batch size per core. A batch shares its reads and commits, but a larger one would make the chair wait.
-    /// </summary>
+    /// <summary>A batch shares its reads and commits, but a larger one would make the chair wait.</summary>
     public const int PassesPerCore = 24;
 
     /// <summary>
@@ -55,9 +53,7 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
     /// </summary>
     public static readonly TimeSpan Slowest = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>
-    /// The largest batch per core. A wait that would justify more was a stall, and no burst should follow it.
-    /// </summary>
+    /// <summary>The largest batch per core, so that no burst follows a stall.</summary>
     public const int MaxPasses = 48;
 
     /// <summary>
@@ -66,9 +62,7 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
     /// </summary>
     public static readonly TimeSpan Overdue = TimeSpan.FromSeconds(15);
 
-    /// <summary>
-    /// The share of <see cref="LiveOptions.HandshakesPerCore"/> for new pages. The rest is left for reconnects.
-    /// </summary>
+    /// <summary>The share of the handshake rate for new pages. The rest is left for reconnects.</summary>
     private const double ShareOfSockets = 0.9;
 
     /// <summary>Pages may pass in a burst of this many seconds' worth of their rate.</summary>
@@ -141,9 +135,7 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
         }
     }
 
-    /// <summary>
-    /// Admits a batch and returns its size: null if nobody waits, or 0 if only pages wait and their rate is used up.
-    /// </summary>
+    /// <summary>Admits a batch and returns its size: null if nobody waits, 0 if pages must wait.</summary>
     private int? LetSomePass(int max)
     {
         lock (_gate)

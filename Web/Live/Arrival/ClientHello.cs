@@ -17,9 +17,7 @@ public static class ClientHello
         SessionTicket = 35,
         PreSharedKey = 41;
 
-    /// <summary>
-    /// Returns the lane, or null until the record is complete. An unreadable record counts as new and is left to TLS.
-    /// </summary>
+    /// <summary>Returns null until the record is complete. An unreadable one counts as new.</summary>
     public static Lane? LaneOf(ReadOnlySequence<byte> received)
     {
         var reader = new SequenceReader<byte>(received);

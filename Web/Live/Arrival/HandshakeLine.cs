@@ -59,9 +59,7 @@ public sealed class HandshakeWait(TimeSpan length, CancellationToken closed)
 
     public void Add(TimeSpan more) => Interlocked.Add(ref _ticks, more.Ticks);
 
-    /// <summary>
-    /// Returns the connection's waiting time and resets it, so that only the first request counts it.
-    /// </summary>
+    /// <summary>Returns the waiting time and resets it, so that only the first request counts it.</summary>
     public static TimeSpan Take(HttpContext request) =>
         new(request.Features.Get<HandshakeWait>() is { } wait ? Interlocked.Exchange(ref wait._ticks, 0) : 0);
 }

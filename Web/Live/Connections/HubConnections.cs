@@ -45,9 +45,7 @@ public sealed partial class HubConnections(
     private long _stuckFrom;
     private long _newsAt = time.Milliseconds();
 
-    /// <summary>
-    /// Raised with true when a member's first device connects, and with false when the last disconnects.
-    /// </summary>
+    /// <summary>Raised when a member's first device connects (true) or the last leaves (false).</summary>
     public event Action<LiveConnection, bool>? MemberChanged;
 
     /// <summary>Raised when any device connects, but not for a program with an API token.</summary>
@@ -231,9 +229,7 @@ public sealed partial class HubConnections(
         }
     }
 
-    /// <summary>
-    /// Aborts the connections whose time after a <c>bye</c> is up, and closes those with a stuck write.
-    /// </summary>
+    /// <summary>Aborts connections whose time after a bye is up, and closes stuck ones.</summary>
     public void Sweep()
     {
         var now = time.Milliseconds();
@@ -255,9 +251,7 @@ public sealed partial class HubConnections(
         }
     }
 
-    /// <summary>
-    /// Closes connections with a stuck write, and notes the earliest time at which another scan can find one.
-    /// </summary>
+    /// <summary>Also notes the earliest time at which another scan can find a stuck write.</summary>
     private void SendOffStuck(long now)
     {
         _stuckFrom = now + StuckMilliseconds;

@@ -117,9 +117,7 @@ public sealed class LiveConnection
         return true;
     }
 
-    /// <summary>
-    /// Writes the message now, or queues it behind the write in progress. It is dropped if the queue is full.
-    /// </summary>
+    /// <summary>Writes the message now or queues it. It is dropped if the queue is full.</summary>
     public void Push(ReadyMessage message)
     {
         if (Volatile.Read(ref _waiting) is null && TryWrite(message, _time.Milliseconds()))
@@ -141,9 +139,7 @@ public sealed class LiveConnection
         Flush();
     }
 
-    /// <summary>
-    /// Marks the seat as ready for frames once the answer to Join, which is being written, has been sent.
-    /// </summary>
+    /// <summary>Marks the seat as ready for frames once the answer to Join has been sent.</summary>
     public void Seat(RelaySeat seat) => _outlet.Seat(seat);
 
     /// <summary>Plans the abort, or returns false if one is planned already.</summary>

@@ -18,9 +18,7 @@ public abstract class Outlet
     /// <summary>Writes the message. The task stays incomplete while the client's buffer is full.</summary>
     public abstract ValueTask WriteAsync(ReadyMessage message);
 
-    /// <summary>
-    /// Marks a room's seat as ready for frames once the answer to Join, which is being written, has been sent.
-    /// </summary>
+    /// <summary>Marks a room's seat as ready for frames once the answer to Join has been sent.</summary>
     public virtual void Seat(RelaySeat seat) => seat.Ready = true;
 
     /// <summary>Ends the connection after what was written has been sent.</summary>

@@ -69,9 +69,7 @@ internal sealed class FeedCache(Feed feed)
     /// <summary>Whether the picture has changed since that frame, and not merely become sharper.</summary>
     public bool HasChangedSince(uint? seen) => seen < _lastChange;
 
-    /// <summary>
-    /// Returns the index of the frame that a viewer needs next. A viewer who is before the key frame skips to it.
-    /// </summary>
+    /// <summary>Returns the index of a viewer's next frame. One who is before the key frame skips to it.</summary>
     /// <param name="seen">The number of the last frame that they were sent.</param>
     public static int Next(CachedFrame[] frames, uint? seen) =>
         frames.Length > 0 && seen - frames[0].Number is { } offset && offset < frames.Length ? (int)offset + 1 : 0;

@@ -10,28 +10,20 @@ namespace Web.Live;
 /// </summary>
 internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider time)
 {
-    /// <summary>
-    /// The most pages that one person may watch with on this node. A further page replaces the oldest.
-    /// </summary>
+    /// <summary>The most pages of one person on this node. A further page replaces the oldest.</summary>
     private const int MaxPerHolder = 4;
 
-    /// <summary>
-    /// An idle viewer is sent the feed list this often, so that proxies keep the connection and a dead one is noticed.
-    /// </summary>
+    /// <summary>Idle viewers are written to, so that proxies keep them and dead ones are noticed.</summary>
     private const long KeepAliveMilliseconds = 15_000;
 
-    /// <summary>
-    /// After this many bytes, with 8 KB added for each write, a round yields the thread to voice and messages.
-    /// </summary>
+    /// <summary>After this many bytes, plus 8 KB per write, a round yields to voice and messages.</summary>
     private const int PartBytes = 256 * 1024;
     private const int WriteBytes = 8 * 1024;
 
     /// <summary>The most latecomers who are sent a new key frame before everybody else.</summary>
     private const int MaxAwaitingKey = 16;
 
-    /// <summary>
-    /// A viewer who has lacked a change of the screen for this long is notified that their picture is out of date.
-    /// </summary>
+    /// <summary>A viewer who lacks a change of the screen for this long is notified of that.</summary>
     private const long BehindMilliseconds = 1_500;
 
     /// <summary>A smaller backlog is only the round in progress, and is reported as zero.</summary>

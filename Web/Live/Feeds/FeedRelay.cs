@@ -102,9 +102,7 @@ internal sealed class FeedRelay(
         Fan.BeginRound();
     }
 
-    /// <summary>
-    /// Renews the lease when it is due or a new key frame is wanted, and renews the viewers' passes that are due.
-    /// </summary>
+    /// <summary>Renews the lease if it is due or a key frame is wanted, and the passes that are due.</summary>
     private void KeepUp(IFeedObserver observer)
     {
         var (now, wanted) = (time.Milliseconds(), Fan.WantedKeys);

@@ -21,9 +21,7 @@ public sealed class FeedRelays(
 {
     public const string ContentType = "application/octet-stream";
 
-    /// <summary>
-    /// How long a relay without viewers is kept. It is longer than a polling viewer's pause between two requests.
-    /// </summary>
+    /// <summary>How long a relay without viewers is kept: longer than the pause between two polls.</summary>
     private const long EmptyMilliseconds = 10_000;
     private static readonly TimeSpan MaxPoll = TimeSpan.FromSeconds(10);
 

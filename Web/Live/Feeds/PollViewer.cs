@@ -16,9 +16,7 @@ internal sealed class PollViewer(FeedPass pass) : FeedViewer(pass)
         TaskCreationOptions.RunContinuationsAsynchronously
     );
 
-    /// <summary>
-    /// The messages for the response. It is empty if the poll ended before there was anything to send.
-    /// </summary>
+    /// <summary>The messages for the response, or none if the poll ended first.</summary>
     public Task<ReadyMessage[]> Answer => _answer.Task;
 
     /// <summary>

@@ -6,9 +6,7 @@ namespace Web.Live;
 /// <param name="earned">The running total that the budget has granted to each room so far.</param>
 internal sealed class RoomShare(double earned)
 {
-    /// <summary>
-    /// Hall screens have priority for this part of the share only, so that the phones are never left with nothing.
-    /// </summary>
+    /// <summary>Hall screens have priority for only this part, so that the phones always get something.</summary>
     public const double HallPart = 0.75;
 
     /// <summary>Enough for one detailed page of a shared screen and its sharper version.</summary>

@@ -103,9 +103,7 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
         }
     }
 
-    /// <summary>
-    /// Accepts a confirmation only if it covers new messages, so a client cannot send more often than the server does.
-    /// </summary>
+    /// <summary>Each must confirm new messages, so a client cannot send more often than the server.</summary>
     private bool TryConfirm(long count)
     {
         lock (_gate)

@@ -37,9 +37,7 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
     private const double BurstSeconds = 0.1;
     private const double BytesPerMegabit = 125_000;
 
-    /// <summary>
-    /// This part of the live traffic's rate stays reserved a second later, because a speaker's pauses are short.
-    /// </summary>
+    /// <summary>This part of the live rate stays reserved a second later, as a speaker's pauses are short.</summary>
     private const double LiveMemory = 0.95;
     private const long IdleMilliseconds = 5_000;
 

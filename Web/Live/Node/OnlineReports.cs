@@ -27,9 +27,7 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
         }
     }
 
-    /// <summary>
-    /// Called when a connected member's rights were reloaded, because they may belong to other organisations now.
-    /// </summary>
+    /// <summary>Updates a connected member's organisations after their rights were reloaded.</summary>
     public void Refreshed(Actor actor)
     {
         lock (_gate)

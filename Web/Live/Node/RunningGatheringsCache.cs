@@ -26,9 +26,7 @@ public sealed class RunningGatheringsCache(
     private Task<IReadOnlyList<GatheringBrief>>? _reading;
     private long _readAt;
 
-    /// <summary>
-    /// Returns the gatherings that concern the member, with live counts if the room is relayed on this node.
-    /// </summary>
+    /// <summary>Returns the member's gatherings, with live counts if the room is relayed on this node.</summary>
     public async ValueTask<IReadOnlyList<LiveBrief>> For(Actor actor)
     {
         // If a full page of gatherings is running, the shared list may be incomplete, so query the member's own.

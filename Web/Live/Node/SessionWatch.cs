@@ -20,9 +20,7 @@ public sealed class SessionWatch(
     ILogger<SessionWatch> logger
 )
 {
-    /// <summary>
-    /// Every session is looked up this often, in case the database triggers that list ended sessions were switched off.
-    /// </summary>
+    /// <summary>A safeguard, in case the database triggers that list ended sessions are switched off.</summary>
     private static readonly TimeSpan CompareAtLeastEvery = TimeSpan.FromMinutes(2);
 
     private long _checkedAt;
@@ -45,9 +43,7 @@ public sealed class SessionWatch(
             : null;
     }
 
-    /// <summary>
-    /// Lets HTTP requests of connected members rely on these checks instead of reading their session.
-    /// </summary>
+    /// <summary>Lets HTTP requests of connected members rely on these checks, which saves a read.</summary>
     public void Start() => sessions.ConfirmedAt = ConfirmedAt;
 
     public void Revoked(string member, string[] ended)

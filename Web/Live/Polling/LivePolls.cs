@@ -29,9 +29,7 @@ public sealed class LivePolls(
     private const int NameLength = 16;
     private const int IdLength = NameLength + 32;
 
-    /// <summary>
-    /// How long a negotiated id stays valid. A client may first wait for a WebSocket that never opens.
-    /// </summary>
+    /// <summary>A negotiated id is valid this long, as a client may first try a WebSocket in vain.</summary>
     private const long OfferMilliseconds = 120_000;
     private static readonly TimeSpan RouterPatience = TimeSpan.FromSeconds(3);
 

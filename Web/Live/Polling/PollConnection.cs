@@ -69,9 +69,7 @@ internal sealed class PollConnection(string id, PollMailbox mailbox) : LiveTrans
         return Inbound.Reader.CompleteAsync();
     }
 
-    /// <summary>
-    /// Waits out the minimum gap between responses, unless the client has just made a call and awaits its answer.
-    /// </summary>
+    /// <summary>Waits out the gap between responses, unless the client awaits the answer to a call.</summary>
     private async Task KeepGapAsync()
     {
         var (called, now) = (Volatile.Read(ref _called).Task, Environment.TickCount64);

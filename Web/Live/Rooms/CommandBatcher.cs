@@ -90,9 +90,7 @@ public sealed class CommandBatcher(
         return waiter.Task;
     }
 
-    /// <summary>
-    /// Runs the action once the batch in flight is answered. Returns false, and does nothing, if none is in flight.
-    /// </summary>
+    /// <summary>Runs the action once the batch in flight is answered, or returns false if there is none.</summary>
     public bool AfterAnswers(Action act)
     {
         lock (_gate)

@@ -19,9 +19,7 @@ public sealed class Departures(RelayDirectory relays, ActorReader actors, Visite
         }
     }
 
-    /// <summary>
-    /// Applies a leave that the user made while offline. Returns null if the session held a seat, or else the refusal.
-    /// </summary>
+    /// <summary>Applies a leave that was made offline. Returns null if the session held a seat.</summary>
     public async Task<Refusal?> LeaveAsync(LiveConnection by, string gathering)
     {
         if (by.IsProgram || !(await visited.GetAll(by.Member)).Contains(gathering))

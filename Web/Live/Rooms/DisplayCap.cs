@@ -14,9 +14,7 @@ public sealed class DisplayCap(LiveOptions options)
     // The times of the messages shown within the last second.
     private readonly Queue<long> _shown = new();
 
-    /// <summary>
-    /// Whether this new entry is left out of the live display, with <paramref name="inside"/> people connected.
-    /// </summary>
+    /// <summary>Whether a new entry is left out, with <paramref name="inside"/> people in the room.</summary>
     public bool LeavesOut(Entry entry, int inside, long now)
     {
         if (

@@ -181,9 +181,7 @@ public sealed partial class GatheringRelay
         }
     }
 
-    /// <summary>
-    /// Reads the entries that the grain has announced but this node lacks, or joins the read in progress.
-    /// </summary>
+    /// <summary>Reads the announced entries that this node lacks, or joins the read in progress.</summary>
     private Task Heal()
     {
         lock (_reads)

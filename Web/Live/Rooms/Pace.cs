@@ -58,9 +58,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// <summary>How much longer frames of sound are on a full node.</summary>
     private const int SoundStretchMilliseconds = 60;
 
-    /// <summary>
-    /// This many arrivals per second and core start a rush. It ends when the rate has fallen to half.
-    /// </summary>
+    /// <summary>This many arrivals per second and core start a rush. It ends at half that rate.</summary>
     private const double RushFrom = 30;
 
     /// <summary>
@@ -106,9 +104,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
 
     private double Cost => SendSeconds * (1 + (Encrypted / 4));
 
-    /// <summary>
-    /// The milliseconds between frames in a room with this many connections and entries a second. Zero means at once.
-    /// </summary>
+    /// <summary>Milliseconds between frames for these connections and entries a second. 0 means at once.</summary>
     public long Interval(int members, double rate)
     {
         // One room is sent by one thread, however many cores the node has.
@@ -178,9 +174,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         }
     }
 
-    /// <summary>
-    /// Records that a send round delivered these entries to these connections with this many socket writes.
-    /// </summary>
+    /// <summary>Records a send round's entries, connections and socket writes.</summary>
     public void Told(long entries, int members, int sends)
     {
         lock (_gate)

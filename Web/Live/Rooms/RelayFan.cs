@@ -24,9 +24,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     /// <summary>Counts and roster changes are sent at most this often.</summary>
     public const long CountsMilliseconds = 1_000;
 
-    /// <summary>
-    /// A seat that is further behind than this gets a frame with only the counts before it gets entries again.
-    /// </summary>
+    /// <summary>A seat further behind than this first gets a frame with only the counts.</summary>
     public const long BehindMilliseconds = 2_000;
 
     /// <summary>A round writes to at most this many connections before it lets other work run.</summary>

@@ -108,9 +108,7 @@ public sealed class RelayRing
             : slot.Json;
     }
 
-    /// <summary>
-    /// For an entry that only its subject and officers may see in full, returns that member. Otherwise returns null.
-    /// </summary>
+    /// <summary>Returns the entry's subject if only they and the officers may see it, or else null.</summary>
     public string? Discreet(long seq)
     {
         ref var slot = ref At((int)(seq - First));
@@ -122,9 +120,7 @@ public sealed class RelayRing
 
     public Entry EntryAt(long seq) => At((int)(seq - First)).Entry;
 
-    /// <summary>
-    /// Whether the entry is not shown live to this reader. Its author and the members whom it mentions always get it.
-    /// </summary>
+    /// <summary>Whether it is not shown live to this reader. Its author and those mentioned always get it.</summary>
     public bool IsLeftOut(long seq, string? reader)
     {
         ref var slot = ref At((int)(seq - First));
@@ -133,9 +129,7 @@ public sealed class RelayRing
 
     public long AddedAt(long seq) => At((int)(seq - First)).AddedAt;
 
-    /// <summary>
-    /// Drops entries beyond the size limits, and those added before the time <paramref name="oldest"/>.
-    /// </summary>
+    /// <summary>Drops entries beyond the size limits or added before <paramref name="oldest"/>.</summary>
     public void Trim(long oldest)
     {
         while (_count > 0 && (_count > MaxEntries || _bytes > MaxBytes || _slots[_start].AddedAt < oldest))

@@ -23,9 +23,7 @@ public sealed partial class RelayRoom
     private long _snapshotAt;
     private Counts? _snapshotCounts;
 
-    /// <summary>
-    /// How many older entries must be loaded before the ring covers the position <paramref name="after"/>.
-    /// </summary>
+    /// <summary>How many older entries must be loaded for the ring to cover a position.</summary>
     public long Missing(long after)
     {
         lock (_gate)
@@ -34,9 +32,7 @@ public sealed partial class RelayRoom
         }
     }
 
-    /// <summary>
-    /// Whether a client's position belongs to the current epoch (version of the log) and is not beyond its head.
-    /// </summary>
+    /// <summary>Whether a client's position is in the current epoch (version of the log) and exists.</summary>
     public bool Knows(string? epoch, long seq)
     {
         lock (_gate)
@@ -45,9 +41,7 @@ public sealed partial class RelayRoom
         }
     }
 
-    /// <summary>
-    /// Whether this node is slightly behind a client's position. Another node may have delivered those entries first.
-    /// </summary>
+    /// <summary>Whether this node is slightly behind a client's position, which another node delivered.</summary>
     public bool IsBehind(string? epoch, long seq)
     {
         lock (_gate)
@@ -169,9 +163,7 @@ public sealed partial class RelayRoom
         }
     }
 
-    /// <summary>
-    /// Returns the next page to read, right before the ring, in order to reach back to <paramref name="after"/>.
-    /// </summary>
+    /// <summary>Returns the next page to read, right before the ring, to reach back to a position.</summary>
     public (long After, int Count) PageBefore(long after)
     {
         lock (_gate)

@@ -10,9 +10,7 @@ public enum FrameOutcome
     /// <summary>Earlier entries are missing and must be read from the database.</summary>
     Gap,
 
-    /// <summary>
-    /// The frame is from another epoch of the log or another grain activation, so the relay must subscribe again.
-    /// </summary>
+    /// <summary>The frame is from another epoch or grain activation, so the relay must subscribe again.</summary>
     OtherHistory,
 }
 
@@ -51,9 +49,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     public string Epoch { get; private set; } = "";
     public long Incarnation { get; private set; }
 
-    /// <summary>
-    /// Rises whenever the room restarts from a snapshot, which invalidates all connections' positions.
-    /// </summary>
+    /// <summary>Rises when the room restarts from a snapshot, which invalidates all positions.</summary>
     public int Generation { get; private set; }
     public Counts Counts { get; private set; } = new(0, 0, 0, 0, 0, 0);
 
@@ -72,9 +68,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     public bool IsClosed => _fold?.State is GatheringState.Closed or GatheringState.Signed;
     public Proceedings? Proceedings => _fold?.Proceedings;
 
-    /// <summary>
-    /// The last entry that hid or edited a message. Anything read before it may contain outdated text.
-    /// </summary>
+    /// <summary>The last entry that hid or edited a message. Earlier reads may contain outdated text.</summary>
     public long LastRetraction { get; private set; }
     public int RosterWatchers { get; set; }
 
@@ -174,9 +168,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         }
     }
 
-    /// <summary>
-    /// Stops expecting entries beyond the head, because the database has none. A later frame may announce them again.
-    /// </summary>
+    /// <summary>Stops expecting entries that the database lacks, until a frame announces them again.</summary>
     public void Settle()
     {
         lock (_gate)

@@ -41,9 +41,7 @@ public sealed class RelaySeat(
     /// <inheritdoc cref="UnnamedParts.For"/>
     public IReadOnlySet<string>? Unnamed { get; init; }
 
-    /// <summary>
-    /// Whether the member is an officer of the room. <see cref="SeatReview"/> changes this and the next two properties.
-    /// </summary>
+    /// <summary><see cref="SeatReview"/> changes this and the next two properties.</summary>
     public bool Officer { get; set; } = officer;
 
     /// <summary>The member's rights when the room last checked this seat.</summary>

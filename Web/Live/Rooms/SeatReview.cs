@@ -27,9 +27,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
     }
 
-    /// <summary>
-    /// Checks all seats again if <paramref name="path"/> shows that the room's organisation has moved in the tree.
-    /// </summary>
+    /// <summary>Checks all seats again if the room's organisation has moved to this path in the tree.</summary>
     public void FollowTree(string path)
     {
         if (path != relay.Room.Info!.NodePath)
@@ -56,9 +54,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
     }
 
-    /// <summary>
-    /// Checks all seats. This also introduces them to a new grain activation, which knows no devices.
-    /// </summary>
+    /// <summary>Checks all seats, which also introduces their devices to a new grain activation.</summary>
     public void ReviewAll()
     {
         foreach (var seat in relay.Fan.Snapshot())
@@ -67,9 +63,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
     }
 
-    /// <summary>
-    /// Enters one seat again, because its command may reach a new activation before <see cref="ReviewAll"/> has.
-    /// </summary>
+    /// <summary>Enters one seat again, as its command may reach a new activation before the review does.</summary>
     public Task Remind(RelaySeat seat) => Review(seat);
 
     /// <summary>Repeats the checks for which the grain could not be reached.</summary>

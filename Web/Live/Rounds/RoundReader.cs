@@ -17,9 +17,7 @@ public sealed class RoundReader(GatheringAccess access, RoundResults results, Sh
     /// <summary>The number of opinions that a phone shows before the reader asks for more.</summary>
     private const int Leading = 3;
 
-    /// <summary>
-    /// Concurrent callers share one read. It starts after they asked, so a hidden opinion disappears at once.
-    /// </summary>
+    /// <summary>Concurrent callers share one read. It starts after they asked, so a hiding shows at once.</summary>
     private readonly GatheredReads<RoundView> _published = new(async keys =>
     {
         var pages = new Dictionary<string, RoundView>();
@@ -44,9 +42,7 @@ public sealed class RoundReader(GatheringAccess access, RoundResults results, Sh
             )
             : new RoundRead(CommonRefusals.NotFound);
 
-    /// <summary>
-    /// Reads a published result for a non-officer who is in the room. Their seat proves that they may read it.
-    /// </summary>
+    /// <summary>Reads a published result for a non-officer in the room, whose seat proves their right.</summary>
     public Task<RoundRead> ReadSeated(Actor actor, GatheringInfo info, int round) =>
         Shown(Seated(actor, info), _published.OfAsync($"{info.Id}/{round}"));
 

@@ -11,9 +11,7 @@ namespace Web.Live;
 /// </summary>
 public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
 {
-    /// <summary>
-    /// The most reflections in one push. The latest are sent, and the others appear when the page reloads.
-    /// </summary>
+    /// <summary>Only the latest reflections are pushed. The others appear when the page reloads.</summary>
     private const int MaxTold = 20;
 
     private readonly Lock _gate = new();
@@ -92,9 +90,7 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
         }
     }
 
-    /// <summary>
-    /// Rights are checked at each push, because the item's readership and a reader's rights can both change.
-    /// </summary>
+    /// <summary>Checks rights at each push, because the readership and a reader's rights can change.</summary>
     private async Task<List<LiveConnection>> Entitled(string item, Watched watched)
     {
         var readers = new List<LiveConnection>();

@@ -11,14 +11,10 @@ namespace Web.Live;
 /// </summary>
 public sealed partial class RelayFan
 {
-    /// <summary>
-    /// A round may start this much early, so that the packet which completes its frame starts it instead of a timer.
-    /// </summary>
+    /// <summary>A round may start this early, so that its last packet starts it instead of a timer.</summary>
     private const long EarlyMilliseconds = 8;
 
-    /// <summary>
-    /// The encoded sound up to <see cref="_partHead"/>, by the last run of packets that a listener has.
-    /// </summary>
+    /// <summary>The encoded sound up to <see cref="_partHead"/>, by a listener's last run of packets.</summary>
     private readonly Dictionary<long, SoundFrame> _sounds = [];
     private volatile bool _hasEars;
 
@@ -120,9 +116,7 @@ public sealed partial class RelayFan
         }
     }
 
-    /// <summary>
-    /// Records a round with sound for the pacing, and returns the milliseconds until the next may begin.
-    /// </summary>
+    /// <summary>Records the round for the pacing, and returns the milliseconds until the next.</summary>
     private long EndSoundRound()
     {
         var interval = pace.SoundInterval(_seats.Count);

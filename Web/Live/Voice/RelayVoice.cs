@@ -29,9 +29,7 @@ public sealed class RelayVoice(string gathering, TimeProvider time)
     /// <summary>The sequence number of the newest run.</summary>
     public long Head => Volatile.Read(ref _head);
 
-    /// <summary>
-    /// The encoded event that lists <see cref="Open"/>. It is the same object until the list changes.
-    /// </summary>
+    /// <summary>The event that lists <see cref="Open"/>. It is the same object until the list changes.</summary>
     public ReadyMessage Microphones
     {
         get

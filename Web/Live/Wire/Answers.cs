@@ -242,9 +242,7 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
 {
     public Refusal? Refusal { get; init; }
 
-    /// <summary>
-    /// Whether no news was sent lately, so that what the page loaded just before connecting is still valid.
-    /// </summary>
+    /// <summary>Whether no news was sent lately, so that what the page has just loaded is still valid.</summary>
     public bool Calm { get; init; }
 
     /// <summary>Whether the node sends something at least every <see cref="LiveTransport.Pulse"/>.</summary>

@@ -31,9 +31,7 @@ public static class EntryJson
         writer.WriteEndObject();
     }
 
-    /// <summary>
-    /// Writes the protocol's <c>Message</c>: the entry with its reactions, reply count and hidden flag.
-    /// </summary>
+    /// <summary>Writes the protocol's <c>Message</c>: the entry with its reactions and reply count.</summary>
     public static void Write(Utf8JsonWriter writer, RoomMessage message)
     {
         writer.WriteStartObject();
