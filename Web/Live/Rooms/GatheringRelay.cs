@@ -27,7 +27,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     public const int PageEntries = 300;
 
     /// <summary>
-    /// The longest pause between batches of a round of opinions. They are costly, because each batch encrypts the
+    /// The longest pause between batches of a round of opinions. They are costly, because each batch stores the
     /// round's whole state again.
     /// </summary>
     private static readonly TimeSpan RoundRest = TimeSpan.FromMilliseconds(100);
