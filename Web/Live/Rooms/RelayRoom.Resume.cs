@@ -5,14 +5,15 @@ using Modules.Meetings;
 namespace Web.Live;
 
 /// <summary>
-/// How a connection comes in: from its position where that can be honoured whole, else from a snapshot.
+/// The part of this node's copy of a room that brings a joining connection up to date. It replays the entries after the
+/// client's last position if they all fit in one answer, and otherwise supplies a snapshot of the room.
 /// </summary>
 public sealed partial class RelayRoom
 {
-    /// <summary>Entries that one answer replays; who is further behind gets a snapshot.</summary>
+    /// <summary>The most entries that one answer replays. A client that is further behind gets a snapshot.</summary>
     public const int MaxResume = 500;
 
-    /// <summary>How far back the ring is made to reach by reading.</summary>
+    /// <summary>The most older entries that are loaded from the database into the ring for one client.</summary>
     public const int MaxReach = RelayRing.MaxEntries - MaxResume;
 
     /// <summary>One snapshot serves everyone who comes within this time.</summary>
@@ -22,9 +23,7 @@ public sealed partial class RelayRoom
     private long _snapshotAt;
     private Counts? _snapshotCounts;
 
-    /// <summary>
-    /// How many entries would have to be read before <paramref name="after"/> is within the ring; 0: none.
-    /// </summary>
+    /// <summary>How many older entries must be loaded for the ring to cover a position.</summary>
     public long Missing(long after)
     {
         lock (_gate)
@@ -33,7 +32,7 @@ public sealed partial class RelayRoom
         }
     }
 
-    /// <summary>Whether the position is one of this history.</summary>
+    /// <summary>Whether a client's position is in the current epoch (version of the log) and exists.</summary>
     public bool Knows(string? epoch, long seq)
     {
         lock (_gate)
@@ -42,9 +41,7 @@ public sealed partial class RelayRoom
         }
     }
 
-    /// <summary>
-    /// Whether the position is a little beyond what has come here: another node may have told it first.
-    /// </summary>
+    /// <summary>Whether this node is slightly behind a client's position, which another node delivered.</summary>
     public bool IsBehind(string? epoch, long seq)
     {
         lock (_gate)
@@ -54,8 +51,8 @@ public sealed partial class RelayRoom
     }
 
     /// <summary>
-    /// Entries after a position as a ready JSON array for one reader, at most <paramref name="max"/>; null where the ring does not
-    /// reach back, or where <paramref name="whole"/> is asked and would not fit.
+    /// Returns at most <paramref name="max"/> entries after a position, as a JSON array for one reader. Returns null if
+    /// the ring does not cover the position, or if <paramref name="whole"/> is set and not all entries fit.
     /// </summary>
     public (byte[] Entries, long Last, long Head, int Generation)? Replay(
         long after,
@@ -91,9 +88,10 @@ public sealed partial class RelayRoom
     }
 
     /// <summary>
-    /// The shared snapshot; its head is the position to go on from. Encoded at most once per
-    /// <see cref="SnapshotMilliseconds"/>, and at once after a message was hidden. Who came to a chat after one of its
-    /// messages gets a snapshot without that.
+    /// Returns a snapshot, whose head is the position to continue from. The shared one is encoded at most once per
+    /// <see cref="SnapshotMilliseconds"/>, or at once after a message was hidden. A reader gets a personal one if they
+    /// joined the chat after one of its messages (<paramref name="from"/>), or may not see some names
+    /// (<paramref name="unnamed"/>).
     /// </summary>
     public (SharedSnapshot Snapshot, int Generation) Snapshot(long from = 0, IReadOnlySet<string>? unnamed = null)
     {
@@ -151,7 +149,7 @@ public sealed partial class RelayRoom
     /// <summary>How often a snapshot was encoded.</summary>
     public long SnapshotsEncoded { get; private set; }
 
-    /// <summary>Takes a page that ends right before the ring: from now on positions in it can be honoured.</summary>
+    /// <summary>Prepends a page of older entries. A page that does not end right before the ring is ignored.</summary>
     public void TakeBefore(IReadOnlyList<Entry> page)
     {
         lock (_gate)
@@ -165,9 +163,7 @@ public sealed partial class RelayRoom
         }
     }
 
-    /// <summary>
-    /// The range to read so that the ring reaches back to <paramref name="after"/>: one page right before it.
-    /// </summary>
+    /// <summary>Returns the next page to read, right before the ring, to reach back to a position.</summary>
     public (long After, int Count) PageBefore(long after)
     {
         lock (_gate)
