@@ -1,16 +1,24 @@
 namespace Grains.Gatherings;
 
-/// <summary>What a feed of live pictures shows. The names are sent in camelCase; never rename one.</summary>
+/// <summary>
+/// What a feed shows. A feed is one member's live video in a gathering. The names are sent in camelCase; never rename
+/// one.
+/// </summary>
 public enum FeedKind
 {
     Screen,
     Camera,
 }
 
-/// <summary>The sender opens a feed of their own; no command opens another's. The answer's <c>Seq</c> is its number.</summary>
-/// <param name="Tap">The page's id of the tap that opened it.</param>
-/// <param name="Resume">The page still holds it after a restart of the hub. Refused if it was closed meanwhile.</param>
-/// <param name="WithSound">A screen brings the sound of its tab.</param>
+/// <summary>
+/// Opens a feed for the member who sends the command; no command opens another member's. The answer's <c>Seq</c> is the
+/// feed's number.
+/// </summary>
+/// <param name="Tap">The id that the page gave to the member's tap on the button. It identifies retries.</param>
+/// <param name="Resume">
+/// The page is reopening a feed that it had before the hub restarted. This is refused if the feed was closed meanwhile.
+/// </param>
+/// <param name="WithSound">The shared screen includes the sound of its browser tab.</param>
 [GenerateSerializer, Immutable, Alias("open-feed")]
 public sealed record OpenFeed(
     Actor Actor,
@@ -20,7 +28,10 @@ public sealed record OpenFeed(
     [property: Id(3)] bool WithSound = false
 ) : RoomCommand(Actor)
 {
-    /// <summary>The sender replaces a picture that is still on its way, so the answer to a frame is held only briefly.</summary>
+    /// <summary>
+    /// The page may send a newer frame while the last is still being delivered, so the answer to a frame is delayed
+    /// only briefly.
+    /// </summary>
     [Id(4)]
     public bool Overtakes { get; init; }
 

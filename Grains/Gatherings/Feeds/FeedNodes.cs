@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>The web nodes that have viewers of a gathering, each with a lease and with what its budget for traffic allows.</summary>
+/// <summary>
+/// The web nodes that have viewers of a gathering's live video. Each holds a lease that it must renew, and reports how
+/// much traffic it can afford. The gathering's grain forwards frames and changes to them through this class.
+/// </summary>
 internal sealed class FeedNodes
 {
     private readonly Dictionary<string, (IFeedObserver Observer, FeedAudience Audience, DateTimeOffset Until)> _nodes =
@@ -17,13 +20,16 @@ internal sealed class FeedNodes
     public void Renew(string node, IFeedObserver observer, FeedAudience audience, DateTimeOffset now) =>
         _nodes[node] = (observer, audience, now + FeedLimits.Lease);
 
-    /// <summary>Bytes a second for each viewer of the node that has least. 0: no node passes such a feed on.</summary>
+    /// <summary>
+    /// The bytes a second that the most constrained node can send to each viewer. 0 means that no node forwards this
+    /// kind of feed.
+    /// </summary>
     public int RateOf(FeedKind kind) =>
         !Audiences.Any() ? int.MaxValue
         : kind == FeedKind.Screen ? Audiences.Min(static it => it.ScreenRate)
         : Audiences.Select(static it => it.CameraRate).Where(static it => it > 0).DefaultIfEmpty().Min();
 
-    /// <summary>Tells a change, and drops the nodes whose lease has run out.</summary>
+    /// <summary>Pushes the list of open feeds if it has changed, and drops the nodes whose lease has run out.</summary>
     public void Notify(OpenFeeds feeds, DateTimeOffset now)
     {
         foreach (var (node, (observer, _, until)) in _nodes)

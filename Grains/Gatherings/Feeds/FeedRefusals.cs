@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors of screen sharing and cameras. Each has a stable code, a Chinese and an English message, and optionally
+/// an HTTP status.
+/// </summary>
 public static class FeedRefusals
 {
     public static readonly Refusal Closed = new("feed.closed", "你的画面已停止。", "Your picture is no longer shown.");

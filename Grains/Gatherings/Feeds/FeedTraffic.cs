@@ -1,7 +1,10 @@
 namespace Grains.Gatherings;
 
-/// <summary>Takes frames from their senders to the web nodes and the recorder, and sets each sender's pace.</summary>
-/// <param name="state">The room as it is now; it may be replaced while a sender waits.</param>
+/// <summary>
+/// Implements <see cref="IFeedGrain"/> for a gathering's grain. It forwards video frames of shared screens and cameras
+/// to the web nodes and the recorder. It paces each sender by delaying the answer until the next frame is due.
+/// </summary>
+/// <param name="state">Returns the room's current state, which may be replaced while a sender waits.</param>
 internal sealed class FeedTraffic(
     Func<Room?> state,
     Func<DateTimeOffset> now,
@@ -9,7 +12,10 @@ internal sealed class FeedTraffic(
     TimeProvider clock
 )
 {
-    /// <summary>Up to so many viewers, pages capture ten frames of a screen a second instead of five. A few more are taken, so none waits.</summary>
+    /// <summary>
+    /// Up to this many viewers, pages capture ten frames of a screen a second instead of five. The hub accepts slightly
+    /// more than that, so that no frame has to wait.
+    /// </summary>
     private const int FewViewers = 200;
 
     private readonly FeedNodes _nodes = new();
@@ -58,7 +64,7 @@ internal sealed class FeedTraffic(
 
         if (Take(room, held, frame) is { } refusal)
         {
-            // The log follows at the next beat.
+            // The gathering's log records the close at the next tick.
             room.Feeds.Book.Close(held);
             Report(room);
             return new FeedAnswer(refusal);

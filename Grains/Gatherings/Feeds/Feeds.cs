@@ -3,12 +3,12 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Who is seen in a meeting. The log tells whose screen is shared. Of cameras it tells only that some are open, so that
-/// pages know when to ask for pictures.
+/// Decides who may share a screen or open a camera in a gathering; each is called a feed. The gathering's log records
+/// whose screen is shared. For cameras it records only that some are open, so that pages know when to request frames.
 /// </summary>
 public sealed class Feeds(Room room)
 {
-    /// <summary>Since when the log names a screen whose page has not come back after a restart.</summary>
+    /// <summary>Since when the log has named a shared screen whose page has not come back after a restart.</summary>
     private DateTimeOffset? _awaitedSince;
     private bool _wasRecording;
 
@@ -20,7 +20,7 @@ public sealed class Feeds(Room room)
 
     private IMicrophoneHost Voice => room.Stage;
 
-    /// <summary>Keeps those open that were before the room was reloaded.</summary>
+    /// <summary>Keeps the feeds open when the room's state is reloaded from the database.</summary>
     public void TakeOver(Feeds discarded) => (Book, _wasRecording) = (discarded.Book, discarded._wasRecording);
 
     public RoomAnswer DecideOpen(OpenFeed open, Draft draft)
@@ -31,7 +31,7 @@ public sealed class Feeds(Room room)
             return Done with { Seq = own.Shown.Number, At = draft.At };
         }
 
-        // A page that has only lost its network opens its feed as at first.
+        // A page that has only lost its network opens its feed as if it were new.
         open = Book.HasLapsed(open) ? open with { Resume = false } : open;
         var refusal = AuthorizeSeen(open.Actor, open.Kind)
             ?? (
@@ -79,7 +79,9 @@ public sealed class Feeds(Room room)
         };
     }
 
-    /// <summary>An officer who follows from the console has no seat, but the room knows of them.</summary>
+    /// <summary>
+    /// Whether the actor may watch. An officer who follows from the console has no seat, but may watch too.
+    /// </summary>
     public RoomAnswer DecideSee(SeeFeeds see)
     {
         var who = room.Attendance.Find(see.Actor.Member);
@@ -110,8 +112,8 @@ public sealed class Feeds(Room room)
     }
 
     /// <summary>
-    /// Closes the feeds of those who may no longer be seen, or whose page has gone. It runs after every turn, so that no
-    /// command has to think of them.
+    /// Closes the feeds of members who have lost the right to one, or whose page has gone. It runs after every turn, so
+    /// that no command has to remember it.
     /// </summary>
     public void Check(Draft draft)
     {
@@ -161,7 +163,10 @@ public sealed class Feeds(Room room)
         }
     }
 
-    /// <summary>The seat may go with the network. Any other loss of the right to be seen takes a new tap.</summary>
+    /// <summary>
+    /// A member who lost their seat along with the network may still resume. After any other loss of the right to a
+    /// feed they must tap again.
+    /// </summary>
     private void ForgetOldLapses(DateTimeOffset now) =>
         Book.ForgetLapses(it =>
             now - it.HeardAt >= FeedLimits.MaxSilence + FeedLimits.MaxLapse

@@ -1,17 +1,25 @@
 namespace Grains.Gatherings;
 
-/// <summary>The open feeds of one activation: one screen, and at most one camera for each person.</summary>
-/// <param name="fence">Keeps numbers and versions apart from those of the activation before.</param>
+/// <summary>
+/// The open video feeds of a gathering: one shared screen, and at most one camera for each member. They exist only in
+/// the memory of the grain's current activation.
+/// </summary>
+/// <param name="fence">
+/// The activation's number. It keeps feed numbers and versions distinct from those of earlier activations.
+/// </param>
 public sealed class FeedsState(long fence)
 {
     private const int NumbersPerFence = 4_099;
 
     private readonly List<HeldFeed> _open = [];
 
-    /// <summary>For everybody who had one open: the tap that may be resumed, or null after a close on purpose.</summary>
+    /// <summary>
+    /// For each member who has had a feed: the id of the tap with which it may be resumed, or null after a deliberate
+    /// close.
+    /// </summary>
     private readonly Dictionary<(string Member, FeedKind Kind), string?> _resumable = [];
 
-    /// <summary>Closed only because their page fell silent.</summary>
+    /// <summary>Feeds that were closed only because their page stopped sending.</summary>
     private readonly List<HeldFeed> _lapsed = [];
     private long _lastNumber = fence * NumbersPerFence;
 
@@ -28,7 +36,7 @@ public sealed class FeedsState(long fence)
     public HeldFeed? Find(string member, FeedKind kind) =>
         _open.Find(it => it.Owner.Member == member && it.Shown.Kind == kind);
 
-    /// <summary>After a restart nothing is known of anybody, and their page is believed.</summary>
+    /// <summary>After a restart nothing is known about any member, so their page's claim is accepted.</summary>
     public bool MayResume(OpenFeed open) =>
         _resumable.GetValueOrDefault((open.Actor.Member, open.Kind), open.Tap) == open.Tap;
 
@@ -39,7 +47,7 @@ public sealed class FeedsState(long fence)
     public bool HasLapsed(OpenFeed open) =>
         _lapsed.Exists(it => (it.Owner.Member, it.Shown.Kind, it.Tap) == (open.Actor.Member, open.Kind, open.Tap));
 
-    /// <summary>An open feed is judged by its owner's offices as they are now.</summary>
+    /// <summary>Updates the owner of open feeds, so that their rights follow their current posts.</summary>
     public void Refresh(Actor owner)
     {
         foreach (var held in _open)
@@ -69,7 +77,7 @@ public sealed class FeedsState(long fence)
         NoteChange();
     }
 
-    /// <summary>Only a new tap opens it again.</summary>
+    /// <summary>Closes a feed. It cannot be resumed: the member must tap again.</summary>
     public void Close(HeldFeed? held)
     {
         if (held is not null && _open.Remove(held))

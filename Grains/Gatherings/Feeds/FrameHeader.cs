@@ -2,10 +2,13 @@ using System.Buffers.Binary;
 
 namespace Grains.Gatherings;
 
-/// <summary>What stands before each picture of H.264 (docs/api/pictures.md). The hub reads nothing else of a frame.</summary>
-/// <param name="Number">Counts the frames of its feed.</param>
+/// <summary>
+/// The binary header that precedes each H.264 frame of a shared screen or camera (docs/api/pictures.md). The hub does
+/// not decode the frame itself.
+/// </summary>
+/// <param name="Number">The frame's sequence number in its feed.</param>
 /// <param name="At">When it reached the hub, in Unix milliseconds.</param>
-/// <param name="Length">Of what follows.</param>
+/// <param name="Length">The length of the payload in bytes.</param>
 public readonly record struct FrameHeader(
     FrameTraits Traits,
     int Feed,
@@ -20,7 +23,7 @@ public readonly record struct FrameHeader(
 
     public bool IsKey => Traits.HasFlag(FrameTraits.Key);
 
-    /// <summary>The header of a frame that is known to be whole.</summary>
+    /// <summary>Reads the header of a frame that has already been validated.</summary>
     public static FrameHeader From(ReadOnlySpan<byte> frame) =>
         new(
             (FrameTraits)frame[0],
@@ -32,7 +35,9 @@ public readonly record struct FrameHeader(
             BinaryPrimitives.ReadInt32BigEndian(frame[19..])
         );
 
-    /// <summary>Null unless the bytes are exactly one picture of a size that every viewer can decode.</summary>
+    /// <summary>
+    /// Returns the header, or null unless the bytes are exactly one frame of a size that every viewer can decode.
+    /// </summary>
     public static FrameHeader? Check(ReadOnlySpan<byte> frame) =>
         frame.Length > Bytes
         && From(frame) is { Width: > 0, Height: > 0 } header
@@ -43,7 +48,7 @@ public readonly record struct FrameHeader(
             ? header
             : null;
 
-    /// <summary>This header, with the length of the payload, and the payload.</summary>
+    /// <summary>Builds a whole frame from this header and the payload.</summary>
     public byte[] Before(ReadOnlySpan<byte> payload)
     {
         var frame = new byte[Bytes + payload.Length];
@@ -79,6 +84,6 @@ public enum FrameTraits
     /// <summary>It shows what the frame before it did, perhaps sharper. A viewer who lacks it is not behind.</summary>
     Unchanged = 8,
 
-    /// <summary>No picture: the hub tells a viewer in JSON which feeds are open.</summary>
+    /// <summary>The payload is no picture, but the JSON list of open feeds that the hub sends to a viewer.</summary>
     List = 128,
 }

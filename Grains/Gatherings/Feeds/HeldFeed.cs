@@ -1,14 +1,21 @@
 namespace Grains.Gatherings;
 
-/// <summary>An open feed: when its next frame may come, and whether that has to be a key frame.</summary>
+/// <summary>
+/// The pacing state of one open video feed (a shared screen or a camera): when its next frame may be sent, whether that
+/// has to be a key frame, and the sender's rate limit.
+/// </summary>
 public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedAt)
 {
-    /// <summary>Calls and bytes a second. Hub's own page, which waits for each answer, stays below half of both.</summary>
+    /// <summary>
+    /// The rate limit, in calls and bytes a second. Hub's own page waits for each answer, and stays below half of both.
+    /// </summary>
     private const int MaxCalls = 40;
     private const int MaxBytes = 1024 * 1024;
     private const double BurstSeconds = 3;
 
-    /// <summary>A latecomer and the replay start at a key frame, so the way from one is kept short.</summary>
+    /// <summary>
+    /// Latecomers and the replay start decoding at a key frame, so the run of frames after one is kept short.
+    /// </summary>
     private const int MaxBytesAfterKey = 3 * 1024 * 1024;
     private const int MaxFramesAfterKey = 600;
 
@@ -16,7 +23,10 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
     private const int SpreadsBetweenKeys = 10;
     private static readonly TimeSpan RecordedKeyEvery = TimeSpan.FromSeconds(10);
 
-    /// <summary>A sender that overtakes may send so often, however long the round takes. The hall's screen gets each frame.</summary>
+    /// <summary>
+    /// A sender that replaces undelivered frames may send this often, however long delivery to everybody takes. The
+    /// hall's screen gets every frame.
+    /// </summary>
     private static readonly TimeSpan OvertakeEvery = TimeSpan.FromMilliseconds(300);
 
     private TaskCompletionSource _stirred = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -25,7 +35,7 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
     private (DateTimeOffset At, TimeSpan Spread) _key;
     private (int Bytes, int Frames) _afterKey;
 
-    /// <summary>Seconds of the allowance that are spent.</summary>
+    /// <summary>How many seconds of the rate limit's allowance are used up.</summary>
     private double _spent;
 
     public Feed Shown => shown;
@@ -35,7 +45,7 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
     public DateTimeOffset HeardAt { get; private set; } = openedAt;
     public DateTimeOffset DueAt { get; private set; } = openedAt;
 
-    /// <summary>Until when the answer to the last frame is held.</summary>
+    /// <summary>The answer to the last frame is delayed until then.</summary>
     public DateTimeOffset AnswerAt => opened.Overtakes && _overtakeAt < DueAt ? _overtakeAt : DueAt;
 
     public bool WantsKey { get; private set; } = true;
@@ -59,14 +69,20 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
         Stir();
     }
 
-    /// <summary>Without ffmpeg, a cut costs a recorded screen up to its next key frame, so those are kept close.</summary>
+    /// <summary>
+    /// Requests key frames regularly during a recording. Without ffmpeg, cutting a recording loses the screen up to its
+    /// next key frame.
+    /// </summary>
     public void KeepKeysClose(DateTimeOffset now)
     {
         var age = now - _key.At;
         WantsKey |= _afterKey.Frames > 0 && age >= RecordedKeyEvery && age >= _key.Spread * SpreadsBetweenKeys;
     }
 
-    /// <summary>A node is still busy with earlier frames, as when many have just come.</summary>
+    /// <summary>
+    /// Delays the next frame because a web node is still busy with earlier ones, as when many viewers have just
+    /// arrived.
+    /// </summary>
     public void Postpone(TimeSpan backlog, DateTimeOffset now)
     {
         if (backlog > TimeSpan.Zero && now + backlog > DueAt)
@@ -77,7 +93,9 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
         }
     }
 
-    /// <summary>Counts a call. False if there are too many, or they carry too much.</summary>
+    /// <summary>
+    /// Counts a call against the rate limit. False if there are too many calls, or they carry too many bytes.
+    /// </summary>
     public bool TryHear(int bytes, DateTimeOffset now)
     {
         var cost = Math.Max(1.0 / MaxCalls, (double)bytes / MaxBytes);
@@ -86,7 +104,10 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
         return _spent <= BurstSeconds;
     }
 
-    /// <summary>False for a frame that nobody could decode, because the one before it was lost.</summary>
+    /// <summary>
+    /// Accepts a frame and computes when the next is due. False for a frame that nobody could decode, because the one
+    /// before it was lost.
+    /// </summary>
     /// <param name="rate">Bytes a second that each viewer can be sent.</param>
     /// <param name="interval">Between frames, if the rate allows it.</param>
     public bool TryTake(FrameHeader frame, int rate, TimeSpan interval, DateTimeOffset now)
@@ -105,7 +126,7 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
         IsSlowed = Spread > interval;
         _key = frame.IsKey ? (now, Spread) : _key;
         var upload = TimeSpan.FromSeconds(2.0 * frame.Length / MaxBytes);
-        // The way from the answer to the next frame counts towards the interval.
+        // The time between the last answer and this frame counts towards the interval.
         var from = DueAt > now - interval ? DueAt : now - interval;
         // A key frame replaces whatever the nodes have not sent yet.
         from = frame.IsKey && from > now ? now : from;

@@ -1,8 +1,9 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The live pictures of a gathering (docs/api/pictures.md). They pass through its grain, which decides who is seen, but
-/// wait for no turn that commits. Key: the gathering's id.
+/// The live video of a gathering: shared screens and cameras, called feeds (docs/api/pictures.md). Frames pass through
+/// the gathering's grain, which decides who may send. The calls interleave, so they never wait for a database commit.
+/// The key is the gathering's id.
 /// </summary>
 [Alias("feeds")]
 public interface IFeedGrain : IGrainWithStringKey
@@ -11,7 +12,9 @@ public interface IFeedGrain : IGrainWithStringKey
     /// Passes a frame on to the web nodes if it is of this person's open feed. The answer is held back until the next frame
     /// may come, so that a page in the background needs no timer.
     /// </summary>
-    /// <param name="frame">Empty: the sender has nothing new, and waits to be asked for something.</param>
+    /// <param name="frame">
+    /// An empty frame means that the sender has nothing new, and is waiting to be asked for a key frame.
+    /// </param>
     [Alias("show"), AlwaysInterleave]
     Task<FeedAnswer> Show(string member, int feed, byte[] frame);
 
@@ -19,12 +22,12 @@ public interface IFeedGrain : IGrainWithStringKey
     [Alias("watch"), AlwaysInterleave]
     Task<OpenFeeds?> Watch(string node, IFeedObserver observer, FeedAudience audience);
 
-    /// <summary>Null where the gathering is not open.</summary>
+    /// <summary>Counts the viewers. Null if the gathering is not open.</summary>
     [Alias("crowd"), AlwaysInterleave]
     Task<FeedCrowd?> Crowd();
 }
 
-/// <summary>Those who would take a screen or a film: everybody inside who is not on site.</summary>
+/// <summary>How many would receive a screen or a film: everybody in the room who is not on site.</summary>
 [GenerateSerializer, Immutable, Alias("feed-crowd")]
 public sealed record FeedCrowd([property: Id(0)] int Viewers, [property: Id(1)] int OnFullestNode);
 
@@ -53,8 +56,10 @@ public sealed record OpenFeeds([property: Id(0)] long Version, [property: Id(1)]
 
 /// <summary>What one web node can send to each of its viewers, in bytes a second.</summary>
 /// <param name="CameraRate">Of each camera; 0 while cameras have given way there.</param>
-/// <param name="WantedKeys">The feeds of which somebody there needs a key frame.</param>
-/// <param name="Backlog">How long its budget needs for the frames of the screen that viewers still lack.</param>
+/// <param name="WantedKeys">The feeds for which a viewer on that node needs a key frame.</param>
+/// <param name="Backlog">
+/// How long the node needs, within its traffic budget, to send the screen's frames that viewers still lack.
+/// </param>
 [GenerateSerializer, Immutable, Alias("feed-audience")]
 public sealed record FeedAudience(
     [property: Id(0)] int Viewers,
@@ -67,12 +72,12 @@ public sealed record FeedAudience(
 [GenerateSerializer, Immutable, Alias("feed-answer")]
 public sealed record FeedAnswer([property: Id(0)] Refusal? Refusal, [property: Id(1)] FeedStatus? Status = null);
 
-/// <summary>What a sender is to do, and what the viewers get.</summary>
+/// <summary>The answer to a frame: what the sender should do next, and how well the viewers are served.</summary>
 /// <param name="Ready">The next frame may be sent. Otherwise ask again without one.</param>
 /// <param name="Key">The next frame has to be a key frame, even if nothing has changed.</param>
 /// <param name="Delay">Milliseconds that the budget for traffic needs to bring the last frame to every viewer.</param>
 /// <param name="Slowed">The budget holds the frame rate down.</param>
-/// <param name="Paused">Of a camera: it has given way, and some or all viewers do not get it.</param>
+/// <param name="Paused">For a camera: it has been paused to save traffic, so some or all viewers do not get it.</param>
 /// <param name="Microphone">The number for the packets of a screen's sound; absent while the room has no voice.</param>
 [GenerateSerializer, Immutable, Alias("feed-status")]
 public sealed record FeedStatus(

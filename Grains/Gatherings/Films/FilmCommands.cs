@@ -10,7 +10,7 @@ public enum FilmQuality
     Sound,
 }
 
-/// <summary>The film or music on stage. Times are in milliseconds.</summary>
+/// <summary>The video or music that is playing for everybody in a gathering. Times are in milliseconds.</summary>
 /// <param name="Position">Where it was at the moment <paramref name="At"/>, which is Unix time by the hub's clock.</param>
 /// <param name="By">Who put it there.</param>
 [GenerateSerializer, Immutable, Alias("stage-film")]
@@ -44,7 +44,10 @@ public sealed record StageFilm(
     public long PositionAt(long moment) => Math.Min(Length, Position + (Playing ? Math.Max(0, moment - At) : 0));
 }
 
-/// <summary>Plays, pauses or seeks, or with null takes the film off the stage. The sender has looked it up.</summary>
+/// <summary>
+/// The command to play, pause or seek a film, or with null to take it off the stage. The caller has already loaded the
+/// film's details.
+/// </summary>
 /// <param name="Position">Null: from where it is.</param>
 [GenerateSerializer, Immutable, Alias("cue-film")]
 public sealed record CueFilm(Actor Actor, [property: Id(0)] StageFilm? Film, [property: Id(1)] long? Position = null)

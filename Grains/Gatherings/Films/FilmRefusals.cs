@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors of uploading and playing video and sound files. Each has a stable code, a Chinese and an English message,
+/// and optionally an HTTP status.
+/// </summary>
 public static class FilmRefusals
 {
     public static readonly Refusal Format = new(
@@ -64,7 +68,7 @@ public static class FilmRefusals
         400
     );
 
-    /// <summary>The refusal that a film's row names.</summary>
+    /// <summary>The refusal for the code that is stored with a failed film.</summary>
     public static Refusal OfRule(string rule) =>
         Array.Find([Format, NoConverter, Size, TooLong, TooHeavy], it => it.Rule == rule) ?? Interrupted;
 }

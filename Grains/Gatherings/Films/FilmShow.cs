@@ -4,12 +4,14 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The film or music on a meeting's stage. Play, pause and seek are entries of the log, from which every page works out where
-/// it is now.
+/// Controls the video or music that plays for everybody in a gathering. Play, pause and seek are entries in the
+/// gathering's log, from which every page computes the current position.
 /// </summary>
 public sealed class FilmShow(Room room)
 {
-    /// <summary>What may go on beside slides or a screen.</summary>
+    /// <summary>
+    /// The film on stage if it is sound only. Unlike a video, that can go on beside slides or a shared screen.
+    /// </summary>
     public StageFilm? Music => room.Proceedings.Film is { Video: false } music ? music : null;
 
     public RoomAnswer DecideCue(CueFilm cue, Draft draft)
@@ -94,6 +96,9 @@ public sealed class FilmShow(Room room)
             };
     }
 
-    /// <summary>Pages compare it with the clock on the wall, which the room's own time may differ from.</summary>
+    /// <summary>
+    /// The turn's time by the wall clock, which pages compare it with. The room's own time differs if the server's
+    /// clock has been set.
+    /// </summary>
     private long MomentOf(Draft draft) => (draft.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
 }

@@ -9,7 +9,7 @@ namespace Grains.Gatherings;
 /// <param name="Small">A rendition for large rooms and slow links.</param>
 /// <param name="Length">In milliseconds.</param>
 /// <param name="Progress">Of the conversion, in percent.</param>
-/// <param name="Fault">The rule by which its file was refused.</param>
+/// <param name="Fault">The code of the refusal with which its file was rejected.</param>
 [method: ExplicitConstructor]
 public sealed record Film(
     string Id,
@@ -27,7 +27,10 @@ public sealed record Film(
     DateTimeOffset At
 )
 {
-    /// <summary>A film without a small rendition gives its only one. Null for the sound of a video that has none apart.</summary>
+    /// <summary>
+    /// The media id of a rendition. A film without a small one returns its only one. Null for the sound of a video that
+    /// has no separate sound file.
+    /// </summary>
     public string? FileOf(FilmQuality quality) =>
         quality switch
         {
@@ -46,7 +49,10 @@ public sealed record Film(
         : null;
 }
 
-/// <summary>The films of gatherings. Their files expire with the room's media, and their names with its log.</summary>
+/// <summary>
+/// Stores the video and sound files that are uploaded for gatherings, and the progress of their conversion. The files
+/// expire with the gathering's other media, and their names with its log.
+/// </summary>
 public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts =>
@@ -74,7 +80,10 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
     public Task<Film?> Unfinished(string id) =>
         database.First<Film>($"{Select} where id = {id} and media is null and fault is null");
 
-    /// <summary>Begins a film without a file, in place of a failed try at it. A refusal if the id is taken or the gathering has too many.</summary>
+    /// <summary>
+    /// Creates the row of an upload, replacing a failed attempt at the same one. Returns a refusal if the id is taken
+    /// or the gathering has too many films.
+    /// </summary>
     public async Task<Refusal?> Begin(string id, string gathering, string owner, string name)
     {
         var now = clock.Now();
@@ -101,7 +110,7 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
             : CommonRefusals.Conflict;
     }
 
-    /// <summary>False if the film has been removed meanwhile.</summary>
+    /// <summary>Stores the conversion's progress. False if the film has been removed meanwhile.</summary>
     public async Task<bool> Advance(string id, int percent) =>
         await database.Execute($"update film set progress = {percent}, at = {clock.Now()} where id = {id}") == 1;
 

@@ -3,7 +3,10 @@ using Dapper;
 
 namespace Grains.Gatherings;
 
-/// <summary>The limits of a discussion group (分组讨论). It is no 党小组, and lasts for minutes.</summary>
+/// <summary>
+/// The limits of breakout groups (分组讨论). The chair splits a gathering, here called the hall, into groups that talk
+/// for some minutes and each write a summary. They are unrelated to the permanent Party groups (党小组).
+/// </summary>
 public static class Breakout
 {
     public const int MaxGroups = 1_000;
@@ -11,12 +14,14 @@ public static class Breakout
     public const int MaxMinutes = 120;
     public const int SummaryCodePoints = 2_000;
 
-    /// <summary>Somebody who has written nothing for so long lets go of the 小结.</summary>
+    /// <summary>
+    /// A writer who has been idle for this long gives up the summary, so that another member can continue.
+    /// </summary>
     public static readonly TimeSpan WriterIdle = TimeSpan.FromSeconds(60);
 }
 
-/// <summary>Somebody who belongs to a group.</summary>
-/// <param name="Muted">In the hall, and so here.</param>
+/// <summary>A member of a breakout group.</summary>
+/// <param name="Muted">They are muted in the hall, and therefore in the group too.</param>
 public sealed record GroupSeat(string Member, string Name, bool Muted = false)
 {
     public static string Write(GroupSeat[] seats) => JsonSerializer.Serialize(seats, StoredJson.Compact.GroupSeatArray);
@@ -24,7 +29,7 @@ public sealed record GroupSeat(string Member, string Name, bool Muted = false)
     public static GroupSeat[] Read(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.GroupSeatArray)!;
 }
 
-/// <summary>A group as it is stored.</summary>
+/// <summary>A row of the table <c>breakout</c>.</summary>
 /// <param name="Seats">JSON of <see cref="GroupSeat"/>s.</param>
 [method: ExplicitConstructor]
 internal sealed record BreakoutRow(
@@ -45,7 +50,9 @@ internal sealed record BreakoutRow(
 {
     public bool HasSeat(string member) => Array.Exists(GroupSeat.Read(Seats), seat => seat.Member == member);
 
-    /// <summary>The heading that the protocol gives every room.</summary>
+    /// <summary>
+    /// Describes the group as a gathering, because the protocol sends that description for every room.
+    /// </summary>
     public GatheringInfo InfoIn(GatheringInfo hall) =>
         new(
             Id,
@@ -66,17 +73,17 @@ internal sealed record BreakoutRow(
 /// <summary>One split of a hall, with its groups in order.</summary>
 public sealed record GroupRound(string Question, bool Ended, GroupLine[] Groups);
 
-/// <param name="Summary">小结; absent until it is handed in or the groups are back.</param>
+/// <param name="Summary">The group's summary; absent until it is handed in or the groups have ended.</param>
 public sealed record GroupLine(string Id, string Name, int People, string? Summary);
 
-/// <summary>A group that is out, and who belongs to it.</summary>
+/// <summary>A running group and its members.</summary>
 public sealed record GroupPeople(string Id, string Name, NamedPerson[] People);
 
-/// <summary>A group that calls the chair.</summary>
+/// <summary>A group that is calling for the chair.</summary>
 /// <param name="CalledAt">In Unix milliseconds.</param>
 [method: ExplicitConstructor]
 public sealed record GroupCall(string Id, string Name, long CalledAt);
 
-/// <summary>A group that is back, as its own people see it.</summary>
-/// <param name="Summary">小结; empty if none was written.</param>
+/// <summary>A group that has ended, as its own members see it.</summary>
+/// <param name="Summary">The group's summary; empty if none was written.</param>
 public sealed record FormerGroup(string Id, string Name, string Question, string Summary);

@@ -5,7 +5,10 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>A discussion group, with its own log and microphones. Key: its id.</summary>
+/// <summary>
+/// The grain of one breakout group of a gathering, with its own log of messages and its own microphones. The key is the
+/// group's id.
+/// </summary>
 [Alias("breakout")]
 public interface IBreakoutGrain : IRoomGrain
 {
@@ -13,16 +16,25 @@ public interface IBreakoutGrain : IRoomGrain
     [Alias("sound"), AlwaysInterleave]
     Task Sound(string member, byte[] packets);
 
-    /// <summary>Reads again who belongs to it, who is muted or 现场, and whether it has ended.</summary>
+    /// <summary>
+    /// Reloads what the gathering's grain has stored about the group: its members, who is muted or on site, and whether
+    /// it has ended.
+    /// </summary>
     [Alias("refresh")]
     Task Refresh();
 
-    /// <summary>The last entry that the person may not know; null if the group is not open to them now.</summary>
+    /// <summary>
+    /// The sequence number after which the member may read the group's log: 0 for its members, and the start of the
+    /// visit for a visitor. Null if they may read nothing.
+    /// </summary>
     [Alias("from"), ReadOnly]
     Task<long?> From(string member);
 }
 
-/// <summary>Sequences a <see cref="GroupRoom"/>.</summary>
+/// <summary>
+/// Runs the commands of a <see cref="GroupRoom"/> in turns: it decides a batch, commits it, and pushes the new entries
+/// to the relays on the web nodes.
+/// </summary>
 [CollectionAgeLimit(Minutes = 5)]
 internal sealed class BreakoutGrain(
     Breakouts breakouts,
@@ -41,7 +53,7 @@ internal sealed class BreakoutGrain(
     private OpenMicrophones? _toldMicrophones;
     private DateTimeOffset _refreshedAt;
 
-    /// <summary>The row as it was loaded, until a turn has followed it.</summary>
+    /// <summary>The row as it was loaded, kept until a turn has applied it to the room.</summary>
     private BreakoutRow? _unfollowed;
 
     private string Id => this.GetPrimaryKeyString();
@@ -54,7 +66,7 @@ internal sealed class BreakoutGrain(
     public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id)
     {
         await Find();
-        // A latecomer may be here before the gathering's word.
+        // A latecomer may arrive before the gathering's grain has told this grain to refresh.
         if (OpenRoom is { } room && Array.Exists(commands, it => MayComeFirst(it) && !room.IsSeated(it.Actor.Member)))
         {
             await Refresh();
@@ -157,7 +169,9 @@ internal sealed class BreakoutGrain(
     private static bool MayComeFirst(RoomCommand command) =>
         command is Enter or CallChair || Guests.IsGuest(command.Actor.Member);
 
-    /// <summary>An id can be asked for before its group exists, so an activation that found none looks again.</summary>
+    /// <summary>
+    /// Loads the room. A group can be called before it exists, so an activation that found no row tries again.
+    /// </summary>
     private async Task Find(CancellationToken cancellation = default)
     {
         if (await Turn.Load(cancellation) is { IsOpen: true } && _unfollowed is { } row)
@@ -201,7 +215,7 @@ internal sealed class BreakoutGrain(
             }
             catch (DbException)
             {
-                // The next beat tries again.
+                // The next tick tries again.
             }
         }
 

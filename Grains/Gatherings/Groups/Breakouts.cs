@@ -2,7 +2,10 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>The rows of discussion groups. Conversations go with the gathering's log, and the 小结 stay with its minutes.</summary>
+/// <summary>
+/// Queries the table of breakout groups, into which a gathering (the hall) is split for a while. Their messages are
+/// erased with the gathering's log, and their summaries stay with its minutes.
+/// </summary>
 public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts =>
@@ -22,7 +25,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
     private static Sql Columns =>
         $"id, gathering, round, question, name, unit, seats, ended, summary, handed_in, head, fence, alive_at";
 
-    /// <summary>Every split of the gathering, the first one first.</summary>
+    /// <summary>Every time that the gathering was split into groups, oldest first.</summary>
     public async Task<GroupRound[]> Rounds(string gathering) =>
         [
             .. (
@@ -42,7 +45,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
     public async Task<GroupLine?> Line(string gathering, string id) =>
         await Read(id) is { } row && row.Gathering == gathering ? LineOf(row) : null;
 
-    /// <summary>The groups that are out, in order.</summary>
+    /// <summary>The running groups with their members, in order.</summary>
     public async Task<GroupPeople[]> People(string gathering) =>
         [
             .. (
@@ -56,7 +59,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
             )),
         ];
 
-    /// <summary>The one that has waited longest first.</summary>
+    /// <summary>The groups that are calling for the chair, the longest waiting first.</summary>
     public async Task<GroupCall[]> Calls(string gathering) =>
         [
             .. await database.Query<GroupCall>(
@@ -67,7 +70,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
             ),
         ];
 
-    /// <summary>The groups that somebody was in when they were called back, the latest first.</summary>
+    /// <summary>The ended groups that the member was in when they ended, the latest first.</summary>
     public async Task<FormerGroup[]> Former(string gathering, string member)
     {
         var quoted = $"%\"{member}\"%";
@@ -84,7 +87,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
         ];
     }
 
-    /// <summary>The group's gathering; null unless the group is back.</summary>
+    /// <summary>The group's gathering; null unless the group has ended.</summary>
     public Task<string?> HallIfBack(string id) =>
         database.First<string>($"select gathering from breakout where id = {id} and ended = 1");
 
@@ -106,7 +109,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
             $"select {Columns} from breakout where gathering = {gathering} and round = {round} order by number"
         );
 
-    /// <summary>Those of these people who are marked 现场 in the group's hall.</summary>
+    /// <summary>Those of the members who are marked as on site in the group's gathering.</summary>
     internal Task<IReadOnlyList<string>> OnSite(string id, string[] members) =>
         database.Query<string>(
             $"""
@@ -115,7 +118,10 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
             """
         );
 
-    /// <summary>Raises the fence of a group that is out: from now on no older activation can write.</summary>
+    /// <summary>
+    /// Takes ownership of a running group by raising its fence number, so that no older activation of its grain can
+    /// write.
+    /// </summary>
     internal Task<BreakoutRow?> Take(string id, CancellationToken cancellation) =>
         database.WriteAsync(
             async (_, transaction) =>
@@ -129,8 +135,8 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
         );
 
     /// <summary>
-    /// The branch or 党小组 of people on the roster. Somebody who takes part here with an activity card counts for the
-    /// host.
+    /// The branch or Party group of each member on the roster. A mobile member who takes part with an activity card
+    /// counts for the host branch.
     /// </summary>
     /// <param name="only">Null for everybody.</param>
     internal async Task<Dictionary<string, SplitUnit>> Units(GatheringInfo info, SplitBy by, string[]? only = null)

@@ -1,27 +1,35 @@
 namespace Grains.Gatherings;
 
-/// <summary>How a hall is split. The names are stored and sent in camelCase; never rename one.</summary>
+/// <summary>
+/// How a gathering is split into breakout groups. The names are stored and sent in camelCase; never rename one.
+/// </summary>
 public enum SplitBy
 {
     Branch,
 
-    /// <summary>党小组; members who are in none go with the rest of their branch.</summary>
+    /// <summary>
+    /// By Party group (党小组), a subdivision of a branch. Members who are in none go with the rest of their branch.
+    /// </summary>
     PartyGroup,
     Random,
 }
 
-/// <summary>A branch or 党小组.</summary>
+/// <summary>A branch or a Party group.</summary>
 public sealed record SplitUnit(string Id, string Name);
 
 /// <param name="Unit">The id of the unit that it stands for, or empty.</param>
 public sealed record PlannedGroup(string Name, string Unit, GroupSeat[] Seats);
 
-/// <summary>Deals at least two people into groups. None has more than fifty, and nobody is alone.</summary>
+/// <summary>
+/// Divides two or more people into breakout groups. No group has more than fifty, and nobody is alone.
+/// </summary>
 internal static class GroupPlanner
 {
     private static readonly SplitUnit Mixed = new("", "联合小组");
 
-    /// <summary>Groups of at most <paramref name="size"/>, but for one of three where pairs do not come out even.</summary>
+    /// <summary>
+    /// Random groups of at most <paramref name="size"/>. With pairs and an odd number of people, one group has three.
+    /// </summary>
     public static PlannedGroup[] AtRandom(GroupSeat[] people, int size, Random random)
     {
         GroupSeat[] shuffled = [.. people];
@@ -29,7 +37,10 @@ internal static class GroupPlanner
         return [.. Deal(shuffled, size).Select(static (seats, nth) => new PlannedGroup($"第 {nth + 1} 组", "", seats))];
     }
 
-    /// <summary>Those who are the only one of their unit meet each other; a single one joins the smallest unit.</summary>
+    /// <summary>
+    /// One group for each unit. People who are the only one of their unit form a mixed group, and if there is just one
+    /// such person, they join the smallest unit.
+    /// </summary>
     public static PlannedGroup[] ByUnit(GroupSeat[] people, IReadOnlyDictionary<string, SplitUnit> unitOf)
     {
         var all = people.ToLookup(who => unitOf.GetValueOrDefault(who.Member, Mixed));

@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors of breakout groups and their summaries. Each has a stable code, a Chinese and an English message, and
+/// optionally an HTTP status.
+/// </summary>
 public static class GroupRefusals
 {
     public static readonly Refusal Question = new(

@@ -3,18 +3,22 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// A discussion group: a conversation, microphones and a 小结. Its people take part, and those who chair the meeting may
-/// visit. Attendance and order are the hall's.
+/// The in-memory state and the rules of one breakout group: a conversation, microphones and a written summary. Its
+/// members take part, and those who may chair the meeting can visit, which is announced to the group. Attendance and
+/// moderation stay with the main gathering, called the hall.
 /// </summary>
 internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 {
-    /// <summary>A page that loses its seat asks for it again. For an officer who was just moved, that is no visit.</summary>
+    /// <summary>
+    /// A page that loses its seat tries to enter again. For an officer who was just moved to another group, that must
+    /// not count as a visit.
+    /// </summary>
     private static readonly TimeSpan NoVisitAfterMove = TimeSpan.FromSeconds(5);
 
     private readonly GatheringInfo _hall;
     private readonly DeviceSet _devices;
 
-    /// <summary>For each visitor, the last entry before the visit.</summary>
+    /// <summary>For each visitor, the sequence number of the last entry before the visit.</summary>
     private readonly Dictionary<string, long> _visits = [];
 
     /// <summary>Those who have come and not left on purpose. They stay inside while their phone reconnects.</summary>
@@ -47,23 +51,28 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     public Proceedings Proceedings => Log.Fold.Proceedings;
     public bool IsOpen => Log.Fold.State == GatheringState.Open;
 
-    /// <summary>Those of its speakers whom the hall has marked 现场.</summary>
+    /// <summary>Those of its speakers who are marked as on site in the hall.</summary>
     public IReadOnlyList<string> SpeakersOnSite { get; set; } = [];
 
-    /// <summary>Every frame names them, so a web node that has lost one still takes their seats.</summary>
+    /// <summary>
+    /// Every update names these members, so that a web node which has missed one still removes them from the group.
+    /// </summary>
     public string[] MovedOut => [.. _movedOut.Keys];
 
     private NamedPerson[] People => Array.ConvertAll(_seats, static seat => new NamedPerson(seat.Member, seat.Name));
 
     public bool IsSeated(string member) => SeatOf(member) is not null;
 
-    /// <summary>The last entry that the person may not know; null if they may know none.</summary>
+    /// <summary>The sequence number after which the member may read the log; null if they may read nothing.</summary>
     public long? From(string member) =>
         IsSeated(member) ? 0
         : _visits.TryGetValue(member, out var from) ? from
         : null;
 
-    /// <summary>Keeps what is never stored from before the group was reloaded. A visit counts once it is announced.</summary>
+    /// <summary>
+    /// Keeps the state that is never stored when the group is reloaded. A visit is kept only if its announcement was
+    /// committed.
+    /// </summary>
     public void TakeOver(GroupRoom discarded)
     {
         Microphones.TakeOver(discarded.Microphones);
@@ -81,7 +90,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         }
     }
 
-    /// <summary>Follows what the meeting has stored: who belongs here, and whether the group has ended.</summary>
+    /// <summary>Applies what the hall has stored: who belongs here, and whether the group has ended.</summary>
     public void Follow(BreakoutRow? row, Draft draft)
     {
         if (row is not { Ended: false })
@@ -235,7 +244,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         }
     }
 
-    // The announcement ends only with a leave that is seen here. In doubt, a visitor stays announced.
+    // A visitor stays announced until this grain sees them leave, so that nobody can listen unannounced.
     private RoomAnswer Release(Exit exit, Draft draft)
     {
         var member = exit.Actor.Member;

@@ -1,7 +1,10 @@
 namespace Grains.Gatherings;
 
-/// <summary>What the room of a group has beside its messages. Its visitors are the proceedings' observers.</summary>
-/// <param name="Summary">小结</param>
+/// <summary>
+/// The state of a breakout group that its members see besides its messages. Its visitors are listed in the room's
+/// <see cref="Proceedings"/> as observers.
+/// </summary>
+/// <param name="Summary">The summary that the group writes for the chair.</param>
 /// <param name="Writer">Who writes it, or wrote it last.</param>
 [GenerateSerializer, Immutable, Alias("group-state")]
 public sealed record GroupState(
@@ -12,11 +15,12 @@ public sealed record GroupState(
     [property: Id(4)] bool HandedIn = false
 )
 {
-    /// <summary>Since when the group calls the chair, in Unix milliseconds.</summary>
+    /// <summary>Since when the group has been calling for the chair, in Unix milliseconds.</summary>
     [Id(5)]
     public long? CalledAt { get; init; }
 }
 
+/// <summary>What a member does with the group's summary, which only one of them can write at a time.</summary>
 public enum SummaryStep
 {
     /// <summary>Begins to write, or goes on. Nobody else can meanwhile.</summary>
@@ -25,11 +29,12 @@ public enum SummaryStep
     /// <summary>Lets somebody else write.</summary>
     Pause,
 
-    /// <summary>The same, and the chair sees it.</summary>
+    /// <summary>Stops writing and shows the summary to the chair.</summary>
     HandIn,
 }
 
-/// <param name="Text">Null keeps the text. A new one is taken only from the person who began to write last.</param>
+/// <summary>Writes the summary. This command is for a group's grain, and the main gathering refuses it.</summary>
+/// <param name="Text">Null keeps the text. A new one is accepted only from the member who began to write last.</param>
 [GenerateSerializer, Immutable, Alias("write-summary")]
 public sealed record WriteSummary(Actor Actor, [property: Id(0)] SummaryStep Step, [property: Id(1)] string? Text)
     : RoomCommand(Actor)
@@ -37,7 +42,10 @@ public sealed record WriteSummary(Actor Actor, [property: Id(0)] SummaryStep Ste
     internal override RoomAnswer DecideIn(Room room, Draft draft) => new(CommonRefusals.NotFound);
 }
 
-/// <summary>A group's people call the chair and take the call back. Whoever may visit can dismiss it.</summary>
+/// <summary>
+/// A group's members call for the chair, or cancel the call. Anybody who may visit the group can dismiss it. The main
+/// gathering refuses this command.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("call-chair")]
 public sealed record CallChair(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor)
 {

@@ -2,7 +2,9 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>A group's 小结, which one person writes at a time.</summary>
+/// <summary>
+/// The rules for a breakout group's written summary. One member writes it at a time, and hands it in to the chair.
+/// </summary>
 internal sealed class GroupSummary(GroupRoom room)
 {
     private DateTimeOffset? _writtenAt;
@@ -47,7 +49,7 @@ internal sealed class GroupSummary(GroupRoom room)
         };
     }
 
-    /// <summary>Somebody who was moved to another group lets go of it.</summary>
+    /// <summary>Frees the summary if its writer was moved to another group.</summary>
     public void ReleaseMovedWriter(Draft draft)
     {
         if (room.Proceedings.Group is { IsWriting: true, Writer: { } writer } group && !room.IsSeated(writer.Member))
@@ -56,7 +58,9 @@ internal sealed class GroupSummary(GroupRoom room)
         }
     }
 
-    /// <summary>A phone that was put away must not hold the 小结 until the end.</summary>
+    /// <summary>
+    /// Frees the summary if its writer is idle, so that a phone which was put away does not block it until the end.
+    /// </summary>
     public void ReleaseIdleWriter(Draft draft)
     {
         if (

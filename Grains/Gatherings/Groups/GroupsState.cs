@@ -1,6 +1,8 @@
 namespace Grains.Gatherings;
 
-/// <summary>Who is in which group while a hall is split. Guarded by the gathering's turn.</summary>
+/// <summary>
+/// Who is in which breakout group while a gathering is split. Only the gathering's grain uses it, so it needs no lock.
+/// </summary>
 public sealed class GroupsState
 {
     private readonly Dictionary<string, PlannedGroup> _groups = [];
@@ -8,7 +10,10 @@ public sealed class GroupsState
 
     public IEnumerable<string> Ids => _groups.Keys;
 
-    /// <summary>Read before a turn in which latecomers ask for their group.</summary>
+    /// <summary>
+    /// The branch or Party group of each latecomer. It is read from the database before the turn in which they are
+    /// assigned.
+    /// </summary>
     public Dictionary<string, SplitUnit> UnitsOfLatecomers { get; set; } = [];
 
     public string? GroupOf(string member) => _groupOf.GetValueOrDefault(member);
@@ -36,7 +41,7 @@ public sealed class GroupsState
             .Key;
     }
 
-    /// <summary>Takes somebody out of their group, and returns those who stay.</summary>
+    /// <summary>Removes a member from their group, and returns those who stay.</summary>
     public GroupSeat[] Unseat(string member)
     {
         var id = _groupOf[member];
@@ -45,7 +50,7 @@ public sealed class GroupsState
         return _groups[id].Seats;
     }
 
-    /// <summary>Adds or replaces a seat, and returns all of that group.</summary>
+    /// <summary>Adds a member to a group or updates their entry, and returns all members of that group.</summary>
     public GroupSeat[] Seat(string id, GroupSeat seat)
     {
         var seats = _groups[id].Seats;

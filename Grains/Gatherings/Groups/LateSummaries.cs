@@ -2,12 +2,17 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>Takes a 小结 after the recall. The group's room has ended, so the hall decides while it is open.</summary>
+/// <summary>
+/// Lets members finish their breakout group's summary after the groups have been called back. The group's own grain has
+/// ended by then, so the main gathering takes the text for as long as it is open.
+/// </summary>
 public sealed class LateSummaries(Room room)
 {
     private readonly Dictionary<string, BreakoutRow> _rows = [];
 
-    /// <summary>Reads the groups that the next turn's commands name.</summary>
+    /// <summary>
+    /// Loads the groups that the next turn's commands name, because commands cannot read the database themselves.
+    /// </summary>
     public async ValueTask Read(RoomCommand[] commands, Breakouts breakouts)
     {
         _rows.Clear();

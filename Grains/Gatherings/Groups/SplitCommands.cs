@@ -1,10 +1,10 @@
 namespace Grains.Gatherings;
 
-/// <summary>A hall's groups are out.</summary>
-/// <param name="Round">Seq of the entry that split it.</param>
+/// <summary>The state of a gathering (the hall) while it is split into breakout groups.</summary>
+/// <param name="Round">The sequence number of the log entry that split it, which identifies the split.</param>
 /// <param name="EndsAt">When everybody returns, in Unix milliseconds.</param>
 /// <param name="Leader">Who split it. They and the chair stay in the hall.</param>
-/// <param name="Notice">Seq of the hall's message that was last written to all groups.</param>
+/// <param name="Notice">The sequence number of the hall's last announcement to all groups.</param>
 [GenerateSerializer, Immutable, Alias("group-split")]
 public sealed record GroupSplit(
     [property: Id(0)] long Round,
@@ -47,8 +47,10 @@ public sealed record MoveToGroup(Actor Actor, [property: Id(0)] string Member, [
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.DecideMove(this, draft);
 }
 
-/// <summary>The 小结 of a group that is back.</summary>
-/// <param name="Replaces">The text that the writer saw. If it is given, no other is overwritten.</param>
+/// <summary>Changes the summary of a group that has already ended.</summary>
+/// <param name="Replaces">
+/// The text that the writer saw. If it is given and the summary has changed since, the command is refused.
+/// </param>
 [GenerateSerializer, Immutable, Alias("write-late-summary")]
 public sealed record WriteLateSummary(
     Actor Actor,

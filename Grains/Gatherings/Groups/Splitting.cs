@@ -3,11 +3,13 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The hall's side of 分组讨论. Everybody keeps their seat here while they also sit in a group, so attendance never breaks.
+/// Splits a gathering (the hall) into breakout groups, assigns and moves people, and calls them back. Each group then
+/// runs in a grain of its own. Everybody keeps their seat in the hall while they are in a group, so their attendance is
+/// not interrupted.
 /// </summary>
 public sealed class Splitting(Room room)
 {
-    /// <summary>Null unless the groups are out.</summary>
+    /// <summary>Null unless the gathering is split now.</summary>
     public GroupsState? Groups { get; set; }
 
     public LateSummaries LateSummaries { get; } = new(room);
@@ -19,7 +21,10 @@ public sealed class Splitting(Room room)
         : how == SplitBy.Random && request.Size is not (>= 2 and <= Breakout.MaxPeople) ? GroupRefusals.Size
         : null;
 
-    /// <summary>Somebody in the hall without a phone cannot take part; they get a group when they open the room.</summary>
+    /// <summary>
+    /// Proposes the groups. Somebody on site without a phone is left out, and gets a group when they open the
+    /// gathering's page.
+    /// </summary>
     public (Refusal? Refusal, PlannedGroup[] Groups) Plan(
         Actor actor,
         SplitRequest request,
@@ -47,7 +52,7 @@ public sealed class Splitting(Room room)
         var question = Texts.Required(() => request.Question);
         if (room.Proceedings.Split is { } running)
         {
-            // The answer was lost, and the chair's page asks again.
+            // The same request again is a retry after a lost answer.
             return (running.Leader, running.Question, running.By) == (actor.Member, question, request.By)
                 ? null
                 : GroupRefusals.Out;
@@ -234,7 +239,10 @@ public sealed class Splitting(Room room)
         }
     }
 
-    /// <summary>Somebody without a group of their own may be visiting any.</summary>
+    /// <summary>
+    /// Has the attendee's group reload their state. Somebody without a group may be visiting any, so then all groups
+    /// reload.
+    /// </summary>
     public void RefreshGroupOf(Attendee who, Draft draft)
     {
         if (Groups is not null && (who.Connected || Guests.IsGuest(who.Member)))
@@ -256,7 +264,7 @@ public sealed class Splitting(Room room)
         : endsAt > room.Terms.ClosesAt.ToUnixTimeMilliseconds() ? GroupRefusals.PastTheEnd
         : null;
 
-    // A guest's page holds no connection, and keeps the seat by asking.
+    // A guest's page holds no connection, and keeps its seat by polling.
     private static bool HasDevice(Attendee who) => who.Connected || who.IsInGrace || Guests.IsGuest(who.Member);
 
     private bool GoesToAGroup(Attendee who, string leader) =>

@@ -9,20 +9,27 @@ public enum RecordingState
     /// <summary>It ended because the sound could not be stored.</summary>
     Failed,
 
-    /// <summary>It ended at an item about a person, or because an evaluation or a vote on a person began.</summary>
+    /// <summary>
+    /// It was stopped for privacy: at an agenda item about a person, or because an evaluation or a vote on a person
+    /// began.
+    /// </summary>
     Barred,
 }
 
+/// <summary>The chair's command to start or stop recording.</summary>
 [GenerateSerializer, Immutable, Alias("set-recording")]
 public sealed record SetRecording(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOrder
 {
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Recording.DecideRecording(this, draft);
 }
 
-/// <summary>Whether a branch is rating or grading its members (民主评议).</summary>
+/// <summary>
+/// Whether a branch is evaluating its members (民主评议), during which its meetings must not be recorded. A module
+/// implements it.
+/// </summary>
 public interface IRunningEvaluations
 {
-    /// <param name="path">Of the branch, or of a 党小组 in it.</param>
+    /// <param name="path">The path of the branch in the organisation tree, or of a Party group in it.</param>
     Task<bool> IsEvaluating(string path);
 }
 

@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors of recording a gathering and of its replay. Each has a stable code, a Chinese and an English message, and
+/// optionally an HTTP status.
+/// </summary>
 public static class RecordingRefusals
 {
     public static readonly Refusal LifeMeeting = new(

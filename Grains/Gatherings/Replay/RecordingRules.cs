@@ -2,15 +2,20 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>When sound and screen are kept.</summary>
+/// <summary>
+/// Decides when a gathering's sound and shared screen are recorded. Only the chair starts a recording, and nothing is
+/// recorded while the meeting deals with a person.
+/// </summary>
 public sealed class RecordingRules(Room room)
 {
-    /// <summary>What only the database knows: the branch that meets is evaluating its members.</summary>
+    /// <summary>
+    /// The branch is evaluating its members. <see cref="SoundRecorder"/> reads this from the database.
+    /// </summary>
     public bool IsEvaluating { get; set; }
 
     public bool CannotStoreSound { get; set; }
 
-    /// <summary>It rests while the groups are out.</summary>
+    /// <summary>A recording pauses while the gathering is split into breakout groups.</summary>
     public bool IsRecording => room.Proceedings is { Recording: RecordingState.On, Split: null };
 
     private bool IsAboutPeople =>
@@ -42,11 +47,12 @@ public sealed class RecordingRules(Room room)
 
         if (set.On)
         {
-            // A speaker has to be told first, and that is done when a microphone opens.
+            // A speaker must be warned of the recording first. The warning is shown when a microphone opens, so all are
+            // closed.
             room.Stage.Microphones.Book.CloseAll();
         }
 
-        // A presenter looks at what they share, and would not see that it is recorded now.
+        // A presenter is looking at what they share, and would not notice that it is now recorded.
         if (set.On && room.Proceedings.Screen?.By != set.Actor.Member)
         {
             room.Feeds.EndScreen(draft);
@@ -65,8 +71,8 @@ public sealed class RecordingRules(Room room)
     }
 
     /// <summary>
-    /// The proceedings at another item. No title tells what people will say, so outside a 党课 the recording waits for the
-    /// chair.
+    /// The room's state after moving to another agenda item. A title does not show what people will say, so except in a
+    /// Party lesson the recording pauses until the chair resumes it.
     /// </summary>
     public Proceedings AtItem(int item)
     {

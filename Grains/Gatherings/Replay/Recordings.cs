@@ -4,8 +4,9 @@ using Platform.Storage;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The recorded sound of gatherings. Each <see cref="Take"/> is an upload of its speaker, named <c>start/length</c> and, unless it is a
-/// voice, <c>/source</c>. So it is backed up, held and expires with the room's other media.
+/// Stores and reads the recorded sound of gatherings. Each <see cref="Take"/> (a stretch of one speaker's sound) is
+/// stored as a media file owned by that speaker, named <c>start/length</c> and, unless it is a voice, <c>/source</c>.
+/// So backups, legal holds and expiry treat it like the gathering's other media.
 /// </summary>
 public sealed class Recordings(HubDatabase database, MediaStore media, CommandRunner commands) : IFeature
 {
@@ -77,7 +78,7 @@ public sealed class Recordings(HubDatabase database, MediaStore media, CommandRu
             )
         ).ToDictionary(static row => row.Member, static row => row.Name);
 
-    /// <summary>Empty if it has been withdrawn meanwhile.</summary>
+    /// <summary>The take's sound packets; empty if it has been withdrawn meanwhile.</summary>
     public async Task<byte[]> Packets(StoredTake take, CancellationToken cancellation)
     {
         await using var stored = await media.FindAsync(take.Media, cancellation) is { } row
@@ -88,7 +89,7 @@ public sealed class Recordings(HubDatabase database, MediaStore media, CommandRu
         return packets;
     }
 
-    /// <summary>Takes away all that the speaker said and shared.</summary>
+    /// <summary>Deletes all that the speaker said and shared.</summary>
     public Task<Refusal?> Withdraw(string gathering, string speaker) =>
         commands.Run(
             new Changes()

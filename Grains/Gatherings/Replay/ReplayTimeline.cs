@@ -1,6 +1,6 @@
 namespace Grains.Gatherings;
 
-/// <summary>A <see cref="Take"/> without its packets.</summary>
+/// <summary>A stretch of one speaker's recorded sound (a <see cref="Take"/>), without its packets.</summary>
 public sealed record StoredTake(
     string Media,
     string Member,
@@ -19,7 +19,10 @@ public sealed record PlacedTake(StoredTake Take, int Position)
     public int End => Position + Take.Length;
 }
 
-/// <summary>The takes of a recording on one line of time, with long silences cut to a second.</summary>
+/// <summary>
+/// Lays the takes of a gathering's recording out on one timeline for the replay. A silence of over three seconds is
+/// shortened to one second.
+/// </summary>
 public sealed class ReplayTimeline
 {
     private const int LongestSilence = 150;
@@ -29,7 +32,7 @@ public sealed class ReplayTimeline
     {
         var placed = new List<PlacedTake>();
         long? offset = null;
-        // Two cuts at the same moment may both have saved what stays.
+        // If two officers cut the recording at once, both may have saved the same remainder.
         takes = takes.DistinctBy(static take => (take.Track, take.Start, take.Length));
         foreach (
             var take in takes.OrderBy(static it => it.Start).ThenBy(static it => it.Member, StringComparer.Ordinal)
@@ -48,15 +51,17 @@ public sealed class ReplayTimeline
         Takes = placed;
     }
 
-    /// <summary>By position.</summary>
+    /// <summary>The takes in order of position.</summary>
     public IReadOnlyList<PlacedTake> Takes { get; }
 
-    /// <summary>In packets.</summary>
+    /// <summary>The length of the replay, in packets of 20 ms.</summary>
     public int Length { get; }
 
     public IEnumerable<PlacedTake> Between(long from, long to) => Takes.Where(it => it.End > from && it.Position < to);
 
-    /// <summary>The takes joined to what each person said in one go, by position.</summary>
+    /// <summary>
+    /// The takes merged into speaking turns, each being what one person said in one go, in order of position.
+    /// </summary>
     public IEnumerable<PlacedTake> Turns()
     {
         var turns = new List<PlacedTake>();

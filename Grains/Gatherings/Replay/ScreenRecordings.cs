@@ -3,15 +3,15 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>A <see cref="ScreenTake"/> without its frames.</summary>
+/// <summary>A run of recorded frames of a shared screen (a <see cref="ScreenTake"/>), without the frames.</summary>
 public sealed record StoredScreenTake(string Media, string Member, long From, long To, bool HasKey)
 {
     public bool Touches(long from, long to) => From < to && To >= from;
 }
 
 /// <summary>
-/// The recorded screens of gatherings. Each <see cref="ScreenTake"/> is an upload of its presenter, named
-/// <c>from/to/key</c>, so it is backed up, held and expires with the recorded sound.
+/// Stores and reads the recorded screens of gatherings. Each <see cref="ScreenTake"/> is stored as a media file owned
+/// by its presenter, named <c>from/to/key</c>, so backups, legal holds and expiry treat it like the recorded sound.
 /// </summary>
 public sealed class ScreenRecordings(HubDatabase database, MediaStore media) : IFeature
 {

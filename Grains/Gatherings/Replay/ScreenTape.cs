@@ -1,10 +1,15 @@
 namespace Grains.Gatherings;
 
-/// <summary>Frames of one screen that follow each other. Only the first can be a key frame.</summary>
+/// <summary>
+/// Consecutive video frames of one shared screen, which are stored as one file. Only the first can be a key frame.
+/// </summary>
 /// <param name="From">When the first one came, in Unix milliseconds.</param>
 public sealed record ScreenTake(string Member, long From, long To, bool HasKey, byte[] Frames);
 
-/// <summary>A shared screen on its way to storage. Guarded by the grain's turn.</summary>
+/// <summary>
+/// Buffers the frames of a shared screen while a gathering is recorded, and starts a new take at each key frame. Only
+/// the gathering's grain uses it, so it needs no lock.
+/// </summary>
 internal sealed class ScreenTape
 {
     private readonly List<ScreenTake> _takes = [];
@@ -32,7 +37,7 @@ internal sealed class ScreenTape
         return true;
     }
 
-    /// <summary>All that has come since the last call.</summary>
+    /// <summary>Removes and returns all that has been buffered since the last call.</summary>
     public ScreenTake[] Cut()
     {
         EndTake();

@@ -6,13 +6,21 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>Stores sound and screen beside a meeting's turns: no message waits for it, and no failure of it ends the meeting.</summary>
+/// <summary>
+/// Buffers a recorded gathering's sound and shared screen, and saves them every few seconds. Saving runs beside the
+/// grain's turns, so no message waits for it, and its failure does not end the meeting.
+/// </summary>
 internal sealed class SoundRecorder(IServiceProvider services, IJournal journal, ILogger log)
 {
-    /// <summary>With the beat and the write, a crash loses less than five seconds.</summary>
+    /// <summary>
+    /// Together with the tick's interval and the write, this means that a crash loses less than five seconds.
+    /// </summary>
     private static readonly TimeSpan SaveEvery = TimeSpan.FromSeconds(2.5);
 
-    /// <summary>In milliseconds. Frames lie further apart only if the room could not save for so long.</summary>
+    /// <summary>
+    /// The longest silence, in milliseconds, that is recorded for a screen without sound. Its frames are further apart
+    /// only if the room could not save for that long.
+    /// </summary>
     private const long MaxSilence = 10_000;
 
     private Tape? _tape;
@@ -26,7 +34,7 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
     /// <summary>False if a key frame has to come first.</summary>
     public bool AddScreen(string member, byte[] frame) => (_screen ??= new ScreenTape()).TryAdd(member, frame);
 
-    /// <summary>Reads what may bar a recording that one of the commands would start.</summary>
+    /// <summary>If one of the commands would start a recording, reads the conditions that may forbid it.</summary>
     public async ValueTask ReadBars(Room room, RoomCommand[] commands)
     {
         if (Array.Exists(commands, static it => it is SetRecording { On: true }) && room.IsOpen)
@@ -80,7 +88,7 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
     private async Task Save(Task before, Room room, Take[] takes, ScreenTake[] screens)
     {
         await before;
-        // A screen that brought sound has takes of its own.
+        // The replay skips time without sound, so a screen that brought none gets a silent take.
         var silences = screens
             .Where(screen => !Array.Exists(takes, it => it.Source == TakeSource.Screen && it.Member == screen.Member))
             .Select(static it =>
@@ -107,7 +115,7 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
 
     private bool IsDiskFull() => services.GetService<IDiskReserve>()?.IsReached == true;
 
-    // A 党课 can be recorded also in the weeks in which its branch evaluates.
+    // A Party lesson can be recorded even in the weeks in which its branch evaluates its members.
     private async Task<bool> IsEvaluating(Room room) =>
         (room.TakesVotes || room.Info.Type == GatheringType.GroupMeeting)
         && await services.GetRequiredService<IRunningEvaluations>().IsEvaluating(room.Info.NodePath);

@@ -2,14 +2,14 @@ using System.Buffers.Binary;
 
 namespace Grains.Gatherings;
 
-/// <summary>What one person said without a break.</summary>
+/// <summary>A stretch of one person's recorded sound without a break, which is stored as one file.</summary>
 /// <param name="Start">In packets of 20 ms since 1970.</param>
 /// <param name="Packets"><see cref="SoundPackets"/>, numbered from 0 at the start.</param>
 public sealed record Take(string Member, long Start, int Length, byte[] Packets, TakeSource Source = TakeSource.Voice)
 {
     /// <summary>
-    /// Silence between two moments, in Unix milliseconds. A replay leaves out the time without takes, and this keeps what was
-    /// only shown.
+    /// A take of silence between two moments, in Unix milliseconds. A replay skips the time without takes, so this
+    /// keeps the time in which something was only shown.
     /// </summary>
     public static Take Silent(string member, TakeSource source, long from, long to)
     {
@@ -21,7 +21,7 @@ public sealed record Take(string Member, long Start, int Length, byte[] Packets,
     }
 }
 
-/// <summary>What a take belongs to. The numbers are stored, and the names sent in camelCase.</summary>
+/// <summary>Where a take's sound came from. The numbers are stored, and the names sent in camelCase.</summary>
 public enum TakeSource
 {
     Voice = 0,
@@ -30,12 +30,15 @@ public enum TakeSource
 }
 
 /// <summary>
-/// Sound on its way to storage. A packet's place follows from its number, so the network's jitter is not recorded.
-/// Guarded by the grain's turn.
+/// Buffers the sound of a recorded gathering until it is saved. A packet's time follows from its sequence number, so
+/// the network's jitter is not recorded. Only the gathering's grain uses it, so it needs no lock.
 /// </summary>
 public sealed class Tape
 {
-    /// <summary>A speaker whose numbers are off by more packets than this is placed by the clock again.</summary>
+    /// <summary>
+    /// If a speaker's sequence numbers drift from the clock by more packets than this, a new take begins at the clock's
+    /// time.
+    /// </summary>
     private const int MaxDrift = 75;
 
     /// <inheritdoc cref="MaxDrift"/>
@@ -62,7 +65,7 @@ public sealed class Tape
         }
     }
 
-    /// <summary>All that has come since the last call.</summary>
+    /// <summary>Removes and returns all that has been buffered since the last call.</summary>
     public Take[] Cut()
     {
         foreach (var track in _tracks.Values)
@@ -81,7 +84,7 @@ public sealed class Tape
         private (ushort Microphone, ushort Number) _last;
         private long _start;
 
-        /// <summary>The place of the last packet.</summary>
+        /// <summary>The time of the last packet, in packets since 1970.</summary>
         private long _at;
 
         public void Add(ReadOnlySpan<byte> packet, long arrival)

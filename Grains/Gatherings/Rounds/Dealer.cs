@@ -1,25 +1,37 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Chooses the opinion that a person judges next: first one that lacks its ten judgments, then one that may still lead.
-/// It never looks at how that person has judged.
+/// In a round of opinions, members judge each other's opinions one at a time. This class chooses the opinion that a
+/// member gets next: first one that still lacks its ten judgments, and otherwise one that could still end up among the
+/// leaders. The choice never depends on how that member has judged so far.
 /// </summary>
 internal sealed class Dealer(IReadOnlyList<OpinionCard> cards, Random random)
 {
-    /// <summary>Twice the twenty that are to be ordered, because the twentieth is only known against those behind it.</summary>
+    /// <summary>
+    /// The leading twenty must be ordered correctly. Twice as many are dealt, because the twentieth place is only
+    /// certain when the opinions behind it have been judged too.
+    /// </summary>
     private const int Contenders = 40;
     private const int DealsBetweenRankings = 20;
 
-    /// <summary>Somebody who holds an opinion for longer may have put the phone away.</summary>
+    /// <summary>
+    /// An opinion that was dealt longer ago than this no longer counts as about to be judged, because the member may
+    /// have put the phone away.
+    /// </summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private OpinionCard[] _ranked = [];
     private int _dealsSinceRanking;
 
-    /// <summary>Skips count for half, so that an opinion which nobody can judge is not dealt for ever.</summary>
+    /// <summary>
+    /// Whether the opinion still lacks its first judgments. A skip counts for half, so that an opinion which nobody can
+    /// judge is not dealt for ever.
+    /// </summary>
     public static bool IsUnread(OpinionCard card) => card.Judged < RoundLimits.Hand && card.Seen < 2 * RoundLimits.Hand;
 
-    /// <summary>The least judged of those that lack their first judgments.</summary>
+    /// <summary>
+    /// The least judged of the opinions that lack their first judgments, or null if there is none for this member.
+    /// </summary>
     public OpinionCard? Unread(RoundPlayer player, DateTimeOffset now)
     {
         var (chosen, fewest, equals) = ((OpinionCard?)null, RoundLimits.Hand, 0);
@@ -32,7 +44,7 @@ internal sealed class Dealer(IReadOnlyList<OpinionCard> cards, Random random)
                 continue;
             }
 
-            // By lot among equals, so that the order of dealing does not tell the order of writing.
+            // Ties are broken at random, so that the order of dealing does not reveal the order of writing.
             (fewest, equals) = (expected, expected < fewest ? 1 : equals + 1);
             chosen = random.Next(equals) == 0 ? card : chosen;
         }
@@ -40,7 +52,9 @@ internal sealed class Dealer(IReadOnlyList<OpinionCard> cards, Random random)
         return chosen;
     }
 
-    /// <summary>One of those whose support may be highest, by the upper bound. Null if the person has judged them all.</summary>
+    /// <summary>
+    /// A random one of the opinions with the highest upper bound of support. Null if the member has judged them all.
+    /// </summary>
     public OpinionCard? Promising(RoundPlayer player)
     {
         if (_ranked.Length != cards.Count || ++_dealsSinceRanking >= DealsBetweenRankings)

@@ -7,11 +7,15 @@ namespace Grains.Gatherings;
 public sealed record PromisedOpinion(string Opinion, string Text, [property: SaidInRoom] OpinionReply Reply);
 
 /// <summary>
-/// Stores replies and the outcomes of promises, and tells the room. Cases decides them, because a promise becomes a suggestion.
+/// Reads and writes the replies that officers give to the opinions of a round. A reply that has an owner and a date is
+/// a promise, whose outcome is stored here too. The Cases module decides both, because it follows each promise as a
+/// suggestion case.
 /// </summary>
 public sealed class OpinionReplies(HubDatabase database) : IFeature
 {
-    /// <summary>Whether the reply <c>r</c> is the one that holds, and promises something that has no final outcome yet.</summary>
+    /// <summary>
+    /// SQL condition: the reply <c>r</c> is the latest version, and is a promise that has no final outcome yet.
+    /// </summary>
     public static Sql IsOpenPromise =>
         $"r.owner is not null and (r.outcome is null or r.outcome = 'Planned') and {IsLatest}";
 
@@ -19,8 +23,9 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
         $"r.version = (select max(l.version) from opinion_reply l where l.gathering = r.gathering and l.opinion = r.opinion)";
 
     /// <summary>
-    /// Whether somebody belonged to a meeting's organisation when it opened, by a membership or a post there or above, and no
-    /// longer does. It is read from the roster, so it covers every way of leaving, and ends when that is taken back.
+    /// SQL condition: the member belonged to the gathering's organisation when it opened, as a member or through a post
+    /// there or above, and no longer does. It is derived from the membership history, so it covers every way of
+    /// leaving, and turns false again when the departure is undone.
     /// </summary>
     public static Sql HasLeft(Sql member, Sql gathering) =>
         $"""
@@ -57,11 +62,11 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
         ];
     }
 
-    /// <summary>The reply that holds, by opinion.</summary>
+    /// <summary>The latest reply to each opinion, by the opinion's id.</summary>
     internal async Task<Dictionary<string, OpinionReply>> Latest(string gathering) =>
         (await Read($"r.gathering = {gathering}")).ToDictionary(static it => it.Opinion, static it => it.Reply);
 
-    /// <summary>The reply whose promise this suggestion is, unless a newer one has replaced it.</summary>
+    /// <summary>The reply that created this suggestion case, unless a newer reply has replaced it.</summary>
     public async Task<ReplyRow?> OfCase(string file) => (await Read($"r.file = {file}")).SingleOrDefault();
 
     public Task<IReadOnlyList<ReplyRow>> OpenPromises(string gathering) =>
@@ -70,7 +75,9 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
     public async Task<ReplyRow?> Find(string gathering, string opinion) =>
         (await Read($"r.gathering = {gathering} and r.opinion = {opinion}")).SingleOrDefault();
 
-    /// <param name="isOver">The meeting has ended, so its people no longer see the reply arrive.</param>
+    /// <param name="isOver">
+    /// The meeting has ended, so its participants are notified instead of seeing the reply arrive.
+    /// </param>
     public static Changes Add(string gathering, string opinion, OpinionReply reply, bool isOver)
     {
         var changes = new Changes()
@@ -88,7 +95,10 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
             : changes;
     }
 
-    /// <summary>A correction of the wording tells nobody again.</summary>
+    /// <summary>
+    /// Stores the outcome of a promise and notifies those who attended. Correcting only its wording notifies nobody
+    /// again.
+    /// </summary>
     public async Task<Changes> Settle(ReplyRow promise, PromiseResult result)
     {
         var (gathering, opinion) = (promise.Gathering, promise.Opinion);

@@ -1,11 +1,22 @@
 namespace Grains.Gatherings;
 
-/// <summary>All that is kept of an opinion's judgments when its round closes.</summary>
-/// <param name="Standing">From 1. Equal opinions share it. With few judges an order would tell how they judged, so it is 0 for all.</param>
-/// <param name="Judged">With those who joined it. Null, like <paramref name="Agreed"/>, if they are too few to be told.</param>
+/// <summary>
+/// The totals of one opinion when its round closes. They are all that is kept of the members' secret judgments.
+/// </summary>
+/// <param name="Standing">
+/// The rank, from 1; equal opinions share one. It is 0 for all when so few members judged that an order would reveal
+/// their judgments.
+/// </param>
+/// <param name="Judged">
+/// How many took a side, including those who joined the opinion. Null, like <paramref name="Agreed"/>, if so few did
+/// that the count would expose them.
+/// </param>
 public sealed record OpinionResult(string Id, int Joined, int Seen, int Standing, int? Judged, int? Agreed)
 {
-    /// <summary>The order is decided here, because counts that are too small to be stored still belong in it.</summary>
+    /// <summary>
+    /// Ranks a round's opinions. The order is decided here, because counts that are too small to be stored must still
+    /// affect it.
+    /// </summary>
     public static IEnumerable<OpinionResult> GetAll(RoundBox box)
     {
         var isOrdered = box.Players.Count(static it => it.HasJoined || !it.Seen.IsEmpty) >= RoundLimits.Crowd;

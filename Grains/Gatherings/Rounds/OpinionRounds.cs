@@ -3,10 +3,18 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>大家说 as a part of a meeting: it opens, times and closes rounds, and lets in who may take part.</summary>
+/// <summary>
+/// Runs the rounds of opinions (大家说) of one gathering. In a round the chair asks a question, members write anonymous
+/// opinions and judge each other's, and the result is a ranking. This class opens, times and closes rounds and checks
+/// who may take part; <see cref="RoundPlay"/> does the writing and judging. It runs in the gathering grain's turns, and
+/// collects its database writes in the turn's <see cref="Draft"/>.
+/// </summary>
 public sealed class OpinionRounds(Room room)
 {
-    /// <summary>In a smaller room everybody can judge nearly everything, so no judgments need to be saved.</summary>
+    /// <summary>
+    /// In a larger room, half of each member's judgments are reserved for late opinions. In a smaller one everybody can
+    /// judge nearly everything.
+    /// </summary>
     private const int LargeRoom = 50;
 
     private readonly List<RoundRow> _rounds = [];
@@ -14,7 +22,7 @@ public sealed class OpinionRounds(Room room)
     private string[] _unanswered = [];
     private TimeSpan _outage;
 
-    /// <summary>The log tells of a round, so there are rows to read.</summary>
+    /// <summary>The gathering's log mentions a round, so its rows have to be loaded.</summary>
     public bool HasAny { get; private set; }
     public long Revision { get; private set; }
     public RoundRow? Running => _rounds is [.., { IsRunning: true } last] ? last : null;
@@ -34,7 +42,9 @@ public sealed class OpinionRounds(Room room)
         _play = stored.Box is null ? null : new RoundPlay(room.Id, Running!.Number, stored.Box, Random.Shared);
     }
 
-    /// <summary>The hub has not run the room for so long. A pause no longer than that between two signs of life is none.</summary>
+    /// <summary>
+    /// Notes for how long the hub was down. A gap no longer than the room's heartbeat interval is no outage.
+    /// </summary>
     public void NoteOutage(TimeSpan length) => _outage = length > RoomLimits.AliveEvery ? length : TimeSpan.Zero;
 
     /// <summary>
@@ -190,7 +200,10 @@ public sealed class OpinionRounds(Room room)
         return _play.Decide(move, draft, cannotWrite);
     }
 
-    /// <summary>What time brings. A round whose seal was lost ends, so that it can be held again.</summary>
+    /// <summary>
+    /// Ends the writing or the round when its time is up. A round whose encrypted state was lost is closed, so that it
+    /// can be held again.
+    /// </summary>
     public void OnTick(Draft draft)
     {
         DropUnanswered(draft);
@@ -206,7 +219,7 @@ public sealed class OpinionRounds(Room room)
         Publish(draft);
     }
 
-    /// <summary>With the meeting's end, everybody gets every result.</summary>
+    /// <summary>When the gathering ends, closes the running round and publishes every result.</summary>
     public void EndAll(Draft draft)
     {
         if (Running is { } round)
@@ -278,8 +291,8 @@ public sealed class OpinionRounds(Room room)
     }
 
     /// <summary>
-    /// The ledger says who earned the point. Where that would tell how they judged or what they wrote, everybody earns it who
-    /// could have taken part, as in an anonymous poll.
+    /// Awards a study point for taking part. The ledger of points names who earned one. Where that would reveal how
+    /// they judged or what they wrote, everybody who could have taken part earns it, as in an anonymous poll.
     /// </summary>
     private void Reward(Draft draft, RoundRow round, RoundBox box)
     {

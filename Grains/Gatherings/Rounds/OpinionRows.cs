@@ -3,7 +3,9 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>A row of <c>opinion_round</c>.</summary>
+/// <summary>
+/// A row of <c>opinion_round</c>: one round in which members write and judge opinions on the chair's question.
+/// </summary>
 [method: ExplicitConstructor]
 public sealed record RoundRow(
     int Number,
@@ -29,7 +31,7 @@ public sealed record RoundRow(
             from opinion_round where gathering = {gathering} order by number
             """;
 
-    // The version belongs to those who write outside the room.
+    // The version is left alone here: officers' commands outside the room raise it.
     Platform.Storage.Journal.RowWrite IRoomWrite.Row(string gathering) =>
         Sql.Must(
             $"""
@@ -43,18 +45,29 @@ public sealed record RoundRow(
         );
 }
 
-/// <summary>What the room stores of one round's opinions.</summary>
+/// <summary>
+/// The SQL statements with which a gathering stores the opinions of one round. Opinions are anonymous unless their
+/// author signs them, so the rows must reveal neither the author nor the order of writing.
+/// </summary>
 public sealed class OpinionRows(string gathering, int round)
 {
-    /// <summary>No poll's id has a dot.</summary>
+    /// <summary>
+    /// The name under which the round's encrypted state is stored. It shares a table with polls, whose ids never have a
+    /// dot.
+    /// </summary>
     public string SealName => $"round.{round}";
 
     private Sql OfRound => $"gathering = {gathering} and round = {round}";
 
-    /// <summary>The hash omits the member. Otherwise anyone with the key could find the author by trying every member.</summary>
+    /// <summary>
+    /// Derives an opinion's id from the random key of its author's device. The hash omits the member, or anyone with
+    /// the key could find the author by trying every member.
+    /// </summary>
     public long KeyOf(string deviceKey) => SecretTally.NumberOf($"{gathering}/{round}/{deviceKey}");
 
-    /// <summary>An opinion gets its row when it comes out. A row that was stored while it waited is completed.</summary>
+    /// <summary>
+    /// Stores an opinion when it is released to the room. If it has a row already, that row is completed.
+    /// </summary>
     public SqlWrite Insert(OpinionCard card, int batch) =>
         SqlWrite.Must(
             $"""
@@ -79,7 +92,7 @@ public sealed class OpinionRows(string gathering, int round)
             """
         );
 
-    /// <summary>For a round whose judgments were lost.</summary>
+    /// <summary>Marks all opinions as unranked, for a round whose judgments were lost.</summary>
     public SqlWrite WithoutOrder() => SqlWrite.May($"update opinion set standing = 0 where {OfRound}");
 
     /// <summary>
@@ -101,7 +114,10 @@ public sealed class OpinionRows(string gathering, int round)
         ];
     }
 
-    /// <summary>With a meeting's log. What has a reply stays, so that a promise can still be followed. So does a hiding, without its text.</summary>
+    /// <summary>
+    /// Deletes opinions when the gathering's log is erased. Those with a reply stay, so that a promise can still be
+    /// followed. Hidden ones stay without their text, as a trace of the hiding.
+    /// </summary>
     public static Sql[] Erase(string gathering)
     {
         Sql unanswered = $"""
@@ -115,7 +131,7 @@ public sealed class OpinionRows(string gathering, int round)
         return [DeleteRounds(gathering), unanswered, names];
     }
 
-    /// <summary>At the end of a trial.</summary>
+    /// <summary>Deletes everything, when a trial gathering is removed.</summary>
     public static Sql[] Forget(string gathering)
     {
         Sql replies = $"delete from opinion_reply where gathering = {gathering}";

@@ -12,11 +12,17 @@ public sealed record RuleOnOpinion(string? RequestId, [Text(200)] string? Reason
 
 public sealed record UndoOnOpinion(string? RequestId);
 
-/// <param name="Key">The one under which the device gave the opinion.</param>
+/// <param name="Key">
+/// The random key with which the device submitted the opinion. It proves authorship without naming the author.
+/// </param>
 /// <param name="Text">Up to 500 characters.</param>
 public sealed record DisputeHiding(string? Opinion, string? Key, [Text(500, Lines = true)] string? Text);
 
-/// <summary>What officers do with opinions, outside the room's turns. The caller has checked that they are the gathering's officers.</summary>
+/// <summary>
+/// Commands on the opinions of a round: officers merge, pick, hide and restore them, and an anonymous author disputes a
+/// hiding. They run against the database, not in the gathering's grain. The caller has already checked that the actor
+/// is an officer of the gathering.
+/// </summary>
 public sealed class OpinionService(
     CommandRunner commands,
     RoundResults results,
@@ -26,7 +32,10 @@ public sealed class OpinionService(
 {
     internal const int MaxMergedAtOnce = 200;
 
-    /// <summary>Only ahead, so that merging cannot take a leading opinion out of the record.</summary>
+    /// <summary>
+    /// Merges opinions into one that ranks ahead of them. The other direction is refused, so that merging cannot take a
+    /// leading opinion out of the record.
+    /// </summary>
     public Task<Refusal?> Merge(Actor actor, string gathering, string into, MergeOpinions request) =>
         Change(actor, gathering, into, request.RequestId, "merge", (sheet, _) =>
         {
@@ -72,7 +81,7 @@ public sealed class OpinionService(
                 return opinion.IsHidden ? RoundRefusals.Gone : RoundRefusals.Replied;
             }
 
-            // What was merged into it stands by itself again.
+            // Opinions that were merged into the hidden one stand alone again.
             return Set(
                     gathering,
                     id,
@@ -109,7 +118,10 @@ public sealed class OpinionService(
                 : RoundRefusals.Reason;
         });
 
-    /// <summary>It takes no actor and no request id, and leaves no line in the audit: each would name the author.</summary>
+    /// <summary>
+    /// The author disputes a hiding. This takes no actor and no request id, and writes no audit entry, because each
+    /// would name the author.
+    /// </summary>
     public async Task<Refusal?> Dispute(string gathering, DisputeHiding request)
     {
         var id = RequestId.IsValid(request.Opinion) ? request.Opinion! : "";
@@ -145,7 +157,10 @@ public sealed class OpinionService(
         );
     }
 
-    /// <summary>A command on one opinion. Of two at once in one round, one is decided again.</summary>
+    /// <summary>
+    /// Runs a command on one opinion. If two commands in one round race, the round's version makes one of them run
+    /// again.
+    /// </summary>
     public Task<Refusal?> Change(
         Actor actor,
         string gathering,
@@ -163,7 +178,8 @@ public sealed class OpinionService(
             return new Changes()
                 .Must($"{Raise(gathering, round.Number)} and version = {round.Version}")
                 .Then(await decide(sheet, sheet.Find(id)!, now))
-                // An open room would notice at its next beat; a hidden opinion should not be dealt for another second.
+                // An open room would notice at its next tick, but a hidden opinion should not be dealt for even a
+                // second longer.
                 .AfterCommit(grains => grains.Known<IGatheringGrain>(gathering).Tick().Ignore());
         });
 

@@ -3,12 +3,16 @@ using Platform.Storage;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Everybody who was in the room hears of a reply that comes later, and of what became of a promise. Nobody is told as an
-/// opinion's author, because Hub does not know them.
+/// Inbox notifications about an officer's reply to an opinion, and about the outcome of a promise made in such a reply.
+/// They go to everybody who attended the gathering, because Hub does not know who wrote the opinion. The SQL fragments
+/// are embedded in the inbox's query, in which <c>i</c> is the inbox row.
 /// </summary>
 public sealed class PromiseNotices : IFeature, INoticeTarget, IWaitingPlace
 {
-    /// <summary>A place is this, the opinion's 16 digits, a hyphen and the gathering.</summary>
+    /// <summary>
+    /// An inbox row names its subject (its "place") by this prefix, the opinion's 16 digits, a hyphen and the
+    /// gathering's id.
+    /// </summary>
     private const string PlacePrefix = "pm-";
     private const int GatheringAt = 20;
 
@@ -22,7 +26,7 @@ public sealed class PromiseNotices : IFeature, INoticeTarget, IWaitingPlace
     public Sql Title(string member, DateTimeOffset now) =>
         $"select o.text from opinion o where {IsOfPlace} and o.hidden_by is null";
 
-    /// <summary>The outcome, or else the kind of the reply.</summary>
+    /// <summary>Selects the notification's wording: the promise's outcome, or else the kind of the reply.</summary>
     public Sql Variant(string member) =>
         $"""
             select coalesce('outcome' || r.outcome, r.kind) from opinion o
@@ -39,7 +43,7 @@ public sealed class PromiseNotices : IFeature, INoticeTarget, IWaitingPlace
     public string? Link(string place, string line, Urgency urgency) =>
         place.StartsWith(PlacePrefix, StringComparison.Ordinal) ? PathOf(place[GatheringAt..]) : null;
 
-    /// <summary>The page that says what a gathering's people said, and what became of it.</summary>
+    /// <summary>The page that shows a gathering's opinions with their replies.</summary>
     public static string PathOf(string gathering) => $"/discussion/{gathering}";
 
     internal static Sql Attended(string gathering) =>
@@ -48,7 +52,7 @@ public sealed class PromiseNotices : IFeature, INoticeTarget, IWaitingPlace
             where a.gathering = {gathering}
             """;
 
-    /// <param name="news">Names what is new. The same news is told once.</param>
+    /// <param name="news">Identifies this piece of news, so that the same news is added only once.</param>
     internal static Sql Add(string gathering, string opinion, string news, DateTimeOffset at, bool rings)
     {
         var place = $"{PlacePrefix}{opinion}-{gathering}";

@@ -4,35 +4,40 @@ using System.Text;
 
 namespace Grains.Gatherings;
 
-/// <summary>An opinion of a running round.</summary>
-/// <param name="place">Its number in the seal, from 1.</param>
+/// <summary>An opinion of a running round, with its secret counts.</summary>
+/// <param name="place">Its number in the round's encrypted state, from 1.</param>
 public sealed class OpinionCard(long key, int place)
 {
     public long Key => key;
     public int Place => place;
     public string Id { get; } = key.ToString("x16", CultureInfo.InvariantCulture);
 
-    /// <summary>By <see cref="Stance"/>.</summary>
+    /// <summary>The number of judgments, indexed by <see cref="Stance"/>.</summary>
     public int[] Counts { get; } = new int[3];
     public int Agreed => Counts[(int)Stance.Agree];
     public int Judged => Agreed + Counts[(int)Stance.Disagree];
     public int Seen => Judged + Counts[(int)Stance.Skip];
 
-    /// <summary>How many have it as their own, by writing or joining it.</summary>
+    /// <summary>How many members have it as their own opinion, by writing or joining it.</summary>
     public int Owners { get; set; }
     public int Joined { get; set; }
 
-    /// <summary>Those who joined it without having judged it. The others are in <see cref="Counts"/>, so nobody counts twice.</summary>
+    /// <summary>
+    /// Members who joined it without having judged it. The others are in <see cref="Counts"/>, so nobody counts twice.
+    /// </summary>
     public int Backers { get; set; }
 
-    /// <summary>Those who agreed or joined, of the <see cref="Voices"/> that took a side.</summary>
+    /// <summary>Members who agreed or joined, out of the <see cref="Voices"/> who took a side.</summary>
     public int Support => Agreed + Backers;
     public int Voices => Judged + Backers;
 
-    /// <summary>Null once it is withdrawn. The seal holds the text and the author until it comes out, and its row afterwards.</summary>
+    /// <summary>
+    /// Null once it is withdrawn. Until the opinion is released to the room, its text and author are stored only in the
+    /// encrypted state, and afterwards in its row.
+    /// </summary>
     public string? Text { get; set; }
 
-    /// <summary>Only if it is signed.</summary>
+    /// <summary>Null unless the author chose to sign it.</summary>
     public string? Author { get; set; }
     public PairSet Pairs => field ??= PairSet.Create(Text!);
     public string Wording => field ??= Folded.Wording(Text!);
@@ -41,17 +46,17 @@ public sealed class OpinionCard(long key, int place)
     public bool IsHidden { get; set; }
     public bool IsInPlay => IsReleased && !IsHidden && Text is not null;
 
-    /// <summary>How many have it in hand.</summary>
+    /// <summary>How many members have been dealt this opinion and have not judged it yet.</summary>
     public int Held { get; set; }
     public DateTimeOffset DealtAt { get; set; }
 
     public OpinionText ToText() => new(Id, Text!);
 }
 
-/// <summary>A person in a running round. Of their judgments, only the last is known.</summary>
+/// <summary>A member in a running round. Only their last judgment is remembered, so that they can change it.</summary>
 public sealed class RoundPlayer
 {
-    /// <summary>The places of what they have judged, in ascending order.</summary>
+    /// <summary>The numbers of the opinions that they have judged, in ascending order.</summary>
     private readonly List<ushort> _seen = [];
 
     public OpinionCard? Own { get; private set; }
@@ -76,7 +81,7 @@ public sealed class RoundPlayer
         Dealt?.Held += 1;
     }
 
-    /// <summary>Gives up the opinion that was theirs, for this one or for none.</summary>
+    /// <summary>Replaces the member's own opinion with this one, or with none.</summary>
     public void Adopt(OpinionCard? card, bool joins = false)
     {
         CountOwn(-1);
@@ -96,8 +101,9 @@ public sealed class RoundPlayer
 }
 
 /// <summary>
-/// All that a running round knows of its people, with the counts. It is stored as one seal, and destroyed at the close (ADR 9).
-/// Every field has a fixed width, so that a seal's length tells nothing about a judgment or a text.
+/// The secret state of a running round of opinions: each opinion's counts, and what each member has written and judged.
+/// It is serialised into one encrypted value (the "seal"), whose key is destroyed when the round closes (ADR 9). Every
+/// field has a fixed width, so that the seal's length reveals nothing about a judgment or a text.
 /// </summary>
 public sealed class RoundBox
 {
@@ -201,7 +207,7 @@ public sealed class RoundBox
             box.People += player.TookPart ? 1 : 0;
         }
 
-        // A seal that was stored while waiting opinions had rows ends here.
+        // Seals of an earlier format end here, because they kept waiting opinions in rows.
         var hasMore = seal.Length - reader.BaseStream.Position >= sizeof(int);
         for (var waiting = hasMore ? reader.ReadInt32() : 0; waiting > 0; waiting--)
         {

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>The names are stored; never rename one.</summary>
+/// <summary>
+/// The stages of a round of opinions (大家说), in which members answer the chair's question and judge each other's
+/// answers. The names are stored; never rename one.
+/// </summary>
 public enum RoundStage
 {
     Writing,
@@ -10,11 +13,13 @@ public enum RoundStage
     Closed,
     Published,
 
-    /// <summary>It ended without an opinion, and no list has it.</summary>
+    /// <summary>It ended without any opinion, and is not listed anywhere.</summary>
     Empty,
 }
 
-/// <summary>What the whole room knows of its latest round. Times are Unix milliseconds.</summary>
+/// <summary>
+/// The state of a gathering's latest round that is pushed to everybody in the room. Times are Unix milliseconds.
+/// </summary>
 /// <param name="Revision">Rises when an officer has changed something about any round of the gathering.</param>
 [GenerateSerializer, Immutable, Alias("round-notice")]
 public sealed record RoundNotice(
@@ -27,6 +32,7 @@ public sealed record RoundNotice(
     [property: Id(6)] long Revision
 );
 
+/// <summary>The chair opens a round. Like the other commands here, it is sent to the gathering's grain.</summary>
 [GenerateSerializer, Immutable, Alias("open-round")]
 public sealed record OpenRound(
     Actor Actor,
@@ -38,7 +44,7 @@ public sealed record OpenRound(
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Open(this, draft);
 }
 
-/// <summary>Makes the round last so many minutes in all, if that is longer than before.</summary>
+/// <summary>Extends the round to this many minutes in all, if that is longer than before.</summary>
 [GenerateSerializer, Immutable, Alias("extend-round")]
 public sealed record ExtendRound(Actor Actor, [property: Id(0)] int Round, [property: Id(1)] int Minutes)
     : RoomCommand(Actor),
@@ -56,7 +62,9 @@ public sealed record AdvanceRound(Actor Actor, [property: Id(0)] int Round, [pro
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Advance(this, draft);
 }
 
-/// <summary>What a person does in a running round. It is in no log, and its answer is that person's <see cref="RoundHand"/>.</summary>
+/// <summary>
+/// A member's action in a running round. It is never logged, and its answer is that member's <see cref="RoundHand"/>.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("round-move")]
 public abstract record RoundMove(Actor Actor, [property: Id(0)] int Round) : RoomCommand(Actor)
 {
@@ -66,12 +74,14 @@ public abstract record RoundMove(Actor Actor, [property: Id(0)] int Round) : Roo
     public sealed override string ToString() => GetType().Name;
 }
 
-/// <summary>Changes nothing.</summary>
-/// <param name="Typed">The answer has the opinions that are like this text.</param>
+/// <summary>Reads the member's view of the round, and changes nothing.</summary>
+/// <param name="Typed">
+/// What the member is typing. The answer lists similar opinions, which they could join instead.
+/// </param>
 [GenerateSerializer, Immutable, Alias("look-at-round")]
 public sealed record ViewRound(Actor Actor, int Round, [property: Id(0)] string Typed = "") : RoundMove(Actor, Round);
 
-/// <param name="Key">Random, and kept by the device: it answers a retry, and later proves the authorship.</param>
+/// <param name="Key">A random key that the device keeps. It identifies a retry, and later proves authorship.</param>
 [GenerateSerializer, Immutable, Alias("give-opinion")]
 public sealed record GiveOpinion(
     Actor Actor,
@@ -89,11 +99,13 @@ public sealed record JoinOpinion(Actor Actor, int Round, [property: Id(0)] strin
 public sealed record WithdrawOpinion(Actor Actor, int Round, [property: Id(0)] string Opinion)
     : RoundMove(Actor, Round);
 
-/// <param name="More">Deal also where Hub would pause: after the tenth, or to wait for late opinions.</param>
+/// <param name="More">
+/// Deal an opinion even where Hub would pause: after the tenth judgment, or to wait for late opinions.
+/// </param>
 [GenerateSerializer, Immutable, Alias("deal-opinion")]
 public sealed record DealOpinion(Actor Actor, int Round, [property: Id(0)] bool More = false) : RoundMove(Actor, Round);
 
-/// <summary>Judges the opinion in hand and deals the next, or changes the last judgment.</summary>
+/// <summary>Judges the opinion that was dealt and deals the next, or changes the member's last judgment.</summary>
 [GenerateSerializer, Immutable, Alias("judge-opinion")]
 public sealed record JudgeOpinion(
     Actor Actor,
@@ -103,7 +115,7 @@ public sealed record JudgeOpinion(
     [property: Id(2)] bool More = false
 ) : RoundMove(Actor, Round);
 
-/// <summary>The numbers are in seals; never change one.</summary>
+/// <summary>How a member judges an opinion. The numbers are stored; never change one.</summary>
 public enum Stance : byte
 {
     Agree,
@@ -125,7 +137,7 @@ public sealed record OwnOpinion(
     [property: Id(4)] bool Withdrawn
 );
 
-/// <summary>A running round as one person has it before them. It never says how they judged.</summary>
+/// <summary>One member's view of a running round. It never says how they judged.</summary>
 /// <param name="Judged">By this person, skipped ones included.</param>
 /// <param name="Last">The one whose judgment can still be changed.</param>
 /// <param name="Unread">Opinions that lack their first ten judgments, and that this person could judge.</param>

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>The numbers of 大家说. docs/guide/discussion.md gives their reasons.</summary>
+/// <summary>
+/// The limits of a round of opinions (大家说), in which members write anonymous opinions and judge each other's.
+/// docs/guide/discussion.md gives their reasons.
+/// </summary>
 public static class RoundLimits
 {
     public const int MaxQuestionLength = 100;
@@ -13,31 +16,49 @@ public static class RoundLimits
     /// <summary>The part of a round's time in which opinions are written.</summary>
     public const double WritingShare = 0.6;
 
-    /// <summary>How often a person can write in one round, having withdrawn the opinion before.</summary>
+    /// <summary>
+    /// How many times a member can write in one round. Each new opinion needs the previous one to be withdrawn.
+    /// </summary>
     public const int MaxWrites = 3;
 
-    /// <summary>The seal numbers opinions in two bytes.</summary>
+    /// <summary>The round's encrypted state numbers opinions in two bytes.</summary>
     public const int MaxOpinions = 60_000;
 
-    /// <summary>A shorter key could be guessed, and another could dispute in the author's place.</summary>
+    /// <summary>
+    /// The device's key proves who wrote an opinion. A shorter one could be guessed by somebody else.
+    /// </summary>
     public const int MinKeyLength = 16;
 
-    /// <summary>Each person is asked for so many judgments, and each opinion gets so many first.</summary>
+    /// <summary>
+    /// Each member is asked for this many judgments, and each opinion gets this many before any gets more.
+    /// </summary>
     public const int Hand = 10;
 
-    /// <summary>Opinions that the record always holds.</summary>
+    /// <summary>The meeting's record always includes this many leading opinions.</summary>
     public const int Leading = 10;
 
-    /// <summary>Fewer judgments show no counts, fewer judges give no order, and unsigned opinions come out at least so many at a time.</summary>
+    /// <summary>
+    /// The smallest group that hides a person. Fewer judgments show no counts, fewer judges give no order, and unsigned
+    /// opinions are released at least this many at a time.
+    /// </summary>
     public const int Crowd = RoomLimits.MinBallots;
 
-    /// <summary>Signatures must leave so many who could have written an unsigned opinion. Of two, the other one would know.</summary>
+    /// <summary>
+    /// After subtracting those who signed, this many members must remain as possible authors of an unsigned opinion.
+    /// With only two, each would know the author.
+    /// </summary>
     public const int MinPossibleAuthors = 3;
 
-    /// <summary>Pairs of characters in common from which a writer is offered an opinion: 末班车 has two.</summary>
+    /// <summary>
+    /// A member who is typing is offered an existing opinion if the texts share this many pairs of characters. 末班车
+    /// has two.
+    /// </summary>
     public const int PairsToOffer = 2;
 
-    /// <summary>The chair is shown all that are alike, not the best three, so it takes more, and this share of all pairs.</summary>
+    /// <summary>
+    /// The chair is shown all similar opinions for merging, not only the best three, so the texts must share more
+    /// pairs, and also the share of pairs below.
+    /// </summary>
     public const int PairsToMerge = 3;
     public const double LikenessToMerge = 0.05;
 }

@@ -2,7 +2,11 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>Writing and judging in one running round. The room has checked that the person may take part.</summary>
+/// <summary>
+/// The rules of writing, joining and judging opinions in one running round. It changes the round's secret state in
+/// <see cref="RoundBox"/> and adds the database writes to the turn's <see cref="Draft"/>. The caller has checked that
+/// the member may take part.
+/// </summary>
 internal sealed class RoundPlay(string gathering, int round, RoundBox box, Random random)
 {
     private const int AlikeShown = 3;
@@ -20,7 +24,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
     public int Writers { get; set; } = int.MaxValue;
     public int Opinions => box.Cards.Count(static it => it.Text is not null);
 
-    /// <param name="cannotWrite">Why this person may not write here, if so.</param>
+    /// <param name="cannotWrite">The refusal to give if the member tries to write, such as for a muted member.</param>
     public RoomAnswer Decide(RoundMove move, Draft draft, Refusal? cannotWrite = null)
     {
         var player = box.PlayerOf(move.Actor.Member) ?? new RoundPlayer();
@@ -50,11 +54,12 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         return Done with { At = draft.At, Hand = HandOf(player) with { Alike = alike } };
     }
 
+    /// <summary>Has the round's state stored, encrypted, when the turn commits.</summary>
     public void Seal(Draft draft) => draft.Set(_rows.SealName, box.Seal);
 
     /// <summary>
-    /// Unsigned opinions come out together, so that somebody who sees a neighbour press 提交 does not know which one that was.
-    /// Signed ones hide nobody, and so do not count towards the crowd.
+    /// Unsigned opinions are released in batches, so that somebody who sees a neighbour submit one does not learn which
+    /// it was. Signed ones hide nobody, and so do not count towards the batch.
     /// </summary>
     private void ReleaseCrowd(Draft draft)
     {
@@ -64,7 +69,10 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         }
     }
 
-    /// <summary>An opinion that waited with its signature loses it, if the name would leave too few for the unsigned ones.</summary>
+    /// <summary>
+    /// Releases every waiting opinion. A signed one loses its signature if the name would leave too few possible
+    /// authors for the unsigned ones.
+    /// </summary>
     public void ReleaseAll(Draft draft)
     {
         var unsigned = box.Cards.Count(static it => it is { Text: not null, Author: null });
@@ -98,7 +106,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         var key = _rows.KeyOf(give.Key);
         if (box.Find($"{key:x16}") is { } known)
         {
-            // Sent again: the answer shows what is stored, also if that has been withdrawn since.
+            // This is a retry. The answer shows what is stored, even if the opinion has been withdrawn since.
             var hasAuthor = known.Text is not null && known.Owners > known.Joined;
             return !hasAuthor || (known == player.Own && !player.HasJoined) ? null : CommonRefusals.Conflict;
         }
@@ -111,7 +119,8 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
 
         var wording = Folded.Wording(text);
         var equal = box.Cards.FirstOrDefault(it => it.Text is not null && it.Wording == wording);
-        // Where the text is there already, the new card stays empty, and only recognises a repeat of the key.
+        // If the same text exists, the member joins it. The new card then stays empty, and only serves to recognise a
+        // retry.
         var card = box.Add(key);
         player.Writes++;
         if (equal is not null)

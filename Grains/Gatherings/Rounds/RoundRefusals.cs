@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors of rounds of opinions (大家说). Each has a stable code, a Chinese and an English message, and optionally
+/// an HTTP status.
+/// </summary>
 public static class RoundRefusals
 {
     public static readonly Refusal Question = new(
@@ -154,7 +158,7 @@ public static class RoundRefusals
     );
 }
 
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+/// <summary>The names of these actions in the audit log. They are stored; never rename one.</summary>
 public static class RoundActions
 {
     public const string Open = "round.open";

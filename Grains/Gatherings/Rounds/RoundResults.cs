@@ -3,13 +3,19 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>Reads what rounds came to. The caller has checked that the reader may see the gathering.</summary>
+/// <summary>
+/// Reads the stored results of a gathering's rounds of opinions, as ranked lists (<see cref="RoundSheet"/>). The caller
+/// has checked that the reader may see the gathering.
+/// </summary>
 public sealed class RoundResults(HubDatabase database, OpinionReplies replies) : IFeature, IDisposable
 {
     public const int PageSize = 20;
     private const int AlikeInList = 3;
 
-    /// <summary>A whole room asks for one result within seconds. The version is in the key, so only names can be this old.</summary>
+    /// <summary>
+    /// How long a result is cached, because a whole room requests it within seconds. The round's version is part of the
+    /// cache key, so only members' names can be this stale.
+    /// </summary>
     private static readonly TimeSpan Kept = TimeSpan.FromSeconds(10);
 
     private readonly MemoryCache _sheets = new(new MemoryCacheOptions());
@@ -24,7 +30,10 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
         int count = PageSize
     ) => (await Sheet(gathering, round))?.Page(list, after, count, isOfficer);
 
-    /// <summary>Each round with what the record holds of it, as far as the reader may know that yet.</summary>
+    /// <summary>
+    /// Each round with the opinions that go into the meeting's record. A round whose result the reader may not see yet
+    /// comes without opinions.
+    /// </summary>
     public async Task<RoundView[]> Recorded(string gathering, bool isOfficer) =>
         Array.ConvertAll(await Sheets(gathering), sheet =>
             sheet.IsShownTo(isOfficer) && !sheet.Round.IsRunning
@@ -43,8 +52,11 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
     public async Task<FoundOpinion?> Find(string gathering, string opinion, bool isOfficer) =>
         await SheetWith(gathering, opinion) is { } sheet ? sheet.Found(sheet.Find(opinion)!, isOfficer) : null;
 
-    /// <summary>For one page of the leading list. Opinions without alike ones are left out.</summary>
-    /// <param name="only">One opinion instead, with as many as can be merged at once.</param>
+    /// <summary>
+    /// Similar opinions that the chair could merge, for one page of the leading list. Opinions without any are left
+    /// out.
+    /// </summary>
+    /// <param name="only">Search for this one opinion instead, and return as many as can be merged at once.</param>
     public async Task<AlikeOpinions[]?> Alike(string gathering, int round, int after, string? only)
     {
         if (await Sheet(gathering, round) is not { } sheet)
@@ -79,7 +91,10 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
 
     public void Dispose() => _sheets.Dispose();
 
-    /// <summary>Null if there is no such opinion, or it still waits to come out.</summary>
+    /// <summary>
+    /// The result of the round that has this opinion. Null if there is no such opinion, or it has not been released
+    /// yet.
+    /// </summary>
     internal async Task<RoundSheet?> SheetWith(string gathering, string opinion) =>
         await database.First<int?>($"select round from opinion where gathering = {gathering} and id = {opinion}")
             is { } round
@@ -122,7 +137,8 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
                 || sheet is not { IsFaulted: false, IsCanceled: false }
             )
             {
-                // On another thread, because SQLite would answer inside the lock.
+                // The read runs on another thread, because SQLite completes synchronously and would do so inside the
+                // lock.
                 sheet = _sheets.Set((gathering, round), Task.Run(() => Read(gathering, round)), Kept);
             }
         }

@@ -26,10 +26,15 @@ public sealed record OpinionRow(
 {
     public bool IsHidden => HiddenBy is not null;
 
-    /// <summary>Orders those without a rank. Without counts, it is as if one of two had agreed beside those who joined.</summary>
+    /// <summary>
+    /// Orders opinions that have no stored rank. Without counts, it assumes that one of two judges agreed, besides
+    /// those who joined.
+    /// </summary>
     public double Support => Wilson.Lower(Agreed ?? (Joined + 1), Judged ?? (Joined + 2));
 
-    /// <summary>The most that judgments which were too few to be stored could have given it.</summary>
+    /// <summary>
+    /// The highest support that the opinion could have, given judgments that were too few to be stored.
+    /// </summary>
     public double MaxSupport =>
         Joined + Math.Min(Seen, RoundLimits.Crowd - 1) is var voices and > 0
             ? Math.Max(Support, Wilson.Lower(voices, voices))
@@ -38,13 +43,18 @@ public sealed record OpinionRow(
     public int Minority => Math.Min(Agreed ?? 0, (Judged ?? 0) - (Agreed ?? 0));
 }
 
-/// <summary>One round's stored opinions in Hub's order: by the lower bound of agreement. It never changes.</summary>
+/// <summary>
+/// An immutable snapshot of one round's stored opinions, ranked by the lower confidence bound of agreement. It builds
+/// the lists that members and officers see, taking hidden and merged opinions into account.
+/// </summary>
 public sealed class RoundSheet
 {
-    /// <summary>An opinion divides people if the smaller side has this share.</summary>
+    /// <summary>An opinion is called divisive if the smaller side has at least this share.</summary>
     private const double DivisiveFrom = 0.4;
 
-    /// <summary>Below this, and below half of those who took part, judgments are called few.</summary>
+    /// <summary>
+    /// An opinion is marked as having few judgments if it has fewer than this, and fewer than half of the participants.
+    /// </summary>
     private const int EnoughJudgments = 30;
 
     private readonly IReadOnlyDictionary<string, OpinionReply> _replies;
@@ -66,7 +76,8 @@ public sealed class RoundSheet
     )
     {
         (Round, _replies) = (round, replies);
-        // While it runs, that is the newest batch first. Ids are hashes, so they keep no order of writing.
+        // While the round runs, this puts the newest batch first. Ids are hashes, so they do not reveal the order of
+        // writing.
         _ordered =
         [
             .. opinions
@@ -93,14 +104,14 @@ public sealed class RoundSheet
 
     public RoundRow Round { get; }
 
-    /// <summary>Those that are neither hidden nor merged, in order.</summary>
+    /// <summary>The opinions that are neither hidden nor merged, in order of rank.</summary>
     public IReadOnlyList<OpinionRow> Standing => _standing;
 
     public int? PlaceOf(string id) => _places.TryGetValue(id, out var place) ? place : null;
 
     public OpinionRow? Find(string id) => _ranks.TryGetValue(id, out var rank) ? _ordered[rank] : null;
 
-    /// <summary>Neither hidden nor merged into another.</summary>
+    /// <summary>Whether the opinion is neither hidden nor merged into another.</summary>
     public bool Stands(string id) => _positions.ContainsKey(id);
 
     public bool IsAhead(string one, string other) => _ranks[one] < _ranks[other];
@@ -127,8 +138,8 @@ public sealed class RoundSheet
     }
 
     /// <summary>
-    /// The leading ten, and those that were picked or replied to. One that was hidden from among the ten keeps its line without its
-    /// text, so that hiding drops nothing unseen.
+    /// The opinions for the meeting's record: the leading ten, and those that were picked or replied to. A hidden one
+    /// among the ten keeps its line without its text, so that hiding cannot drop anything unnoticed.
     /// </summary>
     public RoundView Recorded()
     {
@@ -196,7 +207,10 @@ public sealed class RoundSheet
             )
             : null;
 
-    /// <summary>Merges only lead ahead, so this ends.</summary>
+    /// <summary>
+    /// The opinion that this one was finally merged into, or itself. Merges only point to higher ranks, so the
+    /// recursion ends.
+    /// </summary>
     private OpinionRow HeadOf(OpinionRow opinion) =>
         opinion.MergedInto is { } id && Find(id) is { } into ? HeadOf(into) : opinion;
 

@@ -3,14 +3,21 @@ using Platform.Storage;
 namespace Grains.Gatherings;
 
 /// <summary>The rounds of a gathering as they are stored.</summary>
-/// <param name="Box">Of the running round; null if none runs, or its seal can't be opened.</param>
-/// <param name="Unanswered">Opinions whose rows were committed, but whose seal was not kept. Nobody was told that they are stored.</param>
+/// <param name="Box">The secret state of the running round. Null if none runs, or if it cannot be decrypted.</param>
+/// <param name="Unanswered">
+/// Opinions whose rows were committed although the encrypted state was not kept. Their authors never got an
+/// acknowledgement, so they are deleted.
+/// </param>
 public sealed record StoredRounds(IReadOnlyList<RoundRow> Rounds, RoundBox? Box, string[] Unanswered);
 
-/// <summary>What officers have done outside the room.</summary>
+/// <summary>
+/// The current revision of the rounds, and the opinions that officers have hidden through the HTTP API.
+/// </summary>
 public sealed record RoundChanges(long Revision, HashSet<string> Hidden);
 
-/// <summary>Reads rounds for their room.</summary>
+/// <summary>
+/// Loads the rounds of opinions for a gathering's grain, and finds changes that were made outside the grain.
+/// </summary>
 internal sealed class RoundStore(HubDatabase database)
 {
     public async Task<StoredRounds> Load(string gathering, CancellationToken cancellation)

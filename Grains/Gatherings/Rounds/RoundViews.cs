@@ -2,16 +2,16 @@ using System.Text.Json.Serialization;
 
 namespace Grains.Gatherings;
 
-/// <summary>The names are stored; never rename one.</summary>
+/// <summary>How an officer answered an opinion from a round. The names are stored; never rename one.</summary>
 public enum ReplyKind
 {
-    /// <summary>采纳, with an owner and a date.</summary>
+    /// <summary>Accepted (采纳). This is a promise with an owner and a date.</summary>
     Adopted,
 
-    /// <summary>研究后答复, with a date.</summary>
+    /// <summary>To be answered after study (研究后答复). This is a promise with a date.</summary>
     Later,
 
-    /// <summary>不采纳, with a reason.</summary>
+    /// <summary>Not accepted (不采纳), with a reason.</summary>
     Declined,
 
     /// <summary>The reply before was taken back.</summary>
@@ -39,7 +39,9 @@ public enum PromiseLapse
 
 /// <param name="Version">Above 1, the reply has been changed.</param>
 /// <param name="Due">As it was promised in this reply.</param>
-/// <param name="Case">The suggestion that a promise became. Only its desk and its owner can open it.</param>
+/// <param name="Case">
+/// The suggestion case that follows the promise. Only its owner and the officers who handle it can open it.
+/// </param>
 [GenerateSerializer, Immutable, Alias("opinion-reply")]
 public sealed record OpinionReply(
     [property: Id(0)] int Version,
@@ -53,7 +55,7 @@ public sealed record OpinionReply(
     [property: Id(8)] PromiseResult? Result
 )
 {
-    /// <summary>Why an open promise does not stand as it was made.</summary>
+    /// <summary>Set if an open promise no longer stands as it was made.</summary>
     [Id(9)]
     public PromiseLapse? Lapse { get; init; }
 
@@ -70,7 +72,9 @@ public sealed record PromiseResult(
     [property: Id(3)] DateOnly? Due
 );
 
-/// <param name="Dispute">What its author objects, for officers. For others it is empty.</param>
+/// <param name="Dispute">
+/// The author's objection to the hiding. Only officers get the text; others get an empty string.
+/// </param>
 /// <param name="Upheld">Why it stays hidden after the dispute.</param>
 [GenerateSerializer, Immutable, Alias("opinion-hiding")]
 public sealed record OpinionHiding(
@@ -89,11 +93,14 @@ public sealed record OpinionView([property: Id(0)] string Id, [property: Id(1)] 
     [SaidInRoom]
     public NamedPerson? Author { get; init; }
 
-    /// <summary>From 1, among those that are neither hidden nor merged. Equal ones share it. Absent where there is no order.</summary>
+    /// <summary>
+    /// The rank from 1, among opinions that are neither hidden nor merged. Equal ones share it. Absent if the round has
+    /// no order.
+    /// </summary>
     [Id(3)]
     public int? Place { get; init; }
 
-    /// <summary>Agreed, disagreed or joined it. Skips are not counted.</summary>
+    /// <summary>How many agreed, disagreed or joined it. Skips are not counted.</summary>
     [Id(4)]
     public int? Judged { get; init; }
 
@@ -104,7 +111,7 @@ public sealed record OpinionView([property: Id(0)] string Id, [property: Id(1)] 
     [Id(6)]
     public bool IsFew { get; init; }
 
-    /// <summary>Those who joined it, or whose opinions were merged into it.</summary>
+    /// <summary>How many joined it, or had their opinions merged into it.</summary>
     [Id(7)]
     public int AlsoSaid { get; init; }
 
@@ -126,7 +133,9 @@ public sealed record OpinionView([property: Id(0)] string Id, [property: Id(1)] 
 
 /// <summary>A round with some of its opinions.</summary>
 /// <param name="People">Absent while it runs, and if its judgments were lost.</param>
-/// <param name="LeastSeen">Every opinion that is not hidden was dealt to at least so many. Absent below five.</param>
+/// <param name="LeastSeen">
+/// Every opinion that is not hidden was dealt to at least this many members. Absent below five.
+/// </param>
 [GenerateSerializer, Immutable, Alias("round-view")]
 public sealed record RoundView(
     [property: Id(0)] int Number,
@@ -152,7 +161,7 @@ public enum OpinionList
     Hidden,
 }
 
-/// <param name="MergedInto">The one that stands for it now.</param>
+/// <param name="MergedInto">The opinion that it was merged into, if any.</param>
 public sealed record FoundOpinion(OpinionView Opinion, OpinionView? MergedInto);
 
 /// <summary>The ids and texts of the opinions that may say the same as this one, and stand behind it.</summary>

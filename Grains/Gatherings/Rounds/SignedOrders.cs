@@ -1,12 +1,15 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Finds signed records whose rounds are in a wrong order. That can only be a round which was closed without ranks: it put
-/// opinions without counts last, numbered them by chance, ignored those who joined, and kept copies of one text apart.
+/// Checks whether signed minutes list a round's opinions in a wrong order, so that officers can be asked to amend them.
+/// This only affects rounds that an earlier release stored without ranks. Their lists put opinions without counts last,
+/// numbered them arbitrarily, ignored members who had joined an opinion, and kept copies of one text apart.
 /// </summary>
 public sealed class SignedOrders(RoundResults results) : IFeature
 {
-    /// <summary>False once the opinions are erased, because an amendment would have nothing to go by.</summary>
+    /// <summary>
+    /// Returns false once the opinions are erased, because there would be nothing to base an amendment on.
+    /// </summary>
     public async Task<bool> IsWrong(string gathering, MinutesVersion signed)
     {
         foreach (var round in signed.Body.Record?.Discussion?.Rounds ?? [])

@@ -3,7 +3,10 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>The link to the company's own video conference.</summary>
+/// <summary>
+/// Keeps a gathering's link to an external video conference. A member who follows the link still counts as present,
+/// although their phone drops Hub's page.
+/// </summary>
 public sealed partial class Conference(Room room)
 {
     public RoomAnswer DecideConference(SetConference set, Draft draft)
@@ -71,7 +74,8 @@ public sealed partial class Conference(Room room)
         }
     }
 
-    // A name before the host is how a link passes for another.
+    // Finds the link in pasted text. One with a user name before the host is rejected, because it can pose as another
+    // site.
     private static string? LinkIn(string text) =>
         HttpsLink().Match(text).Value is { Length: > 0 and <= StageLimits.MaxLinkLength } found
         && Uri.TryCreate(found, UriKind.Absolute, out var link)

@@ -1,6 +1,6 @@
 namespace Grains.Gatherings;
 
-/// <summary>Sets the link to the company's own video conference; an empty text removes it.</summary>
+/// <summary>Sets a gathering's link to an external video conference; an empty text removes it.</summary>
 /// <param name="Text">The link, or the whole invitation as the conference's app copies it.</param>
 [GenerateSerializer, Immutable, Alias("set-conference")]
 public sealed record SetConference(Actor Actor, [property: Id(0)] string Text) : RoomCommand(Actor), IOrder
@@ -10,7 +10,9 @@ public sealed record SetConference(Actor Actor, [property: Id(0)] string Text) :
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conference.DecideConference(this, draft);
 }
 
-/// <summary>The sender opens the conference. Their phone will drop the hub's page, and they stay present.</summary>
+/// <summary>
+/// The member is opening the conference. Their phone will drop Hub's page, and they still count as present.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("follow-conference")]
 public sealed record FollowConference(Actor Actor) : RoomCommand(Actor)
 {

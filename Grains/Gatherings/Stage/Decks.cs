@@ -3,10 +3,12 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>Pages that can be put on stage.</summary>
+/// <summary>
+/// An uploaded deck of slides that can be shown in a gathering. Its pages are converted to pictures one by one.
+/// </summary>
 /// <param name="Pages">0 until the file has been opened.</param>
-/// <param name="Fault">The rule by which its file was refused.</param>
-/// <param name="LeftOn">The page that was on stage last.</param>
+/// <param name="Fault">The code of the refusal with which its file was rejected.</param>
+/// <param name="LeftOn">The page that was shown last.</param>
 [method: ExplicitConstructor]
 public sealed record Deck(
     string Id,
@@ -34,7 +36,10 @@ public sealed record Deck(
 [method: ExplicitConstructor]
 public sealed record Slide(int Page, string Text, string? Small, string? Large);
 
-/// <summary>The decks of gatherings. Pictures expire with the room's media, and the text with its log.</summary>
+/// <summary>
+/// Stores the decks of slides of gatherings, and the progress of their conversion. The pictures expire with the
+/// gathering's other media, and the text with its log.
+/// </summary>
 public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts =>
@@ -107,7 +112,10 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
             CancellationToken.None
         );
 
-    /// <summary>Its row stays, for a page that has lost the answer and asks how far it is.</summary>
+    /// <summary>
+    /// Marks the conversion as failed. The row stays, so that a page which lost the upload's answer can still learn
+    /// why.
+    /// </summary>
     public Task Fail(string deck, Refusal why)
     {
         Sql noteFault = $"update deck set fault = {why.Rule}, drawn = 0 where id = {deck}";

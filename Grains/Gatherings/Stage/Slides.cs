@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Grains.Gatherings;
 
-/// <summary>What is on stage.</summary>
+/// <summary>The slide that a gathering currently shows to everybody (on its "stage").</summary>
 /// <param name="Page">From 1.</param>
 /// <param name="Shown">The furthest page of this deck that the room has seen.</param>
 /// <param name="By">Who put it there.</param>
@@ -33,7 +33,9 @@ public sealed record StagePointer([property: Id(0), JsonRequired] int X, [proper
     public const int Max = 1_000;
 }
 
-/// <summary>Puts a page on stage, or with null clears it. The sender has looked the deck up.</summary>
+/// <summary>
+/// The command to show a slide, or with null to show none. The caller has already loaded the deck's details.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("show-page")]
 public sealed record ShowPage(Actor Actor, [property: Id(0)] StagePage? Page) : RoomCommand(Actor)
 {

@@ -4,8 +4,8 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Who is heard in a meeting, and which page is shown. A page turn is an entry of the log, so latecomers, the hall's
-/// screen and the replay agree.
+/// Decides who may speak aloud and present in a gathering, and which slide everybody sees. Each page turn is an entry
+/// of the gathering's log, so that latecomers, the hall's screen and the replay agree.
 /// </summary>
 public sealed class Stage(Room room) : IMicrophoneHost
 {
@@ -74,7 +74,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
             return Refuse(refusal);
         }
 
-        // Somebody who asks a question from the floor does not turn the lecturer's pages.
+        // Somebody who has the floor for a question may not turn the lecturer's pages.
         var leads = Leads(show.Actor);
         var staying = current?.Deck == show.Page?.Deck ? current : null;
         if (!leads && (show.Page is null ? current : staying) is { } touched && touched.By != actorId)
@@ -82,7 +82,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
             return Refuse(StageRefusals.NotYours);
         }
 
-        // New slides come to the front.
+        // A newly shown deck replaces a shared screen or a video.
         if (show.Page is not null && staying is null)
         {
             if (AuthorizeDisplace(show.Actor) is { } taken)
@@ -131,7 +131,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
         }
     }
 
-    /// <summary>The chair and the lecturer, who may take anybody's things off the stage.</summary>
+    /// <summary>Whether the actor is the chair or the lecturer, who may replace what anybody else presents.</summary>
     public bool Leads(Actor actor) => room.Chairing.IsChair(actor) || actor.Member == room.Proceedings.Lecturer?.Member;
 
     /// <summary>Why the person may put nothing on stage now; null if they may.</summary>

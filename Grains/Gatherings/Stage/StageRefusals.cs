@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors of uploading and showing slides, and of conference links. Each has a stable code, a Chinese and an
+/// English message, and optionally an HTTP status.
+/// </summary>
 public static class StageRefusals
 {
     public static readonly Refusal PresenterOnly = new(
@@ -119,7 +123,7 @@ public static class StageRefusals
         "This gathering has no link to a video conference."
     );
 
-    /// <summary>The refusal that a deck's row names.</summary>
+    /// <summary>The refusal for the code that is stored with a failed deck.</summary>
     public static Refusal OfRule(string rule) =>
         Array.Find([Format, SaveAsPdf, Empty, TooManyPages, Locked, Damaged, TooHeavy, Busy, MediaRefusals.Heic], it =>
             it.Rule == rule

@@ -1,10 +1,13 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The sender opens their own microphone; no command opens another's. The answer's <c>Seq</c> is its number.
+/// The command with which a member opens their own microphone in a gathering; no command opens another member's. The
+/// answer's <c>Seq</c> is the microphone's number.
 /// </summary>
-/// <param name="Tap">The page's id of the tap that opened it.</param>
-/// <param name="Resume">The page still holds it after a lost connection. Refused if it was closed meanwhile.</param>
+/// <param name="Tap">The id that the page gave to the member's tap on the button. It identifies retries.</param>
+/// <param name="Resume">
+/// The page is reopening the microphone after a lost connection. This is refused if it was closed meanwhile.
+/// </param>
 [GenerateSerializer, Immutable, Alias("open-microphone")]
 public sealed record OpenMicrophone(
     Actor Actor,
@@ -24,7 +27,7 @@ public sealed record CloseMicrophone(Actor Actor, [property: Id(0)] int Number) 
 }
 
 /// <summary>An open microphone, as the room sees it.</summary>
-/// <param name="OnSite">Its owner is in the hall, so no device there plays it.</param>
+/// <param name="OnSite">Its owner is physically in the hall, so devices there do not play it.</param>
 [GenerateSerializer, Immutable, Alias("microphone")]
 public sealed record Microphone(
     [property: Id(0)] int Number,
@@ -40,7 +43,9 @@ public sealed record Microphone(
     [Id(4)]
     public bool? Sounding { get; init; }
 
-    /// <summary>True for the sound of a shared screen, which is none of the four microphones.</summary>
+    /// <summary>
+    /// True for the sound of a shared screen, which does not count towards the limit of four microphones.
+    /// </summary>
     [Id(5)]
     public bool? Screen { get; init; }
 }

@@ -2,9 +2,10 @@ using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;
 
-/// <summary>What <see cref="Microphones"/> ask of a meeting's stage or of a group.</summary>
+/// <summary>What <see cref="Microphones"/> needs to know from the gathering or breakout group that it serves.</summary>
 public interface IMicrophoneHost
 {
+    /// <summary>Whether the member is in the room with this device, through this web node.</summary>
     bool IsAt(string member, string node, string device);
 
     bool IsOnSite(string member);
@@ -12,18 +13,21 @@ public interface IMicrophoneHost
     /// <summary>Why the person may not be heard now; null if they may.</summary>
     Refusal? AuthorizeHeard(Actor actor);
 
-    /// <summary>What keeps a new microphone out, but lets an open one go on.</summary>
+    /// <summary>A refusal that prevents opening a microphone, but does not close one that is open.</summary>
     Refusal? AuthorizeNew(Actor actor) => null;
 
     Precedence PrecedenceOf(Actor actor);
 }
 
-/// <summary>Who is heard. None of it is stored: after a restart, the pages that hold a microphone resume it.</summary>
+/// <summary>
+/// The rules for opening and closing microphones in a gathering or a breakout group. None of this is stored: after a
+/// restart, the pages that had a microphone open resume it.
+/// </summary>
 public sealed class Microphones(IMicrophoneHost host, IConversationHost people, long fence)
 {
     public MicrophonesState Book { get; private set; } = new(fence);
 
-    /// <summary>Keeps those open that were before the room was reloaded.</summary>
+    /// <summary>Keeps the microphones open when the room's state is reloaded from the database.</summary>
     public void TakeOver(Microphones discarded) => Book = discarded.Book;
 
     public RoomAnswer Open(OpenMicrophone open, Draft draft)
@@ -65,8 +69,8 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
     }
 
     /// <summary>
-    /// Closes the microphones of those who may no longer be heard, or whose device has gone. It runs after every turn, so
-    /// that no command has to think of them.
+    /// Closes the microphones of members who may no longer speak, or whose device has gone. It runs after every turn,
+    /// so that no command has to remember it.
     /// </summary>
     public void Check(DateTimeOffset now)
     {

@@ -2,21 +2,31 @@ using System.Buffers.Binary;
 
 namespace Grains.Gatherings;
 
-/// <summary>The open microphones of one activation, at most one for each person. Guarded by the grain's turn.</summary>
-/// <param name="fence">Keeps numbers apart from those of the activation before.</param>
+/// <summary>
+/// The open microphones of a room, at most one for each member, and the check of the sound that comes from them. They
+/// exist only in the memory of the grain's current activation.
+/// </summary>
+/// <param name="fence">
+/// The activation's number. It keeps microphone numbers distinct from those of earlier activations.
+/// </param>
 public sealed class MicrophonesState(long fence)
 {
     private const int NumbersPerFence = 4_099;
 
     private readonly List<HeldMicrophone> _open = [];
 
-    /// <summary>For everybody who had one open: the tap that may be resumed, or null after a close on purpose.</summary>
+    /// <summary>
+    /// For each member who has had a microphone: the id of the tap with which it may be resumed, or null after a
+    /// deliberate close.
+    /// </summary>
     private readonly Dictionary<string, string?> _resumable = [];
 
-    /// <summary>Those whose last microphone made way for another.</summary>
+    /// <summary>Members whose last microphone was closed to make room for another.</summary>
     private readonly HashSet<string> _yielded = [];
 
-    /// <summary>The sound of a shared tab. It is heard like a microphone, and takes none of their places.</summary>
+    /// <summary>
+    /// The sound of a shared browser tab. It is played like a microphone, but does not count towards their limit.
+    /// </summary>
     private HeldMicrophone? _screen;
     private long _lastNumber = fence * NumbersPerFence;
     private long _lastRun = fence << 32;
@@ -53,7 +63,7 @@ public sealed class MicrophonesState(long fence)
         NoteChange();
     }
 
-    /// <summary>After a restart nothing is known of anybody, and their page is believed.</summary>
+    /// <summary>After a restart nothing is known about any member, so their page's claim is accepted.</summary>
     public Refusal? ValidateResume(string member, string tap) =>
         _resumable.GetValueOrDefault(member, tap) == tap ? null
         : _yielded.Contains(member) ? VoiceRefusals.Yielded
@@ -87,7 +97,7 @@ public sealed class MicrophonesState(long fence)
         return true;
     }
 
-    /// <summary>Follows the owners into the hall and out of it.</summary>
+    /// <summary>Updates for each microphone whether its owner is physically on site.</summary>
     public void Locate(Func<string, bool> isOnSite)
     {
         for (var i = 0; i < _open.Count; i++)
@@ -101,7 +111,7 @@ public sealed class MicrophonesState(long fence)
         }
     }
 
-    /// <summary>An open microphone is judged by its owner's offices as they are now.</summary>
+    /// <summary>Updates the owner of an open microphone, so that their rights follow their current posts.</summary>
     public void Refresh(Actor owner)
     {
         if (_open.FindIndex(held => held.Owner.Member == owner.Member) is >= 0 and var index)
@@ -130,7 +140,7 @@ public sealed class MicrophonesState(long fence)
         return shown.Number;
     }
 
-    /// <summary>Only a new tap opens it again.</summary>
+    /// <summary>Closes a microphone. It cannot be resumed: the member must tap again.</summary>
     public void Close(int number)
     {
         if (Find(number) is { } held)
@@ -141,7 +151,9 @@ public sealed class MicrophonesState(long fence)
         }
     }
 
-    /// <summary>Also those that have lost their connection and would be resumed.</summary>
+    /// <summary>
+    /// Closes all microphones, including those that have lost their connection and could otherwise be resumed.
+    /// </summary>
     public void CloseAll()
     {
         CloseWhere(static _ => true);
@@ -170,7 +182,10 @@ public sealed class MicrophonesState(long fence)
         }
     }
 
-    /// <summary>What is to be passed on; null unless the packets are of this person's open microphone.</summary>
+    /// <summary>
+    /// The sound to forward to listeners. Null unless the packets come from this member's open microphone, within its
+    /// rate limit.
+    /// </summary>
     public SoundRun? Admit(string member, byte[] packets, DateTimeOffset now)
     {
         var count = SoundPackets.Count(packets, out var number);
@@ -224,6 +239,7 @@ public enum Precedence
     Stage,
 }
 
+/// <summary>An open microphone with the device that holds it.</summary>
 public sealed record HeldMicrophone(Microphone Shown, Actor Owner, string Node, string Device, string Tap)
 {
     public DateTimeOffset HeardAt { get; set; }

@@ -1,6 +1,8 @@
 namespace Grains.Gatherings;
 
-/// <summary>What the first bytes and the length of an Opus packet tell without decoding it (RFC 6716).</summary>
+/// <summary>
+/// Estimates whether an Opus packet holds sound, from its first bytes and its length, without decoding it (RFC 6716).
+/// </summary>
 internal static class OpusPacket
 {
     private const int FirstHybridConfiguration = 12;
@@ -22,7 +24,7 @@ internal static class OpusPacket
         return opus.Length > MaxSilentBytes || (isOneSpeechFrame && (opus[1] & 0x80) != 0);
     }
 
-    /// <summary>By the table of contents (§3.1).</summary>
+    /// <summary>The packet's duration, from its table-of-contents byte (§3.1).</summary>
     private static double Milliseconds(ReadOnlySpan<byte> opus)
     {
         var configuration = opus[0] >> 3;

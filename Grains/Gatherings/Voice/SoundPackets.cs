@@ -3,13 +3,14 @@ using System.Buffers.Binary;
 namespace Grains.Gatherings;
 
 /// <summary>Packets of one microphone on their way to the web nodes.</summary>
-/// <param name="Seq">Rises from run to run of a room, also across its activations.</param>
+/// <param name="Seq">Increases with each run of packets in a room, also across activations of its grain.</param>
 [GenerateSerializer, Immutable, Alias("sound-run")]
 public sealed record SoundRun([property: Id(0)] long Seq, [property: Id(1)] byte[] Packets);
 
 /// <summary>
-/// Sound as it travels, from the speaker to the listener: packets one after the other, each with its microphone (two
-/// bytes), its own number (two), its length (one), and 20 ms of Opus. The hub passes them on as they are.
+/// The wire format of live sound, from the speaker to the listeners. Packets follow each other, each with its
+/// microphone's number (two bytes), its sequence number (two), its length (one), and 20 ms of Opus. The hub forwards
+/// them unchanged.
 /// </summary>
 public static class SoundPackets
 {
@@ -61,14 +62,14 @@ public static class SoundPackets
 }
 
 /// <summary>
-/// How much sound one sender may send: about twice what speech takes, and a few seconds at once after a stall.
+/// The rate limit for one sender's sound: about twice what speech needs, with a burst of a few seconds after a stall.
 /// </summary>
 public sealed class SoundAllowance
 {
     private const int BytesPerMillisecond = 6;
     private const int MaxBurstBytes = 24 * 1024;
 
-    /// <summary>What a packet counts at least, so that at most 75 pass in a second.</summary>
+    /// <summary>Each packet counts as at least this many bytes, so that at most 75 pass in a second.</summary>
     private const int MinPacketBytes = 80;
 
     private long _spent;

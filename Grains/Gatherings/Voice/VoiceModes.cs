@@ -3,16 +3,19 @@ namespace Grains.Gatherings;
 /// <summary>Who can be heard in a gathering. The names are stored and sent in camelCase; never rename one.</summary>
 public enum VoiceMode
 {
-    /// <summary>仅文字</summary>
+    /// <summary>Nobody: the gathering uses text only.</summary>
     Text,
 
-    /// <summary>按顺序发言: the chair, the lecturer and whoever has the floor.</summary>
+    /// <summary>Speaking in turn: the chair, the lecturer and whoever has the floor.</summary>
     Turns,
 
-    /// <summary>自由发言: anybody inside, while there are at most <see cref="VoiceLimits.MaxFreeRoom"/>.</summary>
+    /// <summary>
+    /// Free talk: anybody in the room, while there are at most <see cref="VoiceLimits.MaxFreeRoom"/> people.
+    /// </summary>
     Free,
 }
 
+/// <summary>The chair's command to change who can be heard.</summary>
 [GenerateSerializer, Immutable, Alias("set-voice")]
 public sealed record SetVoice(Actor Actor, [property: Id(0)] VoiceMode Mode) : RoomCommand(Actor), IOrder
 {
@@ -21,8 +24,14 @@ public sealed record SetVoice(Actor Actor, [property: Id(0)] VoiceMode Mode) : R
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Stage.DecideVoice(this, draft);
 }
 
-/// <summary>Names the 主讲人, who needs no post; without <paramref name="Member"/> there is none.</summary>
-/// <param name="Name">Given if the person is invited. A room knows its people only once it is open.</param>
+/// <summary>
+/// The chair's command to name the lecturer (主讲人), who needs no post. Without <paramref name="Member"/> there is
+/// none.
+/// </summary>
+/// <param name="Name">
+/// The name of an invited person. It is needed before the gathering opens, because the room knows its people only from
+/// then on.
+/// </param>
 [GenerateSerializer, Immutable, Alias("name-lecturer")]
 public sealed record NameLecturer(Actor Actor, [property: Id(0)] string? Member, [property: Id(1)] string? Name)
     : RoomCommand(Actor),

@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors of live voice in a gathering. Each has a stable code, a Chinese and an English message, and optionally an
+/// HTTP status.
+/// </summary>
 public static class VoiceRefusals
 {
     public static readonly Refusal TextOnly = new(

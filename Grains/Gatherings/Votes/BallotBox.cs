@@ -4,10 +4,13 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// What the room needs to run a vote, and the meeting is not shown. It is stored as JSON; never rename a property.
+/// The lists of people that a gathering needs to run one vote. They are not shown to the meeting. They are stored as
+/// JSON; never rename a property.
 /// </summary>
-/// <param name="Base">Frozen at the opening, so that no ballot can be worked out from a change.</param>
-/// <param name="Granted">非在册 members who may vote too.</param>
+/// <param name="Base">
+/// The members entitled to vote. It is frozen at the opening, so that no ballot can be worked out from a change.
+/// </param>
+/// <param name="Granted">Members who are registered elsewhere (非在册), and whom policy allows to vote too.</param>
 /// <param name="Electable">The people who may be written in.</param>
 public sealed record VoteRolls(
     HashSet<string> Base,
@@ -31,7 +34,10 @@ public sealed record VoteRolls(
 [GenerateSerializer, Immutable, Alias("entered-count")]
 public sealed record EnteredCount([property: Id(0)] long Version, [property: Id(1)] PaperCount Count);
 
-/// <summary>One vote and its ballots. Those of a secret vote are stored only in its seal (ADR 9).</summary>
+/// <summary>
+/// One formal vote of a meeting with its ballots: it validates them, adds them up and computes the result. The ballots
+/// of a secret vote on phones are stored only as encrypted totals, called the seal (ADR 9).
+/// </summary>
 public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
 {
     /// <summary>Ballots share their tables with polls, whose ids have no dot.</summary>
@@ -42,7 +48,8 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
 
     private readonly List<Ballot> _named = [];
 
-    // Three numbers for each line, then one for each electable person: the length gives no write-in away.
+    // The tally has three counts for each line of the ballot, then one for each electable person, so that its length
+    // reveals no write-in.
     public SecretTally Tally { get; } =
         new(Prefix + vote.Id, (Math.Max(vote.Candidates.Length, 1) * Choices) + rolls.Electable.Length);
     public VoteRecord Vote { get; set; } = vote;
@@ -54,7 +61,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     public int Seats => Math.Max(Vote.Seats, 1);
     public int Ballots => Tally.Ballots;
 
-    /// <summary>The key to its counts is gone, so it can't have a result.</summary>
+    /// <summary>The key to the encrypted totals is gone, so the vote cannot have a result.</summary>
     public bool Lost { get; private set; }
     public IEnumerable<Ballot> Named => _named;
 
@@ -94,7 +101,10 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     public bool AreElectable(string[] people) =>
         people.Select(PlaceOf).Where(static place => place >= 0).Distinct().Count() == people.Length;
 
-    /// <summary>Null for a new ballot. Of a secret one nothing is left to compare with.</summary>
+    /// <summary>
+    /// Whether a retry has the same choices as the first ballot; null for a new ballot. For a secret ballot that is
+    /// unknown, because its choices are not kept.
+    /// </summary>
     public Repeat? RepeatOf(CastBallot cast)
     {
         if (!HasTaken(cast))
@@ -146,7 +156,10 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         }
     }
 
-    /// <summary>The vote as it would be closed now. This changes nothing.</summary>
+    /// <summary>
+    /// The vote with its result, if it were closed now with this show of hands and these written opinions of absent
+    /// members. This changes nothing.
+    /// </summary>
     public VoteRecord Counted(Marks hands, Marks written)
     {
         var paper = Rolls.Entered?.Count;
@@ -159,8 +172,8 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         // After a restart, a secret voter who came late and left is known only by their ballot.
         var present = Math.Clamp(ballots - granted, Rolls.Came.Count(Rolls.Base.Contains), Vote.Base);
         var needed = VoteThresholds.Ayes(Rolls.Majority, Vote.Base, present);
-        // Those who counted the papers can subtract them from the totals, so a few opinions are added only where they could decide.
-        // That must not depend on what they say.
+        // Those who counted the papers could subtract them from the totals and so learn the written opinions. A few
+        // such opinions are therefore added only if they could decide the vote, whatever they say.
         var unopened =
             paper is not null
             && written.Total < VoteThresholds.FewestOnPhones

@@ -5,7 +5,10 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>The recognised grounds for leaving a member out of the base. The names are stored; never rename one.</summary>
+/// <summary>
+/// The recognised grounds for not counting a member among those entitled to vote (the base). The names are stored;
+/// never rename one.
+/// </summary>
 public enum ExclusionGround
 {
     Incapacitated,
@@ -56,7 +59,9 @@ public sealed record DecideExclusion(
 );
 
 /// <summary>
-/// An organisation asks, the level above consents, and a meeting votes. One consent serves one meeting.
+/// Leaves members who cannot attend, such as the bedridden, out of the number on which a meeting's quorum and majority
+/// are based. The organisation requests it, the level above consents, and the meeting votes on it. One consent serves
+/// one meeting.
 /// </summary>
 public sealed class Exclusions(
     CommandRunner commands,
@@ -209,7 +214,8 @@ public sealed class Exclusions(
             );
     }
 
-    // What a meeting decides before it elects, such as the method, does not fix the election's base.
+    // Exclusions must come before other votes. In an election they only have to precede the first ballot, because
+    // earlier decisions, such as on the method, do not fix the election's base.
     private async Task<bool> IsTooLate(Meeting meeting)
     {
         if (meeting.Votes.Any(static vote => vote.Topic == VoteTopics.ElectionBallot))

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>What a meeting needs to know about the election that it votes in.</summary>
+/// <summary>
+/// Lets a meeting find out whether its election goes on, so that it stays open between ballots. The Elections module
+/// implements it.
+/// </summary>
 public interface IElectionProgress
 {
     /// <summary>Whether the election still has seats to fill.</summary>

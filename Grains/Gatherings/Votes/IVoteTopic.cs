@@ -3,13 +3,14 @@ using System.Text.Json.Serialization;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Something a meeting can vote on. The topic words the motion and draws the consequences; the room runs the vote.
+/// A kind of business that a meeting can vote on, such as an admission or an election. Modules implement it: the topic
+/// words the motion and applies the consequences, while the gathering's grain runs the vote.
 /// </summary>
 public interface IVoteTopic
 {
     bool Handles(string topic);
 
-    /// <summary>Called when the chair opens a vote, before the gate is checked.</summary>
+    /// <summary>Called when the chair opens a vote, before the quorum is checked.</summary>
     Task<Proposal> Propose(Meeting meeting, VoteRequest request);
 
     /// <summary>
@@ -65,7 +66,9 @@ public sealed record VoteOffer(
 /// <summary>How many ayes are needed. The names are stored; never rename one.</summary>
 public enum Majority
 {
-    /// <summary>Over half the base. In an election, policy can replace this with <see cref="Present"/>.</summary>
+    /// <summary>
+    /// Over half of all members entitled to vote. In an election, policy can replace this with <see cref="Present"/>.
+    /// </summary>
     Base,
 
     /// <summary>Over half of those present.</summary>
@@ -94,7 +97,9 @@ public sealed record Motion(string Title, VoteRule Rule)
 
     public int Seats { get; init; }
 
-    /// <summary>For each 不赞成, a voter may write in another voter who is not <see cref="Barred"/>.</summary>
+    /// <summary>
+    /// For each vote against a candidate, a voter may write in another voter who is not <see cref="Barred"/>.
+    /// </summary>
     public bool WriteIns { get; init; }
 
     public string[] Barred { get; init; } = [];
@@ -126,6 +131,6 @@ public sealed record Conclusion(Changes Changes)
 
     public string[] Tied { get; init; } = [];
 
-    /// <summary>The text of the 决议.</summary>
+    /// <summary>The text of the resolution (决议).</summary>
     public string? Resolution { get; init; }
 }

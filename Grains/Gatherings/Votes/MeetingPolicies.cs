@@ -4,19 +4,26 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>The rules for meetings that the root's secretary may change.</summary>
+/// <summary>
+/// The hub-wide rules for meetings and votes, which the secretary of the top organisation may change.
+/// </summary>
 public sealed record MeetingPolicy
 {
     /// <summary>A resolution opens with exactly half of the voters present.</summary>
     public bool HalfIsEnough { get; init; } = true;
 
-    /// <summary>A candidate needs over half of those present (实到), not of the base (应到).</summary>
+    /// <summary>
+    /// A candidate needs over half of the voters present (实到), not of all who are entitled to vote (应到).
+    /// </summary>
     public bool ElectByPresent { get; init; }
 
-    /// <summary>党龄 counts from the meeting that voted on the conversion, not from the end of the probation.</summary>
+    /// <summary>
+    /// Years of Party membership (党龄) count from the meeting that voted for full membership, not from the end of the
+    /// probation.
+    /// </summary>
     public bool AgeFromMeeting { get; init; }
 
-    /// <summary>Staff may stand for 运营官 and 宣传官.</summary>
+    /// <summary>Staff may stand for the posts of operations officer (运营官) and publicity officer (宣传官).</summary>
     public bool StaffMayStand { get; init; }
 
     /// <summary>The winner of such a post needs over half the votes, not just the most.</summary>
@@ -25,7 +32,7 @@ public sealed record MeetingPolicy
     /// <summary>How long a meeting's log is kept.</summary>
     public int LogYears { get; init; } = 3;
 
-    /// <summary>The 党委 that may not approve admissions. Their cases go to the next one up.</summary>
+    /// <summary>The Party committees (党委) that may not approve admissions. Their cases go to the next one up.</summary>
     public string[] NotApproving { get; init; } = [];
 
     /// <summary>
@@ -57,7 +64,7 @@ public sealed record SetMeetingPolicy(
     DateOnly Since
 );
 
-/// <summary>A 党委 below the root.</summary>
+/// <summary>A Party committee below the top organisation.</summary>
 [method: ExplicitConstructor]
 public sealed record CommitteeName(string Id, string Name);
 
@@ -122,7 +129,7 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
                 return VoteRefusals.MeetingPolicy;
             }
 
-            // Any longer, and somebody who still had a seat at the close would be marked 早退.
+            // With a longer grace, somebody who still had a seat at the close would be marked as having left early.
             if (request.Policy.GraceMinutes < 1 || request.Policy.GraceMinutes > RoomLimits.OnTimeWithin.TotalMinutes)
             {
                 return VoteRefusals.Grace;

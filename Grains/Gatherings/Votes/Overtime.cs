@@ -1,6 +1,10 @@
 namespace Grains.Gatherings;
 
-/// <summary>Business that takes several votes keeps a meeting open between them, also past its planned end.</summary>
+/// <summary>
+/// Decides whether a meeting stays open past its planned end because another vote is expected: during an election,
+/// after a vote on exclusions, or after a failed vote on full membership. It follows the vote entries of the
+/// gathering's log.
+/// </summary>
 public sealed class Overtime(Room room)
 {
     private (VoteRecord? Vote, DateTimeOffset OpenedAt, DateTimeOffset ChangedAt) _lastVote;

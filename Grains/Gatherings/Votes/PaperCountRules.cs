@@ -1,6 +1,6 @@
 namespace Grains.Gatherings;
 
-/// <summary>赞成, 不赞成 and 弃权 for a motion or for one candidate.</summary>
+/// <summary>The votes for, the votes against and the abstentions, for a motion or for one candidate.</summary>
 [GenerateSerializer, Immutable, Alias("vote-marks")]
 public sealed record Marks([property: Id(0)] int Ayes, [property: Id(1)] int Noes, [property: Id(2)] int Abstentions)
 {
@@ -25,7 +25,7 @@ public sealed record PaperCount(
     [property: Id(2)] WriteIn[] WriteIns
 );
 
-/// <summary>Checks that a count adds up.</summary>
+/// <summary>Checks that the numbers typed in for a vote on paper add up.</summary>
 public static class PaperCountRules
 {
     /// <summary>

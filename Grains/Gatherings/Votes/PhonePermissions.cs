@@ -13,8 +13,8 @@ public sealed record PhoneConsent(long Version, string Reason, DateOnly? Until);
 public sealed record AllowPhones(string? RequestId, [Text(200)] string? Reason, DateOnly? Until = null);
 
 /// <summary>
-/// No rule makes an online ballot valid in a meeting, so secret votes are on paper unless the level above says
-/// otherwise.
+/// Stores whether an organisation may hold secret votes on phones. No Party rule makes an online ballot valid in a
+/// meeting, so secret votes are on paper unless the level above grants this permission, for up to a year.
 /// </summary>
 public sealed class PhonePermissions(
     CommandRunner commands,
@@ -54,7 +54,10 @@ public sealed class PhonePermissions(
                     .NotifyPage(node, NoticeKinds.Offices, node);
         });
 
-    /// <summary>Whether the officer speaks for the level above the node. The root speaks for itself.</summary>
+    /// <summary>
+    /// Refuses unless the actor is an officer of the level above the organisation. The top organisation decides for
+    /// itself.
+    /// </summary>
     public static Refusal? AuthorizeAbove(Actor actor, NodeRow? node)
     {
         if (

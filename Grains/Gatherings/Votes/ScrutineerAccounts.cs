@@ -3,10 +3,15 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>A paper count waits for its scrutineers' confirmation, so each of them needs an account.</summary>
+/// <summary>
+/// Checks that scrutineers can sign in. They confirm the count of a vote on paper in their own accounts, so the vote
+/// could not close otherwise.
+/// </summary>
 public sealed class ScrutineerAccounts(HubDatabase database) : IFeature
 {
-    /// <summary>Names those who have never signed in, or who need a new code before they can again.</summary>
+    /// <summary>
+    /// Returns a refusal that names those who have never signed in, or who need a new code before they can again.
+    /// </summary>
     public async Task<Refusal?> Check(IEnumerable<string> scrutineers) =>
         (await WithoutWayIn(scrutineers)).Select(static it => it.Name).ToArray() is [_, ..] names
             ? VoteRefusals.ScrutineerAccount.And(
@@ -15,7 +20,7 @@ public sealed class ScrutineerAccounts(HubDatabase database) : IFeature
             )
             : null;
 
-    /// <summary>Those of the people who could confirm a count.</summary>
+    /// <summary>Filters the people down to those who can sign in.</summary>
     public async Task<Candidate[]> Able(Candidate[] people) =>
         [
             .. people.ExceptBy(

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>What each person may know of the room's votes. <see cref="Voting"/> runs them.</summary>
+/// <summary>
+/// Decides who may vote or run votes in a gathering, and builds each person's view of its votes. <see cref="Voting"/>
+/// runs them.
+/// </summary>
 public sealed class VoteAccess(Room room)
 {
     private const int MaxElectableListed = 300;
@@ -77,7 +80,8 @@ public sealed class VoteAccess(Room room)
     }
 
     /// <summary>
-    /// Only for voters who are inside, and only after the close: earlier it would be a partial result.
+    /// Who voted how in a vote that is not secret. Only voters who are in the room get it, and only after the close,
+    /// because earlier it would be a partial result.
     /// </summary>
     public VoteNames? NamesFor(Actor actor, string vote)
     {

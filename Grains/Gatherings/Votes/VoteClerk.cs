@@ -1,8 +1,9 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Decides <see cref="VoteOrder"/>s in the room's turn: who may give them, and what the topic says. It reads everything before it
-/// changes the room, so a database failure leaves the room as it was.
+/// Handles the steps of a formal vote (<see cref="VoteOrder"/>) inside a turn of the gathering's grain. It checks who
+/// may take the step and consults the vote's <see cref="IVoteTopic"/>, then lets <see cref="Voting"/> change the room.
+/// It does all reading first, so a database failure leaves the room as it was.
 /// </summary>
 internal sealed class VoteClerk(
     IEnumerable<IVoteTopic> topics,

@@ -2,7 +2,10 @@ using Platform.Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>The request to confirm a paper count.</summary>
+/// <summary>
+/// Defines the inbox notification that asks a scrutineer to confirm the count of a vote on paper. The notification
+/// applies only while that vote is open. In the SQL, <c>i</c> is the inbox row.
+/// </summary>
 public sealed class VoteNoticeTarget : IFeature, INoticeTarget
 {
     internal const string Kind = "scrutiny";

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>One voter's ballot. Ballots are batched like messages, but never logged or audited.</summary>
+/// <summary>
+/// One voter's ballot, sent to the gathering's grain. Ballots are committed in batches like messages, but never logged
+/// or audited.
+/// </summary>
 /// <param name="Choices">One for a motion; otherwise one for each candidate, in ballot order.</param>
 /// <param name="WriteIns">Members' ids, or names that only one electable member has.</param>
 [GenerateSerializer, Immutable, Alias("cast-ballot")]
@@ -52,7 +55,9 @@ public sealed record ConfirmCount([property: Id(0)] string Vote, [property: Id(1
 [GenerateSerializer, Immutable, Alias("announce-vote")]
 public sealed record AnnounceVote([property: Id(0)] string Subject, [property: Id(1)] bool On) : VoteOrder;
 
-/// <summary>书面意见. A later one replaces an earlier one.</summary>
+/// <summary>
+/// The written opinion (书面意见) of a member who will be absent from the vote. A later one replaces an earlier one.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("send-opinion")]
 public sealed record SendOpinion([property: Id(0)] string Subject, [property: Id(1)] Choice Choice) : VoteOrder
 {
@@ -60,7 +65,7 @@ public sealed record SendOpinion([property: Id(0)] string Subject, [property: Id
     public override string ToString() => nameof(SendOpinion);
 }
 
-/// <summary>Done, or a refusal with the field it is about.</summary>
+/// <summary>The result of a step: success, or a refusal with the form field that it is about.</summary>
 [GenerateSerializer, Immutable, Alias("vote-answer")]
 public sealed record VoteAnswer([property: Id(0)] Refusal? Refusal, [property: Id(1)] string? Field = null)
 {

@@ -3,11 +3,12 @@ using Platform.Storage;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Reads votes outside their room. It returns results, never ballots; callers check who may read them.
+/// Reads meetings' votes from the database, without the gathering's grain. It returns results, never ballots. Callers
+/// check who may read them.
 /// </summary>
 public sealed class VoteQueries(HubDatabase database) : IFeature
 {
-    /// <summary>The vote <c>v</c> was not annulled on appeal.</summary>
+    /// <summary>SQL condition: the vote <c>v</c> was not annulled on appeal.</summary>
     public static Sql Stands =>
         $"not exists (select 1 from annulled_vote a where a.subject = v.subject and a.gathering = v.gathering and a.vote = v.id)";
 

@@ -2,15 +2,15 @@ using System.Text.Json.Serialization;
 
 namespace Grains.Gatherings;
 
-/// <summary>Selects the gate of a vote. The names are stored; never rename one.</summary>
+/// <summary>The kind of decision, which sets the quorum of a vote. The names are stored; never rename one.</summary>
 public enum VoteRule
 {
     Resolution,
 
-    /// <summary>人事: a committee's vote on posts and people.</summary>
+    /// <summary>A committee's vote on posts and people (人事).</summary>
     Personnel,
 
-    /// <summary>接收 and 转正.</summary>
+    /// <summary>Admitting an applicant (接收), or making a probationary member a full one (转正).</summary>
     Admission,
     Election,
 }
@@ -43,7 +43,10 @@ public enum Choice
 [GenerateSerializer, Immutable, Alias("vote-candidate")]
 public sealed record Candidate([property: Id(0)] string Member, [property: Id(1)] string Name);
 
-/// <summary>监票人. Unlike a candidate, they hold no post that would make their name public.</summary>
+/// <summary>
+/// A member who confirms the count of a vote on paper (监票人). Unlike a candidate, they hold no post that would make
+/// their name public.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("vote-scrutineer")]
 public sealed record Scrutineer([property: Id(0)] string Member, [property: Id(1), NameOf("Member")] string Name);
 
@@ -53,7 +56,7 @@ public sealed record Scrutineer([property: Id(0)] string Member, [property: Id(1
 /// Selects the <see cref="IVoteTopic"/>, which gives <paramref name="Subject"/> its meaning.
 /// </param>
 /// <param name="Present">Voters who were present at the opening or came before the close.</param>
-/// <param name="Gate">The fewest voters who had to be present.</param>
+/// <param name="Gate">The quorum: the fewest voters who had to be present.</param>
 /// <param name="Needed">The fewest ayes that pass the motion or elect a candidate.</param>
 [GenerateSerializer, Immutable, Alias("vote-record")]
 public sealed record VoteRecord(
@@ -98,7 +101,7 @@ public sealed record VoteRecord(
     [Id(18)]
     public string? VoidReason { get; init; }
 
-    /// <summary>The text of the 决议, if the topic writes one.</summary>
+    /// <summary>The text of the resolution (决议), if the topic writes one.</summary>
     [Id(19)]
     public string? Resolution { get; init; }
 
@@ -145,7 +148,7 @@ public sealed record VoteResult(
     [Id(8)]
     public int Written { get; init; }
 
-    /// <summary>How many 非在册 members took part with a vote granted by policy.</summary>
+    /// <summary>How many members who are registered elsewhere (非在册) took part with a vote granted by policy.</summary>
     [Id(9)]
     public int Granted { get; init; }
 
@@ -172,7 +175,7 @@ public sealed record VoteLine(
     [property: Id(5)] bool WrittenIn
 );
 
-/// <summary>发出, 收回, 有效, 无效.</summary>
+/// <summary>The numbers of paper ballots that were handed out, returned, valid and invalid.</summary>
 [GenerateSerializer, Immutable, Alias("paper-sums")]
 public sealed record PaperSums(
     [property: Id(0)] int Issued,
@@ -182,8 +185,8 @@ public sealed record PaperSums(
 );
 
 /// <summary>Live figures of a meeting that votes. They are never logged, because the time of a ballot would point to its voter.</summary>
-/// <param name="OnSite">The voters marked 现场. Only they count as present in a vote on paper.</param>
-/// <param name="Gate">The fewest voters who must be present for a resolution.</param>
+/// <param name="OnSite">The voters marked as physically on site. Only they count as present in a vote on paper.</param>
+/// <param name="Gate">The quorum for a resolution.</param>
 /// <param name="Ballots">Received in the open vote.</param>
 [GenerateSerializer, Immutable, Alias("voting-counts")]
 public sealed record VotingCounts(

@@ -1,5 +1,9 @@
 namespace Grains.Gatherings;
 
+/// <summary>
+/// The errors of formal votes in meetings. Each has a stable code, a Chinese and an English message, and optionally an
+/// HTTP status.
+/// </summary>
 public static class VoteRefusals
 {
     public static readonly Refusal Grace = new(

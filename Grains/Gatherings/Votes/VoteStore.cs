@@ -7,14 +7,14 @@ namespace Grains.Gatherings;
 /// <summary>What is stored of a meeting's votes, apart from the ballots.</summary>
 public sealed record VoteRows(BallotBox[] Boxes, VoteOffer[] Announced, bool Late);
 
-/// <summary>What a room reads to know its votes and voters.</summary>
+/// <summary>What a gathering's grain reads from the database about its votes and voters.</summary>
 internal interface IVoteStore
 {
     Task<VoteRows> Load(string gathering);
 
     Task<MeetingPolicy> Policy(DateTimeOffset heldAt);
 
-    /// <summary>A number that grows whenever anyone's standing changes.</summary>
+    /// <summary>A number that grows whenever any member's category or registration changes.</summary>
     Task<long> LastChange();
 
     /// <summary>
@@ -26,7 +26,10 @@ internal interface IVoteStore
     Task<bool> IsUnfinished(string election);
 }
 
-/// <summary>Loads votes, and deletes what secret votes leave behind.</summary>
+/// <summary>
+/// Loads votes for a gathering's grain. As a background job it also deletes what secret votes leave behind: the marks
+/// of who has voted, and written opinions that were never used.
+/// </summary>
 internal sealed class VoteStore(
     HubDatabase database,
     CommandRunner commands,
@@ -75,7 +78,7 @@ internal sealed class VoteStore(
             and exists (select 1 from membership s where s.member = m.id and s.kind = 'Home'
                 and s.until >= {info.OpensAt})
             """;
-        // An officer's correction of the roster touches no running meeting.
+        // A member does not lose their vote in a running meeting when an officer merely corrects the roster.
         Sql since = $"organisation_change c where c.subject = m.id and c.kind = 'Standing' and c.at >= {info.OpensAt}";
         Sql corrected = $"""
             (exists (select 1 from {since} and c.cause = {RosterDraft.Cause})

@@ -5,7 +5,7 @@ using System.Text.Unicode;
 
 namespace Grains.Gatherings;
 
-/// <summary>Stored JSON of votes.</summary>
+/// <summary>Converts votes and their policy to and from the JSON that is stored in the database.</summary>
 public static class VoteText
 {
     private static readonly JsonSerializerOptions Stored = new(JsonSerializerDefaults.Web)

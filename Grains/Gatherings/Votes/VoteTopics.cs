@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>Topics that affect the course of a meeting. The names are stored.</summary>
+/// <summary>
+/// The names of those vote topics that the gathering itself has to recognise: admitting a member, granting full
+/// membership, extending a probation, and the steps of an election. The names are stored.
+/// </summary>
 public static class VoteTopics
 {
     public const string Admission = "admission";

@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>The votes of a meeting, and who counts in them.</summary>
+/// <summary>
+/// A gathering's formal votes in memory, and who is entitled to vote. The base is the set of voters on which quorum and
+/// majority are calculated. Members with a vote granted by policy are not part of it.
+/// </summary>
 public sealed class VotesState(AttendanceState attendance)
 {
     private readonly List<BallotBox> _boxes = [];
@@ -9,7 +12,8 @@ public sealed class VotesState(AttendanceState attendance)
         _present = [],
         _onSite = [];
 
-    // Those who lose their vote only become more, so their number says whether there are new ones.
+    // These yield the attendees whose state has changed since the last call, or everybody if the key has changed.
+    // Members never regain a lost vote, so the number of them is enough as a key.
     private readonly RosterMoves<(int Lost, int Excluded, bool Late)> _uncounted = new(attendance);
     private readonly RosterMoves<BallotBox> _unnoted = new(attendance);
 
@@ -38,7 +42,10 @@ public sealed class VotesState(AttendanceState attendance)
     public bool IsPresent(Attendee who, VoteMethod method) =>
         Late ? who.FirstIn is not null : who.OnSite || ((who.Connected || who.IsInGrace) && method != VoteMethod.Paper);
 
-    /// <summary>Goes with every frame, so it looks only at those who have come or gone since the last one.</summary>
+    /// <summary>
+    /// The live counts. They go out with every update to the room, so this only looks at those who have come or gone
+    /// since the last one.
+    /// </summary>
     public VotingCounts Count()
     {
         foreach (var who in _uncounted.Take((Lost.Count, _excluded.Count, Late)))
@@ -84,7 +91,9 @@ public sealed class VotesState(AttendanceState attendance)
     /// <summary>Adds the voters who came late to those present at the open vote.</summary>
     public void NoteArrivals() => Open?.Rolls.Came.UnionWith(Voters(_unnoted.Take(Open), Open.Vote.Method));
 
-    /// <summary>The most hands that the chair may enter.</summary>
+    /// <summary>
+    /// The most raised hands that the chair may enter: the voters on site who have not voted on a phone.
+    /// </summary>
     public int HandsLeft() =>
         Open is { Vote: { Method: VoteMethod.Open, Candidates: [] } } box
             ? Voters(attendance.People, VoteMethod.Paper).Count(member => !box.HasVoted(member))

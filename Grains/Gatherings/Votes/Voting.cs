@@ -1,8 +1,8 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Runs votes during one turn of a room. It changes only the room and the draft; <see cref="VoteClerk"/> does the
-/// reading.
+/// Opens, counts and closes formal votes during one turn of a gathering's grain. It changes only the room's state and
+/// the turn's pending writes (the draft); <see cref="VoteClerk"/> does the database reads beforehand.
 /// </summary>
 public sealed class Voting(Room room, Draft draft)
 {
@@ -168,6 +168,7 @@ public sealed class Voting(Room room, Draft draft)
         }
     }
 
+    /// <summary>Whether the encrypted ballots or written opinions could not be read back after a failure.</summary>
     public bool IsLost(BallotBox box) => box.Lost || box.Rolls.Written != (Book.OpinionsOn(box.Vote)?.Sum.Total ?? 0);
 
     /// <summary>Stores the vote's new state, shows it to the room and audits the step.</summary>
@@ -192,7 +193,8 @@ public sealed class Voting(Room room, Draft draft)
             draft.End(box.Tally);
         }
 
-        // With these, a reader of the database could subtract one vote from another, or the paper from the written opinions.
+        // These are cleared, because with them a reader of the database could subtract one vote from another, or the
+        // paper count from the written opinions.
         box.Rolls.Came.Clear();
         box.Rolls.Entered = null;
         return Publish(box, vote, actorId, action);
@@ -254,7 +256,9 @@ public sealed class Voting(Room room, Draft draft)
             _ => who.Inside ? null : GatheringRefusals.NotInside,
         };
 
-    /// <summary>Null if the people named can't do it.</summary>
+    /// <summary>
+    /// The scrutineers for a vote on paper, or null if too few or too many of the people named qualify.
+    /// </summary>
     private Scrutineer[]? Scrutineers(VoteRequest request, Motion motion)
     {
         if (request.Method != VoteMethod.Paper)
@@ -294,6 +298,7 @@ public sealed class Voting(Room room, Draft draft)
         draft.Add(notices, Hub);
     }
 
+    /// <summary>Discards the written opinions of members who turned out to be present.</summary>
     private void LapseOpinions(BallotBox box)
     {
         if (Book.OpinionsOn(box.Vote) is { } opinions)

@@ -3,8 +3,9 @@ using System.Runtime.InteropServices;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The 书面意见 on one announced vote. Each must stay with its voter until the vote ends, because it lapses if the voter comes.
-/// So they are stored only inside a seal, whose key is destroyed with the result.
+/// The written opinions (书面意见) that members who expect to be absent send in before an announced vote. Each must
+/// stay linked to its voter until the vote ends, because it lapses if the voter attends after all. So they are stored
+/// only encrypted, in a "seal" whose key is destroyed when the result is known.
 /// </summary>
 public sealed class WrittenOpinions(VoteOffer vote)
 {
@@ -23,7 +24,9 @@ public sealed class WrittenOpinions(VoteOffer vote)
     public void KeepOnly(IEnumerable<string> members) =>
         _choices = _choices.IntersectBy(members.Select(SecretTally.NumberOf), static one => one.Key).ToDictionary();
 
-    /// <summary>Without opinions, the seal and its key are destroyed.</summary>
+    /// <summary>
+    /// The value to store encrypted. Without opinions it is empty, which destroys the seal and its key.
+    /// </summary>
     public BallotCount Seal()
     {
         long[] pairs = [.. _choices.SelectMany(static one => new[] { one.Key, (long)one.Value })];
