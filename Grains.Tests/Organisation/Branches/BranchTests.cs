@@ -28,13 +28,13 @@ public sealed class BranchTests(SqliteGrains hub) : IClassFixture<SqliteGrains>
     public async Task A_report_is_amended_by_who_came_and_went_and_a_grain_that_has_lost_count_says_so()
     {
         var branch = hub.Grains.GetGrain<IBranchGrain>($"b-{Guid.NewGuid():N}");
-        Assert.False(await branch.Amend("n-1", [], [], online: 2));
+        Assert.False(await branch.Amend("n-1", [], [], total: 2));
         await branch.Report("n-1", ["m-1", "m-2"]);
         await branch.Report("n-2", ["m-2"]);
-        Assert.True(await branch.Amend("n-1", [], [], online: 2));
+        Assert.True(await branch.Amend("n-1", [], [], total: 2));
         Assert.Equal(2, await branch.Count());
 
-        Assert.True(await branch.Amend("n-1", ["m-3"], ["m-2"], online: 2));
+        Assert.True(await branch.Amend("n-1", ["m-3"], ["m-2"], total: 2));
         Assert.Equal(["m-1", "m-2", "m-3"], await branch.Online());
         Assert.Equal(3, await branch.Count());
         await branch.Report("n-2", []);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
 using Platform.Sockets;
 
 namespace Web.Live;
@@ -42,6 +43,7 @@ public enum Lane
 /// </remarks>
 /// <param name="time">The real clock, never a simulated one.</param>
 /// <param name="afterOtherWork">Completes once the work that is queued now has had its turn.</param>
+[SuppressMessage("Naming", "CA1711", Justification = "It is a queue, although no collection.")]
 public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int cores, Func<Task> afterOtherWork)
 {
     /// <summary>A batch shares its reads and commits, but a larger one would make the chair wait.</summary>
