@@ -142,7 +142,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
             stored.Reactions[(reaction.Seq, reaction.Member, reaction.Emoji)] = reaction;
         }
 
-        foreach (var write in writes.Facts)
+        foreach (var write in writes.OtherWrites)
         {
             Write(stored, write);
         }
@@ -259,7 +259,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         }
     }
 
-    public Task<GatheringRow?> Take(string gathering, CancellationToken cancellation)
+    public Task<GatheringRow?> TakeFence(string gathering, CancellationToken cancellation)
     {
         lock (_gate)
         {
@@ -273,7 +273,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         }
     }
 
-    public Task<IReadOnlyList<RosterLine>> Freeze(GatheringInfo info, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<RosterLine>> FreezeRoster(GatheringInfo info, CancellationToken cancellation) =>
         Read<RosterLine>(() => _gatherings[info.Id].Roster ??= [.. Members]);
 
     public Task<IReadOnlyList<RosterLine>> Newcomers(
@@ -337,7 +337,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         }
     }
 
-    public Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<long>> GetRewardedSeqs(string gathering, CancellationToken cancellation) =>
         Read(() =>
         {
             var sources = _ledger
@@ -363,7 +363,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
         CancellationToken cancellation
     ) => Read(() => _gatherings[gathering].Log.Where(e => e.Seq > after).Take(count));
 
-    public Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<Award>> GetDueAwards(string gathering, int count, CancellationToken cancellation) =>
         Read(() => _due.Where(d => Caps.GroupOf(d.Source) == gathering).Take(count));
 
     public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) =>

@@ -58,7 +58,7 @@ internal sealed class Browsers(IPage? mouth, IPage phone)
         var slowest = TimeSpan.Zero;
         await phone.GetByTestId("opinion-none").ClickAsync();
         await Task.Delay(within * RoundLimits.WritingShare, cancellation);
-        for (var judged = 1; judged <= RoundLimits.Hand; judged++)
+        for (var judged = 1; judged <= RoundLimits.TargetJudgments; judged++)
         {
             await phone.GetByTestId("opinion-dealt").WaitForAsync(new() { Timeout = Chromium.Patience });
             var tapped = Stopwatch.GetTimestamp();

@@ -111,7 +111,7 @@ internal sealed class PlayedRound(Crowd crowd, int number, int opinions, int min
         }
 
         var wrong = stored.Sum(it =>
-            _acknowledged.GetValueOrDefault(it.Id) is var (judged, agreed) && judged >= RoundLimits.Crowd
+            _acknowledged.GetValueOrDefault(it.Id) is var (judged, agreed) && judged >= RoundLimits.MinAnonymousGroup
                 ? Math.Max(Math.Abs(it.Judged - judged), Math.Abs(it.Agreed - agreed))
                 : it.Judged
         );
@@ -142,10 +142,10 @@ internal sealed class PlayedRound(Crowd crowd, int number, int opinions, int min
         }
 
         var hand = await person.MoveAsync("DealOpinion", cancellation, number, false);
-        while (hand is { } held && NumberOf(held, "judged") is < RoundLimits.Hand and { } judged)
+        while (hand is { } held && NumberOf(held, "judged") is < RoundLimits.TargetJudgments and { } judged)
         {
             var now = _clock.Elapsed.TotalSeconds;
-            var pause = Math.Max(0, LastSecond - now) / (RoundLimits.Hand - judged);
+            var pause = Math.Max(0, LastSecond - now) / (RoundLimits.TargetJudgments - judged);
             await UntilAsync(now + (0.5 + (random.NextDouble() / 2)) * pause, cancellation);
             if (held.TryGetProperty("next", out var next))
             {

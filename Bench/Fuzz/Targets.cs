@@ -69,7 +69,7 @@ public static class Targets
                 Shape.ClientId(text);
                 PlainText.Clean(Shape.Short(text), lines: true);
                 break;
-            case PostRequest post when Shape.ClientId(post.ClientId) && RequestShape.Picture(post.Picture):
+            case PostRequest post when Shape.ClientId(post.ClientId) && RequestShape.IsValidPicture(post.Picture):
                 PlainText.Clean(Shape.Short(post.Text), lines: true);
                 break;
         }
@@ -125,7 +125,7 @@ public static class Targets
             return;
         }
 
-        new Tape().Add("m-1", bytes, DateTimeOffset.UnixEpoch.AddDays(1));
+        new SoundBuffer().Add("m-1", bytes, DateTimeOffset.UnixEpoch.AddDays(1));
         using var mixer = new VoiceMixer();
         var opus = bytes.AsMemory(SoundPackets.HeaderBytes, bytes[SoundPackets.HeaderBytes - 1]);
         mixer.Mix([("m-1", opus), ("m-2", opus)]);

@@ -127,7 +127,7 @@ internal static class JournalCommand
                 "e-1",
                 cancellation
             );
-            rows[i] = await store.Take(info.Id, cancellation)
+            rows[i] = await store.TakeFence(info.Id, cancellation)
                 ?? throw new InvalidOperationException("A gathering is not there.");
         }
 

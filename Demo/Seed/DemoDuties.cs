@@ -81,7 +81,7 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
                     );
                 }
 
-                if (committee.Count >= GatheringTypes.SmallestCommittee)
+                if (committee.Count >= GatheringTypes.MinCommitteeSize)
                 {
                     Hold(
                         branch,

@@ -145,12 +145,12 @@ internal sealed class DemoHistory(HubDatabase database, RosterPlan plan, TimePro
         ).ByKind();
         var meeting = await ScriptedGathering.PlanAsync(store, journal, info, TimeSpan.FromHours(1), null);
         await meeting.OpenAsync(store);
-        await meeting.TellAsync(at, people.Values.Select(static who => new Enter(who, DemoMeetings.Device)));
-        await meeting.TellAsync(
+        await meeting.SubmitAsync(at, people.Values.Select(static who => new Enter(who, DemoMeetings.Device)));
+        await meeting.SubmitAsync(
             at.AddMinutes(30),
             new Decide(secretary, "merge", $"同意并入{_branch.Name}，报上级批准。")
         );
-        await meeting.TellAsync(at.AddMinutes(40), new Close(secretary));
+        await meeting.SubmitAsync(at.AddMinutes(40), new Close(secretary));
         await meeting.SignAsync(at.AddHours(1), secretary);
     }
 

@@ -81,7 +81,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
 
         var today = await PlanAsync(GatheringType.Flash, DemoTalk.Today.Topic, now - Underway);
         await HoldAsync(today.Gathering, now - Underway, DemoTalk.Today);
-        await today.Gathering.TellAsync(now, new Exit(secretary, Device, Lost: false));
+        await today.Gathering.SubmitAsync(now, new Exit(secretary, Device, Lost: false));
         await DemoSummons.WelcomeAsync(
             journal,
             today.Id,
@@ -130,7 +130,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         {
             var (_, gathering) = await PlanAsync(type, talk.Topic, opened);
             await HoldAsync(gathering, opened, talk);
-            await gathering.TellAsync(opened + lasted, new Close(secretary));
+            await gathering.SubmitAsync(opened + lasted, new Close(secretary));
             await gathering.SignAsync(opened + lasted + Underway, secretary);
         }
 
@@ -139,7 +139,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             var called = await ComersAsync([.. (await gathering.OpenAsync(_store)).Select(static line => line.Member)]);
             foreach (var (nth, some) in called.Chunk(OneOf).Index())
             {
-                await gathering.TellAsync(
+                await gathering.SubmitAsync(
                     opened + (Arriving * nth * OneOf / called.Count),
                     [
                         new ExcuseMember(some[0], some[0].Member, DemoTalk.Away),
@@ -148,9 +148,9 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
                 );
             }
 
-            await gathering.TellAsync(opened + Arriving, new Enter(secretary, Device));
+            await gathering.SubmitAsync(opened + Arriving, new Enter(secretary, Device));
             Actor[] people = [secretary, .. called.Where(static (_, nth) => nth % OneOf != 0)];
-            await gathering.TellAsync(opened + Arriving, Proceed(talk, secretary, recorder: people[1]));
+            await gathering.SubmitAsync(opened + Arriving, Proceed(talk, secretary, recorder: people[1]));
             await gathering.WriteGistsAsync(opened + Arriving, Gists(talk));
             (RoomCommand Command, int Likes)[] said =
             [
@@ -165,8 +165,8 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             foreach (var (nth, (command, likes)) in said.Index())
             {
                 var at = opened + Arriving + (Talking * nth / said.Length);
-                var seq = await gathering.TellAsync(at, command);
-                await gathering.TellAsync(
+                var seq = await gathering.SubmitAsync(at, command);
+                await gathering.SubmitAsync(
                     at.AddSeconds(20),
                     people.Except([command.Actor]).Take(likes).Select(who => new React(who, seq, Liked, On: true))
                 );
@@ -219,7 +219,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
     private async Task PlayDiscussionAsync(string id, IServiceProvider services, CancellationToken stopping)
     {
         var room = services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(id);
-        var roster = await room.Roster(0, RoomLimits.RosterPage, null);
+        var roster = await room.GetRoster(0, RoomLimits.RosterPage, null);
         // The same people at every start, so that nothing is asked twice.
         var called = await ComersAsync([.. roster.Lines.Select(static line => line.Line.Member)]);
         Actor[] people = [_secretary, .. called.Where(static (_, nth) => nth % OneOf != 0)];
@@ -294,10 +294,10 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
 
     private static async Task PollAsync(ScriptedGathering gathering, DateTimeOffset at, DemoTalk talk, Actor[] people)
     {
-        await gathering.TellAsync(at, new PreparePoll(people[0], talk.PollForm));
-        await gathering.TellAsync(at, new OpenPoll(people[0], DemoTalk.PollId));
+        await gathering.SubmitAsync(at, new PreparePoll(people[0], talk.PollForm));
+        await gathering.SubmitAsync(at, new OpenPoll(people[0], DemoTalk.PollId));
         var voters = people.Take(people.Length * 4 / 5).ToList();
-        await gathering.TellAsync(
+        await gathering.SubmitAsync(
             at,
             voters.Select(
                 (who, nth) => new Vote(who, DemoTalk.PollId, $"vote-{nth}", [talk.ChoiceAt(100 * nth / voters.Count)])

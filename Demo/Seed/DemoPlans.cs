@@ -43,11 +43,11 @@ internal sealed class DemoPlans(
         await HoldCommitteeAsync(journal);
     }
 
-    public async Task<bool> IsRecordedAsync() => await new GatheringQueries(database).One(Planned) is not null;
+    public async Task<bool> IsRecordedAsync() => await new GatheringQueries(database).Find(Planned) is not null;
 
     public async Task PrepareAsync(IServiceProvider services, Actor[] members)
     {
-        var meeting = (await Get<GatheringQueries>().One(Planned))!;
+        var meeting = (await Get<GatheringQueries>().Find(Planned))!;
         using var paper = Paper(
             "明年工作计划（草案）",
             "一、每月一次主题党日，夜班同志另排一场。",
@@ -65,7 +65,7 @@ internal sealed class DemoPlans(
                 );
         }
 
-        var committee = (await Get<GatheringQueries>().One(Committee))!;
+        var committee = (await Get<GatheringQueries>().Find(Committee))!;
         var decision = (await Get<MinutesService>().Items(committee))[0].Decisions[0];
         await Get<PublishedDecisions>()
             .Set(secretary, committee, new PublishDecision("demo-publish", decision.Id, true));
@@ -89,15 +89,15 @@ internal sealed class DemoPlans(
         );
         var roster = await meeting.OpenAsync(_store);
         var holders = await organisation.Actors([.. roster.Select(static line => line.Member)], default);
-        await meeting.TellAsync(
+        await meeting.SubmitAsync(
             opened,
             [.. holders.Values.Select(static who => new Enter(who, "demo")), new GoToItem(secretary, 1)]
         );
-        await meeting.TellAsync(
+        await meeting.SubmitAsync(
             opened.AddMinutes(30),
             new Decide(secretary, "demo", "下周召开党员大会审议明年工作计划，草案提前发给每位党员。")
         );
-        await meeting.TellAsync(opened.AddMinutes(40), new Close(secretary));
+        await meeting.SubmitAsync(opened.AddMinutes(40), new Close(secretary));
         await meeting.SignAsync(opened.AddHours(1), secretary);
     }
 

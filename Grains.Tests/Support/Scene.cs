@@ -113,7 +113,7 @@ internal sealed class Scene(HubDatabase database)
     {
         var info = BuildInfo(node ?? new RosterNode("b-1", null, NodeKind.Branch, "第一支部", "/b-1/"));
         Assert.True(await Gatherings.Create(info, Terms(state), "e-1", None));
-        return (await Gatherings.Take(info.Id, None))!;
+        return (await Gatherings.TakeFence(info.Id, None))!;
     }
 
     public static GatheringWrites Facts(GatheringRow row, long head, params Entry[] entries) =>

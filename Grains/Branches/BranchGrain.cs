@@ -23,10 +23,10 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
     {
         _reports.Remove(webNode);
         _cachedCount = null;
-        return Amend(webNode, online, [], online.Length);
+        return ReportChanges(webNode, online, [], online.Length);
     }
 
-    public Task<bool> Amend(string webNode, string[] connected, string[] disconnected, int total)
+    public Task<bool> ReportChanges(string webNode, string[] connected, string[] disconnected, int total)
     {
         var members = _reports.Remove(webNode, out var report) ? report.Online : [];
         members.UnionWith(connected);
@@ -64,7 +64,7 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
         return Task.CompletedTask;
     }
 
-    public Task Notice(Notice notice)
+    public Task PushNotice(Notice notice)
     {
         // Without watchers the notice is not needed, because a page that opens later loads the current data.
         if (_watchers.Count > 0)
@@ -75,13 +75,13 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
         return Task.CompletedTask;
     }
 
-    public Task<string[]> Online()
+    public Task<string[]> GetOnlineMembers()
     {
         RemoveExpired(_reports, r => r.RenewedAt);
         return Task.FromResult(DistinctMembers().Order(StringComparer.Ordinal).ToArray());
     }
 
-    public Task<int> Count() => Task.FromResult(CountOnline());
+    public Task<int> GetOnlineCount() => Task.FromResult(CountOnline());
 
     /// <summary>Drops expired watchers and pushes what has changed. It runs only while there are watchers.</summary>
     private Task PushToWatchers()

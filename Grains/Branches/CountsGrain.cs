@@ -71,7 +71,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         return Task.FromResult(false);
     }
 
-    public Task<CountsPosition> Where() => Task.FromResult(CurrentPosition());
+    public Task<CountsPosition> GetPosition() => Task.FromResult(CurrentPosition());
 
     public Task Watch(string node)
     {
@@ -97,7 +97,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         return Task.FromResult(_recount);
     }
 
-    public Task<RecountState?> Recounted() => Task.FromResult(_recount);
+    public Task<RecountState?> GetRecountState() => Task.FromResult(_recount);
 
     private async Task LoadTree(CancellationToken cancellation)
     {
@@ -281,7 +281,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
 
         foreach (var node in _tree.Dirty)
         {
-            GrainFactory.GetGrain<IBranchGrain>(node.Row.Id).Notice(new Notice("counts", node.Row.Id)).Ignore();
+            GrainFactory.GetGrain<IBranchGrain>(node.Row.Id).PushNotice(new Notice("counts", node.Row.Id)).Ignore();
         }
 
         _tree.Dirty.Clear();

@@ -40,7 +40,7 @@ internal sealed class GatheringGrain(
     private RoomReader Reader => field ??= new(store, ServiceProvider);
     private SoundRecorder Recorder => field ??= new(ServiceProvider, journal, log);
     private FeedTraffic Traffic => field ??= new(() => Turn.State, () => Now, Recorder, clock);
-    private VoteClerk Clerk => ServiceProvider.GetRequiredService<VoteClerk>();
+    private VoteStepHandler Clerk => ServiceProvider.GetRequiredService<VoteStepHandler>();
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
         await Turn.Load(cancellationToken);
@@ -119,7 +119,7 @@ internal sealed class GatheringGrain(
         Turn.Submit(node, commands, id, Prepare);
 
     /// <summary>This is one turn, so attendance cannot change between the quorum check and the opening.</summary>
-    public async Task<VoteAnswer> Conduct(Actor actor, VoteOrder order)
+    public async Task<VoteAnswer> RunVoteOrder(Actor actor, VoteOrder order)
     {
         if (FindVisibleRoom(actor) is not { } known)
         {
@@ -137,7 +137,7 @@ internal sealed class GatheringGrain(
         );
     }
 
-    public async Task<SplitAnswer> Split(Actor actor, SplitRequest request, bool preview)
+    public async Task<SplitAnswer> SplitIntoGroups(Actor actor, SplitRequest request, bool preview)
     {
         if (FindVisibleRoom(actor) is not { } hall)
         {
@@ -158,7 +158,7 @@ internal sealed class GatheringGrain(
         return new SplitAnswer(refusal, Array.ConvertAll(groups, static it => new GroupSize(it.Name, it.Seats.Length)));
     }
 
-    public Task<SignAnswer> Sign(
+    public Task<SignAnswer> SignMinutes(
         Actor actor,
         int version,
         string remarks,
@@ -177,7 +177,7 @@ internal sealed class GatheringGrain(
         {
             if (planned.Terms.ClosesAt <= Now && !planned.Info.Trial)
             {
-                await Turn.Change(static (room, draft) => room.Outage.Miss(draft));
+                await Turn.Change(static (room, draft) => room.Outage.MarkMissed(draft));
             }
             else if (planned.Info.OpensAt <= Now)
             {
@@ -190,32 +190,32 @@ internal sealed class GatheringGrain(
         {
             // Awards are normally paid right after their commit. This pays those that a crash or a failed call left
             // behind.
-            Earnings.Pay(GrainFactory, await store.Due(Id, AwardsAtOnce, CancellationToken.None));
+            Earnings.Pay(GrainFactory, await store.GetDueAwards(Id, AwardsAtOnce, CancellationToken.None));
         }
     }
 
     /// <summary>The grain relays sound because it knows whose microphone is open. It waits for no commit.</summary>
-    public Task Sound(string member, byte[] packets)
+    public Task PlaySound(string member, byte[] packets)
     {
         var now = Now;
-        if (Turn.State is { } room && room.Stage.Microphones.Book.Admit(member, packets, now) is { } run)
+        if (Turn.State is { } room && room.Stage.Microphones.State.Admit(member, packets, now) is { } run)
         {
             _relays.Play(run);
             if (room.Recording.IsRecording)
             {
-                Recorder.Add(member, room.Stage.Microphones.Book.SourceOf(packets), packets, now);
+                Recorder.Add(member, room.Stage.Microphones.State.SourceOf(packets), packets, now);
             }
         }
 
         return Task.CompletedTask;
     }
 
-    public Task<FeedAnswer> Show(string member, int feed, byte[] frame) => Traffic.Show(member, feed, frame);
+    public Task<FeedAnswer> SendFrame(string member, int feed, byte[] frame) => Traffic.SendFrame(member, feed, frame);
 
     public Task<OpenFeeds?> Watch(string node, IFeedObserver observer, FeedAudience audience) =>
         Task.FromResult(Traffic.Watch(node, observer, audience));
 
-    public Task<FeedCrowd?> Crowd() => Task.FromResult(Traffic.Crowd());
+    public Task<FeedCrowd?> GetCrowd() => Task.FromResult(Traffic.GetCrowd());
 
     public Task<RoomSnapshot?> Subscribe(string node, IRelayObserver relay)
     {
@@ -240,20 +240,23 @@ internal sealed class GatheringGrain(
         return Task.CompletedTask;
     }
 
-    public Task<RosterPage> Roster(int after, int count, Presence? only) =>
+    public Task<RosterPage> GetRoster(int after, int count, Presence? only) =>
         Task.FromResult(
             Turn.State is { } room
                 ? room.RollCall.Page(after, count, only, room.Terms.ClosedAt ?? Now)
                 : new RosterPage([], null, new Counts(0, 0, 0, 0, 0, 0))
         );
 
-    public async Task<MeetingVotes?> Votes(Actor actor) => (await FindReadableRoom(actor))?.VoteAccess.VotesFor(actor);
+    public async Task<MeetingVotes?> GetVotes(Actor actor) =>
+        (await FindReadableRoom(actor))?.VoteAccess.VotesFor(actor);
 
-    public async Task<VoteNames?> VoteNames(Actor actor, string vote) =>
+    public async Task<VoteNames?> GetVoteNames(Actor actor, string vote) =>
         (await FindReadableRoom(actor))?.VoteAccess.NamesFor(actor, vote);
 
-    public async Task<ChairVoteView?> ChairDesk(Actor actor) =>
-        FindVisibleRoom(actor) is { } room && room.VoteAccess.RunsVotes(actor) ? await Clerk.Desk(room, Now) : null;
+    public async Task<ChairVoteView?> GetChairVoteView(Actor actor) =>
+        FindVisibleRoom(actor) is { } room && room.VoteAccess.RunsVotes(actor)
+            ? await Clerk.GetChairView(room, Now)
+            : null;
 
     /// <summary>
     /// Loads the room at activation, and again after a fault. A reload keeps the connected devices, microphones and
@@ -261,7 +264,7 @@ internal sealed class GatheringGrain(
     /// </summary>
     public async Task<Room?> Load(Room? discarded, bool takesFence, CancellationToken cancellation)
     {
-        if (await (takesFence ? store.Take(Id, cancellation) : store.Read(Id, cancellation)) is not { } row)
+        if (await (takesFence ? store.TakeFence(Id, cancellation) : store.Read(Id, cancellation)) is not { } row)
         {
             return null;
         }
@@ -285,7 +288,7 @@ internal sealed class GatheringGrain(
         }
         else
         {
-            room.Attendance.TakeOver(discarded.Attendance, Now);
+            room.Attendance.CopyDevicesFrom(discarded.Attendance, Now);
             room.Stage.Microphones.TakeOver(discarded.Stage.Microphones);
             room.Feeds.TakeOver(discarded.Feeds);
         }
@@ -313,7 +316,7 @@ internal sealed class GatheringGrain(
         }
 
         _aliveAt = draft.At;
-        return draft.ToFacts();
+        return draft.ToWrites();
     }
 
     public async ValueTask Publish(Room state, Draft draft)
@@ -322,7 +325,7 @@ internal sealed class GatheringGrain(
         foreach (var (kind, only) in draft.News)
         {
             GrainFactory
-                .Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
+                .GetCachedGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
                 .Announce(new GatheringNews(kind, state.ToBrief(), only))
                 .Ignore();
         }
@@ -331,12 +334,12 @@ internal sealed class GatheringGrain(
         foreach (var group in draft.ChangedGroups ?? Enumerable.Empty<string>())
         {
             // The call is not awaited. A group that misses it reads its row again within seconds.
-            GrainFactory.Known<IBreakoutGrain>(group).Refresh().Ignore();
+            GrainFactory.GetCachedGrain<IBreakoutGrain>(group).Refresh().Ignore();
         }
 
-        if (draft.ChangesDesk)
+        if (draft.ChangesWorklist)
         {
-            GrainFactory.Known<IWorklistGrain>(IWorklistGrain.Key).Changed(state.Info.Node).Ignore();
+            GrainFactory.GetCachedGrain<IWorklistGrain>(IWorklistGrain.Key).Changed(state.Info.Node).Ignore();
         }
 
         if (!state.IsOpen)
@@ -398,7 +401,7 @@ internal sealed class GatheringGrain(
     /// <summary>Reads what a batch needs, and returns the function that decides each of its commands.</summary>
     private async ValueTask<Func<RoomCommand, Draft, RoomAnswer>> Prepare(Room room, RoomCommand[] commands)
     {
-        await Recorder.ReadBars(room, commands);
+        await Recorder.ReadRestrictions(room, commands);
         var newcomers = await Reader.ReadFor(room, commands);
         return newcomers.Count == 0 ? room.Decide : AdmitAndDecide;
 
@@ -437,7 +440,7 @@ internal sealed class GatheringGrain(
                 }
 
                 draft.IsTick = true;
-                room.Lifecycle.OnTick(draft, time.Set);
+                room.Lifecycle.OnTick(draft, time.Adjustment);
             }
         );
     }
@@ -452,7 +455,7 @@ internal sealed class GatheringGrain(
 
     private void PushToRelays(Room room, Draft draft)
     {
-        var microphones = room.Stage.Microphones.Book.State;
+        var microphones = room.Stage.Microphones.State.Snapshot;
         // Ballots and arrivals add no log entry, but they change the figures of a vote.
         var hasChanges =
             draft.Entries.Count > 0 || (room.TakesVotes && !draft.IsEmpty) || microphones != _publishedMicrophones;

@@ -9,16 +9,17 @@ namespace Grains.Gatherings;
 /// </summary>
 public static class GatheringTypes
 {
-    public const int SmallestCommittee = 3;
+    public const int MinCommitteeSize = 3;
 
-    public static bool Votes(this GatheringType type) => type is BranchMeeting or BranchCommittee or PartyCommittee;
+    public static bool HoldsVotes(this GatheringType type) =>
+        type is BranchMeeting or BranchCommittee or PartyCommittee;
 
     /// <summary>Whether the roster consists of the members of the organisation's committee.</summary>
     public static bool IsCommittee(this GatheringType type) =>
         type is BranchCommittee or PartyCommittee or DemocraticLife;
 
     /// <summary>Whether it is a criticism and self-criticism meeting (生活会), whose log is confidential.</summary>
-    public static bool IsLife(this GatheringType type) => type is OrganisationalLife or DemocraticLife;
+    public static bool IsLifeMeeting(this GatheringType type) => type is OrganisationalLife or DemocraticLife;
 
     /// <summary>Whether the roster comes from the units attached by territory or by sector.</summary>
     public static bool SpansUnits(this GatheringType type) => type is GatheringType.Secretaries or JointActivity;
@@ -34,8 +35,8 @@ public static class GatheringTypes
 
     public static bool TakesGuests(this GatheringType type) => type.HasScope() || type == JointActivity;
 
-    public static TimeSpan LongestLength(this GatheringType type) =>
-        type == ThemeDay ? RoomLimits.WholeDay : RoomLimits.LongestLength;
+    public static TimeSpan MaxLength(this GatheringType type) =>
+        type == ThemeDay ? RoomLimits.WholeDay : RoomLimits.MaxLength;
 
     public static bool EarnsPoints(this GatheringType type) => type.AttendanceRule() is not null;
 
@@ -76,7 +77,7 @@ public static class GatheringTypes
             _ when node is NodeKind.Virtual or NodeKind.LifeGroup => GatheringRefusals.KindInformal,
             BranchMeeting or DemocraticLife when !elects => GatheringRefusals.KindOrganisation,
             BranchCommittee when !branch && node != NodeKind.GeneralBranch => GatheringRefusals.KindBranchCommittee,
-            BranchCommittee when committee < SmallestCommittee => GatheringRefusals.KindSmallCommittee,
+            BranchCommittee when committee < MinCommitteeSize => GatheringRefusals.KindSmallCommittee,
             PartyCommittee when node != NodeKind.Committee => GatheringRefusals.KindPartyCommittee,
             PartyCommittee or DemocraticLife when committee == 0 => GatheringRefusals.KindNoCommittee,
             GroupMeeting when node != NodeKind.Group => GatheringRefusals.KindGroup,

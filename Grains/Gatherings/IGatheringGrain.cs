@@ -16,11 +16,11 @@ public interface IGatheringGrain : IRoomGrain
     /// Plans the gathering, and opens it if its time has come. It is idempotent: repeating the request returns the same
     /// gathering.
     /// </summary>
-    [Alias("summon"), ResponseTimeout(LongCalls.Max)]
+    [Alias("summon"), ResponseTimeout(LongCalls.MaxDuration)]
     Task<SummonAnswer> Summon(Actor actor, GatheringInfo info, TimeSpan length, Proceedings? plan = null);
 
     /// <summary>Opens a planned meeting now. It does nothing if the meeting is already open.</summary>
-    [Alias("start"), ResponseTimeout(LongCalls.Max)]
+    [Alias("start"), ResponseTimeout(LongCalls.MaxDuration)]
     Task<Refusal?> Start(Actor actor);
 
     /// <summary>Reopens a meeting that has just ended. It does nothing if the meeting is open.</summary>
@@ -39,44 +39,50 @@ public interface IGatheringGrain : IRoomGrain
     /// to officers only.
     /// </summary>
     [Alias("roster"), ReadOnly]
-    Task<RosterPage> Roster(int after, int count, Presence? only);
+    Task<RosterPage> GetRoster(int after, int count, Presence? only);
 
     /// <summary>
     /// Signs the draft of the minutes or, if a reason is given, signs an amended version. It is idempotent for a
     /// version.
     /// </summary>
     [Alias("sign")]
-    Task<SignAnswer> Sign(Actor actor, int version, string remarks, string? reason, MinutesRecord? record = null);
+    Task<SignAnswer> SignMinutes(
+        Actor actor,
+        int version,
+        string remarks,
+        string? reason,
+        MinutesRecord? record = null
+    );
 
     /// <summary>Runs one step of a vote, such as opening or closing it.</summary>
     [Alias("conduct")]
-    Task<VoteAnswer> Conduct(Actor actor, VoteOrder order);
+    Task<VoteAnswer> RunVoteOrder(Actor actor, VoteOrder order);
 
     /// <summary>Returns the meeting's votes, or null if the actor has no access to the meeting.</summary>
     [Alias("votes")]
-    Task<MeetingVotes?> Votes(Actor actor);
+    Task<MeetingVotes?> GetVotes(Actor actor);
 
     /// <summary>Returns who voted how, or null if the actor may not see that.</summary>
     [Alias("vote-names")]
-    Task<VoteNames?> VoteNames(Actor actor, string vote);
+    Task<VoteNames?> GetVoteNames(Actor actor, string vote);
 
     /// <summary>Returns what the chair needs to open and close votes, or null for anybody else.</summary>
     [Alias("chair-desk")]
-    Task<ChairVoteView?> ChairDesk(Actor actor);
+    Task<ChairVoteView?> GetChairVoteView(Actor actor);
 
     /// <summary>
     /// Relays <see cref="SoundPackets"/> to the web nodes if they come from this member's open microphone. The call
     /// interleaves, so sound never waits for a commit.
     /// </summary>
     [Alias("sound"), AlwaysInterleave]
-    Task Sound(string member, byte[] packets);
+    Task PlaySound(string member, byte[] packets);
 
     /// <summary>
     /// Splits those present into breakout groups. With <paramref name="preview"/> it only returns the groups that it
     /// would form.
     /// </summary>
     [Alias("split")]
-    Task<SplitAnswer> Split(Actor actor, SplitRequest request, bool preview);
+    Task<SplitAnswer> SplitIntoGroups(Actor actor, SplitRequest request, bool preview);
 
     /// <summary>
     /// Does whatever is due: opens the gathering, warns of its end, closes it, records who has left, and pays awards. A

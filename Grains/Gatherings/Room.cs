@@ -43,7 +43,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         Earnings = new Earnings(this);
         Log.Applied += Apply;
         Log.Written += UpdateTerms;
-        Log.Written += Steering.Follow;
+        Log.Written += Steering.UnpinIfChanged;
     }
 
     public GatheringInfo Info { get; set; }
@@ -85,7 +85,8 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public Proceedings Proceedings => Terms.Proceedings;
     public bool IsOpen => Terms.State == GatheringState.Open;
     public bool IsOver => Terms.State is GatheringState.Closed or GatheringState.Signed || Terms.State.IsCalledOff();
-    public bool TakesVotes => Info.Type.Votes() && (IsOpen || (Votes.Late && Terms.State == GatheringState.Closed));
+    public bool TakesVotes =>
+        Info.Type.HoldsVotes() && (IsOpen || (Votes.Late && Terms.State == GatheringState.Closed));
     public DateTimeOffset HeldAt => Terms.OpenedAt ?? Info.OpensAt;
 
     /// <summary>When the meeting closes, by its own <see cref="RoomClock"/>.</summary>
@@ -128,7 +129,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
                 ? Refuse(Knows(command.Actor) ? GatheringRefusals.NotOpen : CommonRefusals.NotFound)
             : CheckOwner(command) is { } reset ? Refuse(Knows(command.Actor) ? reset : CommonRefusals.NotFound)
             : command is IOrder && !IsOfficer(command.Actor) && !Planning.IsByClerk(command)
-                ? RefuseOrder(command.Actor)
+                ? RefuseNonOfficer(command.Actor)
             : Agenda.WaitsForPeople(command)
                 ? Refuse(Knows(command.Actor) ? GatheringRefusals.TwoThirds : CommonRefusals.NotFound)
             : command.DecideIn(this, draft);
@@ -142,12 +143,12 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     /// <summary>Whether the actor may know that the gathering exists. Others always get "not found".</summary>
     public bool Knows(Actor actor) =>
-        NeedsNoLine(actor)
+        MayEnterUnlisted(actor)
         || (Attendance.Find(actor.Member)?.Line is not null && !(IsOpen && HasLapsed(actor)))
         || (!Terms.HasRoster() && (RosterScope.Covers(Info, actor) is not null || RosterScope.Prepares(Info, actor)));
 
     /// <summary>Whether the actor needs no roster line: an officer, an instructor or the minute-taker.</summary>
-    public bool NeedsNoLine(Actor actor) =>
+    public bool MayEnterUnlisted(Actor actor) =>
         IsOfficer(actor) || Rights.Instructs(actor, Info.NodePath) || actor.Member == Proceedings.Recorder?.Member;
 
     /// <summary>
@@ -157,7 +158,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public bool HasLapsed(Actor actor) =>
         Attendance.Find(actor.Member)?.Line is { Invited: false } line
         && RosterScope.HasLapsed(Info, actor, line.Expected)
-        && !NeedsNoLine(actor);
+        && !MayEnterUnlisted(actor);
 
     public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Info, actor);
 
@@ -169,13 +170,13 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     public bool HasFloor(string member) => Log.Fold.Floor.Speaker?.Member == member;
 
-    public RoomAnswer RefuseOrder(Actor actor) =>
+    public RoomAnswer RefuseNonOfficer(Actor actor) =>
         Refuse(Knows(actor) ? RightRefusals.OfficerOnly : CommonRefusals.NotFound);
 
     /// <summary>Replaces the terms, and has the draft store them.</summary>
     /// <exception cref="InvalidOperationException">The room is open, and the change is one that clients learn only from
     /// a log entry.</exception>
-    public void Change(Draft draft, GatheringTerms terms)
+    public void SetTerms(Draft draft, GatheringTerms terms)
     {
         var isLogged =
             (terms.ClosesAt, terms.SlowSeconds, terms.Proceedings) != (Terms.ClosesAt, Terms.SlowSeconds, Proceedings);
@@ -188,7 +189,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
     }
 
     /// <summary>Replaces the proceedings (agenda, roles, stage, groups), by a log entry if it is open.</summary>
-    public void Proceed(Draft draft, Proceedings next)
+    public void SetProceedings(Draft draft, Proceedings next)
     {
         if (IsOpen)
         {
@@ -197,7 +198,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         }
         else
         {
-            Change(draft, Terms with { Proceedings = next });
+            SetTerms(draft, Terms with { Proceedings = next });
         }
     }
 
@@ -205,8 +206,8 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     Entry IConversationHost.Complete(Entry message, Actor author)
     {
-        var names = MentionIndex.IsIn(message.Text) ? RollCall.Names : null;
-        var called = Conversation.Named(message, names, message.Meant ?? [], RollCall.TakesPart);
+        var names = MentionIndex.HasAtSign(message.Text) ? RollCall.Names : null;
+        var called = Conversation.FindNotifiedMembers(message, names, message.Meant ?? [], RollCall.TakesPart);
         return message with
         {
             Byline = Byline.From(Info, author, Leads(author.Member) || message.ToAll == ToAll.Notified),
@@ -216,10 +217,10 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     void IConversationHost.Posted(Draft draft, Entry message, string[] meant)
     {
-        Conversation.Call(draft, message, message.Called ?? []);
+        Conversation.NotifyMembers(draft, message, message.Called ?? []);
         if (message.ToAll == ToAll.Notified && !Info.Trial)
         {
-            draft.Add(RollCall.CallAll(message));
+            draft.Add(RollCall.CreateRosterCall(message));
         }
 
         Earnings.Reward(draft, message, Attendance.Find(message.Author!)!);

@@ -11,7 +11,7 @@ internal sealed class RoomClock(TimeProvider clock, DateTimeOffset start)
     public DateTimeOffset Now => (start + clock.GetElapsedTime(_started)).WholeMilliseconds();
 
     /// <summary>How far the system clock is ahead of this clock.</summary>
-    public TimeSpan Set => clock.Now() - Now;
+    public TimeSpan Adjustment => clock.Now() - Now;
 
     /// <summary>
     /// Continues the clock of a stored room. It keeps the stored offset from the system clock, but never starts before

@@ -52,7 +52,7 @@ public static class RoomLimits
     /// <summary>The reaction "received", with which members acknowledge a notice in a chat.</summary>
     public const string Received = "收到";
     public static readonly TimeSpan DefaultLength = TimeSpan.FromMinutes(30);
-    public static readonly TimeSpan LongestLength = TimeSpan.FromHours(4);
+    public static readonly TimeSpan MaxLength = TimeSpan.FromHours(4);
 
     /// <summary>The longest theme day (主题党日), and the longest that an election keeps its meeting open.</summary>
     public static readonly TimeSpan WholeDay = TimeSpan.FromHours(24);

@@ -18,7 +18,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         Task.FromResult(store.State with { Drafts = [.. WithoutExpired(store.State.Drafts)] });
 
     /// <summary>Saves the draft for the room with the id <paramref name="place"/>. An empty text deletes it.</summary>
-    public Task<Refusal?> Draft(string place, string text)
+    public Task<Refusal?> SaveDraft(string place, string text)
     {
         var refusal =
             !IsShortEnough(place) || RoomId.KindOf(place) is RoomKind.None ? CommonRefusals.Invalid
@@ -62,11 +62,11 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
             );
     }
 
-    public async Task<Refusal?> Mark(string chat, long seq) =>
-        await Follow(chat, seq) ?? (_hasUnstoredMarks ? await SaveAndNotify(store.State, "read") : null);
+    public async Task<Refusal?> MarkRead(string chat, long seq) =>
+        await MarkReadInMemory(chat, seq) ?? (_hasUnstoredMarks ? await SaveAndNotify(store.State, "read") : null);
 
     /// <summary>Advances the read position in memory only. The next write or the deactivation stores it.</summary>
-    public Task<Refusal?> Follow(string chat, long seq)
+    public Task<Refusal?> MarkReadInMemory(string chat, long seq)
     {
         if (!RoomId.IsChat(chat))
         {
@@ -90,7 +90,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
         _hasUnstoredMarks ? store.WriteStateAsync(cancellationToken) : Task.CompletedTask;
 
-    public Task<Refusal?> See(long points) =>
+    public Task<Refusal?> MarkPointsSeen(long points) =>
         points <= store.State.Points
             ? Task.FromResult<Refusal?>(null)
             : SaveAndNotify(store.State with { Points = points }, "seen");

@@ -50,7 +50,7 @@ internal sealed class VirtualBranchGrain(
         await _state.Current() is { Election: { } election }
         && (await queries.Tally(Id, election))?.HasVoted(member) == true;
 
-    public async Task Seen(Actor actor)
+    public async Task RecordVisit(Actor actor)
     {
         if (
             await _state.Current() is { IsRunning: true } row
@@ -147,7 +147,7 @@ internal sealed class VirtualBranchGrain(
             // Notify first, because Apply forgets the applicants of a branch that has ended.
             foreach (var saved in changes.Writes.OfType<BranchSaved>())
             {
-                VirtualNews.Notify(grains, saved.Before, saved.After, _state.Applicants);
+                VirtualNotifications.Notify(grains, saved.Before, saved.After, _state.Applicants);
             }
 
             _state.Apply(changes.Writes);

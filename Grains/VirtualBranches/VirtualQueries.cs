@@ -251,7 +251,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
     /// Returns a page of the active and suspended virtual branches that the committees at or below
     /// <paramref name="path"/> supervise.
     /// </summary>
-    public Task<IReadOnlyList<VirtualSummary>> OfCounty(
+    public Task<IReadOnlyList<VirtualSummary>> ListInCounty(
         string path,
         string search,
         VirtualSummary? after,
@@ -282,14 +282,14 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
     ) => Page($"v.state in ('Active', 'Suspended') and c.id is null", search, after, count, cancellation);
 
     /// <summary>Returns the summary, or null if the branch does not exist or has ended.</summary>
-    public Task<VirtualSummary?> One(string? id, CancellationToken cancellation = default) =>
+    public Task<VirtualSummary?> Find(string? id, CancellationToken cancellation = default) =>
         database.First<VirtualSummary>(
             $"{Select} where v.node = {id ?? ""} and v.state in ('Active', 'Suspended')",
             cancellation
         );
 
     /// <summary>Returns those that the member is in or has applied to, at most <see cref="Paging.Max"/>.</summary>
-    public Task<IReadOnlyList<OwnVirtual>> OfMember(string member, CancellationToken cancellation = default) =>
+    public Task<IReadOnlyList<OwnVirtual>> ListForMember(string member, CancellationToken cancellation = default) =>
         database.Query<OwnVirtual>(
             $"""
             select v.node as id, n.kind, n.name, v.topic, v.members, v.state, mine.leads, mine.requested,

@@ -146,7 +146,7 @@ internal sealed partial class VirtualRules(
         var clash = Edits.Merge(request, stored, out var change);
         var (name, topic, about) = Cleaned(change.Name, change.Topic, change.About);
         return !IsLeader(actor) ? VirtualRefusals.LeaderOnly
-            : (clash ?? ValidateWords(name, topic, about)) is { } refusal ? refusal
+            : (clash ?? ValidateTexts(name, topic, about)) is { } refusal ? refusal
             : Succeed(actor, "changed", VirtualActions.Change)
                 .Save(
                     row,
@@ -217,7 +217,7 @@ internal sealed partial class VirtualRules(
     public static (string Name, string Topic, string About) Cleaned(string? name, string? topic, string? about) =>
         (PlainText.Clean(name), PlainText.Clean(topic), PlainText.Clean(about, lines: true));
 
-    public static Refusal? ValidateWords(string name, string topic, string about) =>
+    public static Refusal? ValidateTexts(string name, string topic, string about) =>
         PlainText.CodePoints(name) is 0 or > VirtualBranchLimits.NameCodePoints ? VirtualRefusals.Name
         : PlainText.CodePoints(topic) is 0 or > VirtualBranchLimits.TopicCodePoints ? VirtualRefusals.Topic
         : PlainText.CodePoints(about) > VirtualBranchLimits.AboutCodePoints ? VirtualRefusals.About

@@ -14,6 +14,6 @@ public sealed class VirtualSender(IGrainFactory grains, CommandStore commands) :
         // A ballot is secret, so no fingerprint of its content is taken.
         return command is CastVote || !RequestId.IsValid(command.RequestId)
             ? branch.Submit(actor, command)
-            : commands.InGrain(actor.Member, command.RequestId!, () => branch.Submit(actor, command));
+            : commands.RunOnceInGrain(actor.Member, command.RequestId!, () => branch.Submit(actor, command));
     }
 }

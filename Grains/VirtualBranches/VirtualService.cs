@@ -41,7 +41,7 @@ public sealed class VirtualService(
     {
         foreach (var node in await queries.Due(now, MaxBranchesPerRun, cancellation))
         {
-            await JobTurn.Beside(grains.GetGrain<IVirtualBranchGrain>(node).Tick);
+            await JobTurn.RunInBackground(grains.GetGrain<IVirtualBranchGrain>(node).Tick);
         }
     }
 
@@ -137,7 +137,7 @@ public sealed class VirtualService(
             kind == NodeKind.LifeGroup || texts.Any(t => t.Document == document && t.Version == version);
         var refusal = VirtualRules.AuthorizeBelonging(kind, actor, options.Value)
             ?? VirtualRules.AuthorizeLeader(kind, actor)
-            ?? VirtualRules.ValidateWords(name, topic, about)
+            ?? VirtualRules.ValidateTexts(name, topic, about)
             ?? (
                 !Signs(SignedText.Rules, found.Rules) || !Signs(SignedText.Pledge, found.Pledge) ? VirtualRefusals.Texts
                 : found.County is { } county && !await IsCounty(county) ? VirtualRefusals.County

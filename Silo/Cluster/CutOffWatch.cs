@@ -67,7 +67,7 @@ internal sealed partial class CutOffWatch(
 
         if (isCutOff)
         {
-            connections.SendOn();
+            connections.MoveAllToOtherNodes();
         }
     }
 

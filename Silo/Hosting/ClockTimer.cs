@@ -12,7 +12,7 @@ internal sealed class ClockTimer(Func<Task> wake, TimeProvider time, ILogger<Clo
     public static readonly TimeSpan Period = JobInfo.Round;
 
     public ClockTimer(IGrainFactory grains, TimeProvider time, ILogger<ClockTimer> logger)
-        : this(() => grains.GetGrain<IClockGrain>(IClockGrain.Key).Wake(), time, logger) { }
+        : this(() => grains.GetGrain<IClockGrain>(IClockGrain.Key).Tick(), time, logger) { }
 
     /// <summary>Nothing is woken for so long after the start.</summary>
     public TimeSpan Grace { get; init; }

@@ -53,9 +53,9 @@ internal sealed class InitialCodes : IDisposable
     }
 
     /// <summary>Gives every new member a code: the file gets the code, the plan its hash.</summary>
-    public RosterPlan Issue(RosterPlan plan, Action<double> told)
+    public RosterPlan Issue(RosterPlan plan, Action<double> reportProgress)
     {
-        var issued = FirstCodes.Issue(plan, _file, told);
+        var issued = FirstCodes.Issue(plan, _file, reportProgress);
         _file.Flush();
         return issued;
     }

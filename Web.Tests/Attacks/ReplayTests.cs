@@ -74,7 +74,7 @@ public sealed class ReplayTests(HubServer server) : IClassFixture<HubServer>
         var first = Seq(await speaker.PostAsync("c-1", "一次"));
 
         // Another owner takes the fence: this activation finds out at its next commit and gives up its place.
-        await server.Services.GetRequiredService<IGatheringStore>().Take(gathering, CancellationToken.None);
+        await server.Services.GetRequiredService<IGatheringStore>().TakeFence(gathering, CancellationToken.None);
         JsonElement moved;
         do
         {

@@ -95,7 +95,7 @@ public sealed class RoundStoryTests(DemoHub hub) : IClassFixture<DemoHub>
     /// <summary>The page asks before it knows whether the member will write.</summary>
     private async Task AcceptRulesAsync(string id, Visitor phone, Actor[] crowd)
     {
-        var meeting = (await hub.Services.GetRequiredService<GatheringQueries>().One(id))!.Info;
+        var meeting = (await hub.Services.GetRequiredService<GatheringQueries>().Find(id))!.Info;
         var chair = await hub.Services.GetRequiredService<IOrganisationStore>().Actor(meeting.Summoner, default);
         await SubmitAsync(id, [new SetPostingRules(chair!, "就事论事。")]);
         var rules = await hub.Services.GetRequiredService<IGatheringStore>().PostingRules(meeting, default);

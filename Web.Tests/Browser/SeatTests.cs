@@ -47,7 +47,7 @@ public sealed class SeatTests(SmallHub hub) : IClassFixture<SmallHub>
 
         await hub.SubmitAsync(room, new Close(await hub.ActorAsync(Tenant.Officer)));
         await Expect(stays.At("call")).ToHaveCountAsync(0);
-        var meeting = await hub.Services.GetRequiredService<GatheringQueries>().One(room);
+        var meeting = await hub.Services.GetRequiredService<GatheringQueries>().Find(room);
         var roll = await hub.Services.GetRequiredService<MinutesRoll>().GetAll(meeting!);
         Assert.Equal(
             [(Presence.Present, false), (Presence.Present, true)],

@@ -74,12 +74,12 @@ public sealed class FullDiskTests(HubServer hub) : IClassFixture<HubServer>
     {
         var room = await hub.OpenAsync();
         var grain = hub.GrainFactory.GetGrain<IGatheringGrain>(room);
-        var before = await grain.Roster(0, 100, null);
+        var before = await grain.GetRoster(0, 100, null);
 
         await using var disk = await FullDisk.FillAsync(Database);
         await grain.AsReference<Orleans.Core.Internal.IGrainManagementExtension>().DeactivateOnIdle();
 
         Assert.NotEmpty(before.Lines);
-        Assert.Equal(before.Lines, (await grain.Roster(0, 100, null)).Lines);
+        Assert.Equal(before.Lines, (await grain.GetRoster(0, 100, null)).Lines);
     }
 }

@@ -97,8 +97,8 @@ public sealed class FailoverTests
     private static async Task PostAsync(RelayDirectory node, string id)
     {
         var member = ModelHub.Actor("m-1");
-        await node.Gate(Gathering).Submit(new Enter(member, "d-1"));
-        Assert.Null((await node.Gate(Gathering).Submit(new Post(member, id, "在", null, null))).Refusal);
+        await node.GetBatcher(Gathering).Submit(new Enter(member, "d-1"));
+        Assert.Null((await node.GetBatcher(Gathering).Submit(new Post(member, id, "在", null, null))).Refusal);
     }
 
     /// <summary>A store that counts what is read from it.</summary>

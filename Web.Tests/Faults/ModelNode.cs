@@ -102,13 +102,13 @@ internal sealed class ModelNode : IRelayObserver
     /// <summary>Reads from the database what was lost on the way.</summary>
     public async Task HealAsync()
     {
-        while (Room.Target > Room.Head)
+        while (Room.AnnouncedHead > Room.Head)
         {
             var after = Room.Head;
             Room.Take(await _hub.Database.Entries(_gathering, after, GatheringRelay.PageEntries, default));
             if (Room.Head == after)
             {
-                Room.Settle();
+                Room.StopExpectingEntries();
             }
         }
     }
@@ -118,7 +118,7 @@ internal sealed class ModelNode : IRelayObserver
     {
         while (
             client.Log.Position is { } last
-            && Room.Knows(client.Log.Epoch, last)
+            && Room.IsValidPosition(client.Log.Epoch, last)
             && Room.Missing(last) is > 0 and < RelayRoom.MaxReach
         )
         {

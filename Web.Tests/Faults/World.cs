@@ -51,7 +51,7 @@ internal sealed class World(int seed, ModelHub hub)
             foreach (var node in _nodes)
             {
                 await node.DeliverAsync(_random);
-                node.Fan.Round();
+                node.Fan.SendDue();
             }
         }
 
@@ -74,7 +74,7 @@ internal sealed class World(int seed, ModelHub hub)
                 hub.Database.FailNext(_gathering, Commit.Unavailable, written: false);
                 break;
             case 3:
-                await hub.Database.Take(_gathering, default);
+                await hub.Database.TakeFence(_gathering, default);
                 break;
             case 4:
                 await KillNodeAsync(meter);
@@ -193,7 +193,7 @@ internal sealed class World(int seed, ModelHub hub)
 
     private async Task SettleAsync()
     {
-        await Grain.Roster(0, 1, null);
+        await Grain.GetRoster(0, 1, null);
         foreach (var node in _nodes)
         {
             await node.SettleAsync();
@@ -227,7 +227,7 @@ internal sealed class World(int seed, ModelHub hub)
             {
                 await node.DeliverAsync(_random);
                 await node.HealAsync();
-                node.Fan.Round();
+                node.Fan.SendDue();
             }
         }
     }

@@ -54,7 +54,7 @@ public sealed class ClusterNodeTests(NodeOfACluster node) : IClassFixture<NodeOf
         await client.Hub.Ask("Hello", new { });
 
         readiness.IsCutOff = true;
-        node.Services.GetRequiredService<HubConnections>().SendOn();
+        node.Services.GetRequiredService<HubConnections>().MoveAllToOtherNodes();
 
         var bye = await client.EventAsync("bye");
         Assert.Equal("draining", bye.GetProperty("code").GetString());

@@ -183,7 +183,7 @@ public sealed class DisplayCapTests : IDisposable
         var client = new ModelClient(id, _clock);
         client.Enter(_room, _fan);
         _clients.Add(client);
-        _fan.Round();
+        _fan.SendDue();
         return client;
     }
 
@@ -206,7 +206,7 @@ public sealed class DisplayCapTests : IDisposable
     private void Turn(TimeSpan pass)
     {
         _clock.Advance(pass);
-        _fan.Round();
+        _fan.SendDue();
         _clients.ForEach(static c => c.Read());
     }
 }

@@ -160,9 +160,9 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
     public Task<SummonAnswer> Summon(Actor actor, GatheringInfo info, TimeSpan length, Proceedings? plan = null) =>
         throw new NotSupportedException();
 
-    public Task<RosterPage> Roster(int after, int count, Presence? only) => throw new NotSupportedException();
+    public Task<RosterPage> GetRoster(int after, int count, Presence? only) => throw new NotSupportedException();
 
-    public Task<SignAnswer> Sign(
+    public Task<SignAnswer> SignMinutes(
         Actor actor,
         int version,
         string remarks,
@@ -170,18 +170,18 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
         MinutesRecord? record = null
     ) => throw new NotSupportedException();
 
-    public Task<VoteAnswer> Conduct(Actor actor, VoteOrder order) => throw new NotSupportedException();
+    public Task<VoteAnswer> RunVoteOrder(Actor actor, VoteOrder order) => throw new NotSupportedException();
 
-    public Task<MeetingVotes?> Votes(Actor actor) => throw new NotSupportedException();
+    public Task<MeetingVotes?> GetVotes(Actor actor) => throw new NotSupportedException();
 
-    public Task<VoteNames?> VoteNames(Actor actor, string vote) => throw new NotSupportedException();
+    public Task<VoteNames?> GetVoteNames(Actor actor, string vote) => throw new NotSupportedException();
 
-    public Task<ChairVoteView?> ChairDesk(Actor actor) => throw new NotSupportedException();
+    public Task<ChairVoteView?> GetChairVoteView(Actor actor) => throw new NotSupportedException();
 
-    public Task<SplitAnswer> Split(Actor actor, SplitRequest request, bool preview) =>
+    public Task<SplitAnswer> SplitIntoGroups(Actor actor, SplitRequest request, bool preview) =>
         throw new NotSupportedException();
 
-    public Task Sound(string member, byte[] packets) => throw new NotSupportedException();
+    public Task PlaySound(string member, byte[] packets) => throw new NotSupportedException();
 
     public Task<Refusal?> Start(Actor actor) => throw new NotSupportedException();
 
@@ -194,10 +194,10 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
     public Task<bool> Create(GatheringInfo info, GatheringTerms terms, string epoch, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
-    public Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
+    public Task<GatheringRow?> TakeFence(string gathering, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
-    public Task<IReadOnlyList<RosterLine>> Freeze(GatheringInfo info, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<RosterLine>> FreezeRoster(GatheringInfo info, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
     public Task<IReadOnlyList<RosterLine>> Newcomers(
@@ -225,13 +225,13 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task<FlagRows> Flags(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
 
-    public Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<long>> GetRewardedSeqs(string gathering, CancellationToken cancellation) =>
         Task.FromResult<IReadOnlyList<long>>([]);
 
     public Task<MinutesVersion?> LatestMinutes(string gathering, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
-    public Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<Award>> GetDueAwards(string gathering, int count, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
     public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) =>

@@ -36,7 +36,7 @@ public sealed class FanTests : IDisposable
         foreach (var text in new[] { "一", "二", "三" })
         {
             Publish(text);
-            _fan.Round();
+            _fan.SendDue();
             Assert.Equal([_room.Head], Seqs(outlet.Frames.Last()));
         }
     }
@@ -46,9 +46,9 @@ public sealed class FanTests : IDisposable
     {
         var outlets = Enumerable.Range(0, RelayFan.MaxPart + 1).Select(nth => Seat($"{nth}")).ToArray();
         Publish("一");
-        Assert.Equal(0, _fan.Round());
+        Assert.Equal(0, _fan.SendDue());
         Publish("二");
-        while (_fan.Round() == 0) { }
+        while (_fan.SendDue() == 0) { }
 
         Assert.Equal(
             [
@@ -66,28 +66,28 @@ public sealed class FanTests : IDisposable
         var slow = Seat("1");
         slow.Hold();
         Publish("一");
-        _fan.Round();
+        _fan.SendDue();
         Publish("二");
 
-        Assert.Equal(Pace.SmallMilliseconds, _fan.Round());
+        Assert.Equal(Pace.SmallMilliseconds, _fan.SendDue());
     }
 
     [Fact]
     public void On_a_full_node_the_first_message_after_a_quiet_spell_goes_at_once_and_what_follows_is_gathered()
     {
-        _pace.Told(entries: 1_000, members: 2_000, sends: 0);
+        _pace.RecordRound(entries: 1_000, members: 2_000, sends: 0);
         _pace.Adjust(TimeSpan.Zero);
         var outlet = Seat("1");
         Publish("一");
-        _fan.Round();
+        _fan.SendDue();
         Publish("二");
-        _fan.Round();
+        _fan.SendDue();
         Publish("三");
-        _fan.Round();
+        _fan.SendDue();
 
         Assert.Equal([2L], Seqs(outlet.Frames.Last()));
         _clock.Advance(TimeSpan.FromMilliseconds(Pace.SmallMilliseconds));
-        _fan.Round();
+        _fan.SendDue();
         Assert.Equal([3L, 4L], Seqs(outlet.Frames.Last()));
     }
 
@@ -99,12 +99,12 @@ public sealed class FanTests : IDisposable
         {
             _clock.Advance(TimeSpan.FromSeconds(1));
             Publish($"{i}");
-            _fan.Round();
+            _fan.SendDue();
             var before = outlet.Frames.Count();
-            Assert.InRange(_fan.Round(), 1, RelayFan.BeatMilliseconds);
+            Assert.InRange(_fan.SendDue(), 1, RelayFan.HeartbeatMilliseconds);
 
             _clock.Advance(TimeSpan.FromSeconds(1));
-            _fan.Round();
+            _fan.SendDue();
 
             Assert.Equal(before + 1, outlet.Frames.Count());
             Assert.Equal(_room.Head, outlet.Frames.Last().GetProperty("h").GetInt64());
@@ -116,14 +116,14 @@ public sealed class FanTests : IDisposable
     public void A_silent_room_costs_a_phone_less_than_five_kilobytes_a_minute_and_keeps_its_connection()
     {
         var outlet = Seat("1");
-        _fan.Round();
+        _fan.SendDue();
         var (before, longest, silent) = (outlet.Bytes, 0, 0);
 
         for (var second = 0; second < 60; second++)
         {
             _clock.Advance(TimeSpan.FromSeconds(1));
             var frames = outlet.Frames.Count();
-            _fan.Round();
+            _fan.SendDue();
             silent = outlet.Frames.Count() > frames ? 0 : silent + 1;
             longest = Math.Max(longest, silent);
         }
@@ -137,7 +137,7 @@ public sealed class FanTests : IDisposable
     {
         var slow = Seat("1");
         var quick = Seat("2");
-        _fan.Round();
+        _fan.SendDue();
         slow.Hold();
         Publish("0");
         Turn();
@@ -166,7 +166,7 @@ public sealed class FanTests : IDisposable
     public void Who_is_past_the_ring_gets_a_snapshot_and_goes_on_from_it()
     {
         var slow = Seat("1");
-        _fan.Round();
+        _fan.SendDue();
         slow.Hold();
         Publish("0");
         Turn();
@@ -191,7 +191,7 @@ public sealed class FanTests : IDisposable
     public void Another_history_sends_a_resync_to_everyone()
     {
         var outlet = Seat("1");
-        _fan.Round();
+        _fan.SendDue();
         _gathering.Epoch = "e2";
         _gathering.Log.RemoveRange(1, _gathering.Log.Count - 1);
 
@@ -213,7 +213,7 @@ public sealed class FanTests : IDisposable
     public void Frames_keep_to_their_size()
     {
         var outlet = Seat("1");
-        _fan.Round();
+        _fan.SendDue();
         for (var i = 0; i < 200; i++)
         {
             _gathering.Say(new string('字', 100));
@@ -269,7 +269,7 @@ public sealed class FanTests : IDisposable
                 room.Take(_gathering.Frame(after, _gathering.Log.Count));
                 _clock.Advance(TimeSpan.FromMilliseconds(600));
                 var before = GC.GetAllocatedBytesForCurrentThread();
-                while (fan.Round() == 0) { }
+                while (fan.SendDue() == 0) { }
 
                 min = Math.Min(min, GC.GetAllocatedBytesForCurrentThread() - before);
             }
@@ -300,10 +300,10 @@ public sealed class FanTests : IDisposable
         Turn();
         CountInside(4);
         _clock.Advance(TimeSpan.FromMilliseconds(RelayFan.CountsMilliseconds));
-        _fan.Round();
+        _fan.SendDue();
 
         outlet.Release();
-        Assert.True(SpinWait.SpinUntil(() => !_fan.Snapshot()[0].Connection.IsBusy, TimeSpan.FromSeconds(20)));
+        Assert.True(SpinWait.SpinUntil(() => !_fan.GetSeats()[0].Connection.IsBusy, TimeSpan.FromSeconds(20)));
         Turn();
 
         Assert.Equal(4, LastInside(outlet));
@@ -321,7 +321,7 @@ public sealed class FanTests : IDisposable
 
         CountInside(3);
         _clock.Advance(TimeSpan.FromMilliseconds(RelayFan.CountsMilliseconds));
-        _fan.Round();
+        _fan.SendDue();
 
         Assert.Equal(3, LastInside(newcomer));
     }
@@ -338,7 +338,7 @@ public sealed class FanTests : IDisposable
     private void Turn()
     {
         _clock.Advance(TimeSpan.FromMilliseconds(Pace.SmallMilliseconds));
-        _fan.Round();
+        _fan.SendDue();
     }
 
     private void Publish(string text)

@@ -126,7 +126,7 @@ public sealed class GarbageTests : IDisposable
 
     private static void Run(RelayFan fan)
     {
-        while (fan.Round() == 0) { }
+        while (fan.SendDue() == 0) { }
     }
 
     private static void Say(FakeGathering gathering, RelayRoom room, FakeClock clock)

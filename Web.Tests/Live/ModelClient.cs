@@ -33,7 +33,7 @@ internal sealed class ModelClient
         _seat = new RelaySeat(_connection, _gathering, officer: true) { Ready = true };
         if (
             Log.Position is { } last
-            && room.Knows(Log.Epoch, last)
+            && room.IsValidPosition(Log.Epoch, last)
             && room.Replay(last, RelayRoom.MaxResume, whole: true, _seat.Reader) is { } page
         )
         {
@@ -76,7 +76,7 @@ internal sealed class ModelClient
             room.Take(gathering.Entries("", room.Head, 300, default).Result);
         }
 
-        fan.Round();
+        fan.SendDue();
     }
 
     public void Read()

@@ -54,7 +54,7 @@ public sealed class ModelTests
                 Deliver(gathering, room);
                 Move(room, fan);
                 _clock.Advance(TimeSpan.FromMilliseconds(_random.Next(300)));
-                fan.Round();
+                fan.SendDue();
             }
 
             // Calm: everything under way arrives or is healed, everyone reads again.
@@ -67,7 +67,7 @@ public sealed class ModelTests
             for (var i = 0; i < 6; i++)
             {
                 _clock.Advance(TimeSpan.FromSeconds(1));
-                fan.Round();
+                fan.SendDue();
             }
 
             var fresh = new RoomModel();

@@ -53,7 +53,7 @@ public sealed class OnlineReportsTests(HubServer hub) : IClassFixture<HubServer>
         async Task<string[]> ReportAsync(bool all)
         {
             await reports.Report(all);
-            return await branch.Online();
+            return await branch.GetOnlineMembers();
         }
     }
 }

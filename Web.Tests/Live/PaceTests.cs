@@ -108,7 +108,7 @@ public sealed class PaceTests
             var said = (long)elapsed * rate / 1_000;
             if (said > told && _clock.Milliseconds() >= nextAt)
             {
-                pace.Told(said - told, members * rooms, members * rooms);
+                pace.RecordRound(said - told, members * rooms, members * rooms);
                 _processor += TimeSpan.FromMicroseconds(members * rooms * sendMicroseconds);
                 (told, nextAt) = (said, _clock.Milliseconds() + pace.Interval(members, rate: 0));
             }

@@ -237,7 +237,7 @@ public sealed class RelayTests : IDisposable
         _clock.Advance(TimeSpan.FromMilliseconds(1));
         connections.Sweep();
         Assert.False(outlet.Aborted);
-        _clock.Advance(TimeSpan.FromMilliseconds(HubConnections.FarewellMilliseconds));
+        _clock.Advance(TimeSpan.FromMilliseconds(HubConnections.ByeMilliseconds));
         connections.Sweep();
 
         Assert.True(outlet.Aborted);
@@ -291,7 +291,7 @@ public sealed class RelayTests : IDisposable
         _gathering.Say("x");
         _clock.Advance(GatheringRelay.RenewEvery);
 
-        Assert.Equal(RelayDirectory.EmptyMilliseconds, relay.Turn());
+        Assert.Equal(RelayDirectory.EmptyMilliseconds, relay.RunDueWork());
         Assert.Equal(1, _gathering.Subscriptions);
         Assert.Equal(new long[] { 2 }, await Entries(await Sit(relay, "1")));
     }
@@ -301,7 +301,7 @@ public sealed class RelayTests : IDisposable
     [InlineData(10_000, 400)]
     [InlineData(50_000, 500)]
     public void The_larger_a_room_the_fewer_its_frames(int members, long milliseconds) =>
-        Assert.Equal(milliseconds, Pace.Longest(members));
+        Assert.Equal(milliseconds, Pace.MaxInterval(members));
 
     private CommandBatcher Gate() => new(FakeGathering.Id, "w-test", _gathering.Submit, NullLogger.Instance);
 

@@ -22,10 +22,10 @@ public sealed class VisitsTests
         );
         for (var nth = 0; nth < 100; nth++)
         {
-            visits.Came(Someone.Connection(new FakeOutlet($"{nth}"), time));
+            visits.RecordConnection(Someone.Connection(new FakeOutlet($"{nth}"), time));
         }
 
-        Assert.Equal(Visits.AtOnce, silo.Calls.Reader.Count);
+        Assert.Equal(Visits.MaxConcurrentReports, silo.Calls.Reader.Count);
         using var patience = new CancellationTokenSource(Timing.Hang);
         for (var nth = 0; nth < 100; nth++)
         {
@@ -46,7 +46,7 @@ public sealed class VisitsTests
             NullLogger<Visits>.Instance
         );
         var connections = new HubConnections(null!, null!, null!, meter, time, NullLogger<HubConnections>.Instance);
-        connections.DeviceCame += visits.Came;
+        connections.DeviceConnected += visits.RecordConnection;
         connections.Add(Someone.Connection(new FakeOutlet("desk"), time, "m-1"));
 
         time.Advance(TimeSpan.FromDays(1));

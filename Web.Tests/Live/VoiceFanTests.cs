@@ -94,8 +94,8 @@ public sealed class VoiceFanTests : IDisposable
         }
 
         var sound = outlet.Writes.Count(static write => write[^1] == 1) * 260;
-        Assert.InRange(sound, Ear.MaxUnconfirmedBytes, Ear.MaxUnconfirmedBytes + 260);
-        _fan.Snapshot()[0].Ear!.Confirm(sound);
+        Assert.InRange(sound, SoundListener.MaxUnconfirmedBytes, SoundListener.MaxUnconfirmedBytes + 260);
+        _fan.GetSeats()[0].Listener!.Confirm(sound);
         Speak(2);
         Assert.Equal(Packet(2), outlet.Writes[^1][^6..]);
     }
@@ -145,7 +145,7 @@ public sealed class VoiceFanTests : IDisposable
     {
         Assert.Equal([20, 60, 300], [_pace.SoundInterval(30), _pace.SoundInterval(2_000), _pace.SoundInterval(10_000)]);
 
-        _pace.Played(members: 50, milliseconds: 1_000_000);
+        _pace.RecordSound(members: 50, milliseconds: 1_000_000);
         _clock.Advance(TimeSpan.FromSeconds(1));
         _pace.Adjust(TimeSpan.Zero);
 
@@ -165,7 +165,7 @@ public sealed class VoiceFanTests : IDisposable
         {
             for (var nth = 0; nth < 10 * newcomers; nth++)
             {
-                _pace.Arrived();
+                _pace.RecordArrival();
             }
 
             _clock.Advance(TimeSpan.FromSeconds(10));
@@ -180,11 +180,11 @@ public sealed class VoiceFanTests : IDisposable
         Settle([.. Enumerable.Range(0, 3 * RelayFan.MaxPart).Select(_ => Seat(SoundForm.Binary))]);
         _fan.Voice.Add(new SoundRun(++_runs, Packet(7)));
 
-        _fan.Round();
+        _fan.SendDue();
         Assert.False(_pace.IsSoundLate);
 
         _clock.Advance(TimeSpan.FromMilliseconds(100));
-        _fan.Round();
+        _fan.SendDue();
         Assert.True(_pace.IsSoundLate);
 
         Settle();
@@ -205,7 +205,7 @@ public sealed class VoiceFanTests : IDisposable
 
     private void Round()
     {
-        while (_fan.Round() == 0) { }
+        while (_fan.SendDue() == 0) { }
     }
 
     private void Settle(params RawOutlet[] outlets)

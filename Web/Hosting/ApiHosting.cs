@@ -25,7 +25,7 @@ public static class ApiHosting
                 return next(context);
             }
         );
-        api.AddEndpointFilter(RefuseNoId);
+        api.AddEndpointFilter(RefuseMalformedId);
         api.AddEndpointFilter(Repeats.Filter);
         api.AddEndpointFilter(OutsideDecisions.Filter);
         api.AddEndpointFilter(endpoints.ServiceProvider.GetRequiredService<Showing>().Filter);
@@ -61,7 +61,10 @@ public static class ApiHosting
         ?? throw new InvalidOperationException($"{routes.Name} needs [Tags], its heading in the API reference.");
 
     // Refuses a malformed {id} in the path, so that no feature has to check it.
-    private static ValueTask<object?> RefuseNoId(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
+    private static ValueTask<object?> RefuseMalformedId(
+        EndpointFilterInvocationContext call,
+        EndpointFilterDelegate next
+    ) =>
         call.HttpContext.Request is { RouteValues: var values } request
         && values.GetValueOrDefault("id") is string id
         && !Shape.Id(id)

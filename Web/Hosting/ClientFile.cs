@@ -31,7 +31,7 @@ internal sealed partial class ClientFile(
         path.EndsWith(".html", StringComparison.Ordinal) ? InlineOf(Encoding.UTF8.GetString(all[path])) : [];
 
     /// <summary>Returns the bytes in the best accepted encoding, which is null if uncompressed.</summary>
-    public (byte[] Bytes, string? Encoding) For(string accepted) =>
+    public (byte[] Bytes, string? Encoding) GetEncoded(string accepted) =>
         _brotli is not null && accepted.Contains("br", StringComparison.OrdinalIgnoreCase) ? (_brotli, "br")
         : _gzip is not null && accepted.Contains("gzip", StringComparison.OrdinalIgnoreCase) ? (_gzip, "gzip")
         : (_plain, null);

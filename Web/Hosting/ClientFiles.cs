@@ -61,7 +61,7 @@ public sealed class ClientFiles
             return;
         }
 
-        var (bytes, encoding) = file.For(context.Request.Headers.AcceptEncoding.ToString());
+        var (bytes, encoding) = file.GetEncoded(context.Request.Headers.AcceptEncoding.ToString());
         headers.ContentEncoding = encoding;
         context.Response.ContentType = file.ContentType;
         context.Response.ContentLength = bytes.Length;

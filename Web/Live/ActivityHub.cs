@@ -149,7 +149,7 @@ public sealed class ActivityHub(
     // Polls and formal votes
 
     public Task<IHubAnswer> PreparePoll(string? gathering, PollRequest? poll) =>
-        RequestShape.Poll(poll) is { } form
+        RequestShape.ParsePoll(poll) is { } form
             ? rooms.Send(Caller, gathering, actor => new PreparePoll(actor, form))
             : Completed(new Ack(PollRefusals.Form));
 
@@ -275,7 +275,7 @@ public sealed class ActivityHub(
     /// <summary>Confirms that this many more bytes of sound have reached the client.</summary>
     public Task<IHubAnswer> Heard(int bytes)
     {
-        Caller.Voice?.Listening?.Ear?.Confirm(bytes);
+        Caller.Voice?.Listening?.Listener?.Confirm(bytes);
         return Completed(new Done());
     }
 

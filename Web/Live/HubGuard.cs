@@ -46,9 +46,9 @@ public sealed class HubGuard(HubConnections connections, LiveMeter meter, ILogge
 
     private void Count(HubInvocationContext invocationContext)
     {
-        if (connections.Find(invocationContext.Context.ConnectionId) is { } me && me.Errors.Error())
+        if (connections.Find(invocationContext.Context.ConnectionId) is { } me && me.Errors.CountError())
         {
-            connections.Farewell(me, ByeCode.TooManyErrors);
+            connections.CloseWithBye(me, ByeCode.TooManyErrors);
         }
     }
 }

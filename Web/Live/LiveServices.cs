@@ -83,7 +83,7 @@ public static class LiveServices
         services.AddSingleton<LivePolls>();
         services.AddSingleton<SocketAdmission>();
         services.AddSingleton(static p =>
-            AdmissionQueue.OfThisNode(p.GetRequiredService<LiveOptions>(), p.GetRequiredService<Pace>())
+            AdmissionQueue.CreateForThisNode(p.GetRequiredService<LiveOptions>(), p.GetRequiredService<Pace>())
         );
         services.AddSingleton<WaitingLine>();
         services.AddSingleton<IVouchedLine, VouchedLine>();

@@ -64,7 +64,7 @@ public sealed class TodayRoutes : IRoutes
     )
     {
         var pays = await parts.IsOn(OptionalPart.Dues);
-        var state = grains.Known<IOwnStateGrain>(acting.Actor.Member).Read();
+        var state = grains.GetCachedGrain<IOwnStateGrain>(acting.Actor.Member).Read();
         return await Reads.Together(async () =>
         {
             var news = notices.Read(acting, cancellation);

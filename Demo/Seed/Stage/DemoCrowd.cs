@@ -118,7 +118,7 @@ internal sealed class DemoCrowd(IServiceProvider services, IReadOnlyList<string>
     {
         await Task.Delay(LookEvery, stopping);
         return
-            await services.GetRequiredService<GatheringQueries>().One(id, stopping)
+            await services.GetRequiredService<GatheringQueries>().Find(id, stopping)
                 is { Terms: { State: GatheringState.Open } terms }
             ? terms.Proceedings
             : null;
@@ -134,7 +134,7 @@ internal sealed class DemoCrowd(IServiceProvider services, IReadOnlyList<string>
             await Task.Delay(BetweenLines, stopping);
         }
 
-        await DemoVoice.SpeakAsync(group, group.Sound, people[0], "group", stopping);
+        await DemoVoice.SpeakAsync(group, group.PlaySound, people[0], "group", stopping);
         // Refused if a newcomer has begun to write it.
         await group.Submit(Device, [new WriteSummary(people[^1], SummaryStep.HandIn, summary)]);
     }

@@ -38,7 +38,7 @@ internal sealed class DemoFlash(IServiceProvider services, DemoSeats seats, stri
     /// <summary>Takes the gathering as it stands: those who were there before the hub started are back.</summary>
     public async Task ResumeAsync(IReadOnlyList<string> newcomers)
     {
-        var called = (await Hall.Roster(0, RoomLimits.RosterPage, null))
+        var called = (await Hall.GetRoster(0, RoomLimits.RosterPage, null))
             .Lines.Where(it =>
                 it.Line.Expected && it.Presence != Presence.Excused && !newcomers.Contains(it.Line.Member)
             )

@@ -90,14 +90,14 @@ internal sealed class DemoLecture(
         for (var page = 1; page <= slides.Pages; page++)
         {
             await Hall.Submit(Device, [new ShowPage(lecturer, slides with { Page = page })]);
-            await DemoVoice.SpeakAsync(Hall, Hall.Sound, lecturer, $"page-{page}", stopping);
+            await DemoVoice.SpeakAsync(Hall, Hall.PlaySound, lecturer, $"page-{page}", stopping);
             if (page == 1)
             {
                 await DemoScreen.ShareAsync(services.GetRequiredService<IGrainFactory>(), _id, lecturer, stopping);
             }
         }
 
-        await Hall.Split(lecturer, Discussion, preview: false);
+        await Hall.SplitIntoGroups(lecturer, Discussion, preview: false);
     }
 
     private async Task ConcludeAsync()

@@ -213,7 +213,7 @@ internal sealed class DemoProgramme(
     private async Task FinishAsync(string id, Actor actor)
     {
         await Hall(id).Submit(Device, [new Close(actor)]);
-        await Hall(id).Sign(actor, version: 1, remarks: "", reason: null);
+        await Hall(id).SignMinutes(actor, version: 1, remarks: "", reason: null);
     }
 
     private async Task<RoundNotice?> RoundAsync(string id) => (await TermsAsync(id)).Proceedings.Round;
@@ -221,7 +221,7 @@ internal sealed class DemoProgramme(
     private async Task<GatheringTerms> TermsAsync(string id) => (await SummaryAsync(id)).Terms;
 
     private async Task<GatheringSummary> SummaryAsync(string id) =>
-        (await services.GetRequiredService<GatheringQueries>().One(id, stopping))!;
+        (await services.GetRequiredService<GatheringQueries>().Find(id, stopping))!;
 
     private IGatheringGrain Hall(string id) =>
         services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(id);

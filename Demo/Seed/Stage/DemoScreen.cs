@@ -33,7 +33,7 @@ internal static class DemoScreen
             next = status is { Key: true } ? 0 : next;
             var isDue = status is not { Ready: false } && next < pictures.Length && Step * next <= shown.Elapsed;
             var frame = isDue ? Frame(pictures, next++, ++number) : [];
-            if ((status = (await feeds.Show(presenter.Member, feed, frame)).Status) is null)
+            if ((status = (await feeds.SendFrame(presenter.Member, feed, frame)).Status) is null)
             {
                 return;
             }
@@ -43,7 +43,7 @@ internal static class DemoScreen
     }
 
     public static byte[] Frame(byte[][] pictures, int nth, uint number) =>
-        new FrameHeader(nth == 0 ? FrameTraits.Key : FrameTraits.None, 0, number, 1280, 720, 0, 0).Before(
+        new FrameHeader(nth == 0 ? FrameTraits.Key : FrameTraits.None, 0, number, 1280, 720, 0, 0).WithPayload(
             pictures[nth]
         );
 

@@ -15,7 +15,7 @@ public sealed class LongCallTests
     [
         $"{nameof(ICountsGrain)}.{nameof(ICountsGrain.IsBelow)}",
         $"{nameof(ICountsGrain)}.{nameof(ICountsGrain.Read)}",
-        $"{nameof(ICountsGrain)}.{nameof(ICountsGrain.Where)}",
+        $"{nameof(ICountsGrain)}.{nameof(ICountsGrain.GetPosition)}",
         $"{nameof(IGatheringGrain)}.{nameof(IGatheringGrain.Start)}",
         $"{nameof(IGatheringGrain)}.{nameof(IGatheringGrain.Summon)}",
     ];
@@ -33,7 +33,7 @@ public sealed class LongCallTests
     [Fact]
     public void Each_of_them_is_waited_for_a_minute()
     {
-        var max = TimeSpan.Parse(LongCalls.Max, CultureInfo.InvariantCulture);
+        var max = TimeSpan.Parse(LongCalls.MaxDuration, CultureInfo.InvariantCulture);
         Assert.Equal(TimeSpan.FromMinutes(1), max);
         Assert.All(
             Contracts

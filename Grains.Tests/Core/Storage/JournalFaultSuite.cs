@@ -29,7 +29,7 @@ public abstract class JournalFaultSuite(DatabaseFixture fixture)
 
         Assert.Equal(Commit.Unknown, commit);
         // What the owner does after "unknown": takes the fence again, reads, and finds the message by its client id.
-        var again = (await _scene.Gatherings.Take(row.Info.Id, Scene.None))!;
+        var again = (await _scene.Gatherings.TakeFence(row.Info.Id, Scene.None))!;
         var entry = Assert.Single(await _scene.Gatherings.Entries(row.Info.Id, 0, 10, Scene.None));
         Assert.Equal((1L, "mine", 1L), (again.Head, entry.ClientId, entry.Seq));
         Assert.Equal(Commit.Done, await Eventually(journal, Scene.Facts(again, 1, Scene.Message(2))));
@@ -44,7 +44,7 @@ public abstract class JournalFaultSuite(DatabaseFixture fixture)
 
         Assert.Equal(Commit.Unknown, await journal.AppendAsync(Scene.Facts(row, 0, Scene.Message(1, "mine"))));
 
-        var again = (await _scene.Gatherings.Take(row.Info.Id, Scene.None))!;
+        var again = (await _scene.Gatherings.TakeFence(row.Info.Id, Scene.None))!;
         Assert.Equal(0, again.Head);
         Assert.Equal(Commit.Done, await Eventually(journal, Scene.Facts(again, 0, Scene.Message(1, "mine"))));
         Assert.Single(await _scene.Gatherings.Entries(row.Info.Id, 0, 10, Scene.None));

@@ -57,7 +57,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
             Scene.Facts(row, 0, entries) with
             {
                 Marks = [new("m-1", true, Scene.Noon), new("m-1", false, Scene.Noon), new("m-2", true, Scene.Noon)],
-                Facts = [terms, new Excuse("m-3", "出差", "m-9", Scene.Noon)],
+                OtherWrites = [terms, new Excuse("m-3", "出差", "m-9", Scene.Noon)],
                 Reactions =
                 [
                     new(1, "m-2", "👍", true, Scene.Noon),
@@ -72,7 +72,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal(Commit.Done, commit);
         var read = await _scene.Gatherings.Entries(id, 0, 10, Scene.None);
         Assert.Equivalent(entries, read, strict: true);
-        var again = (await _scene.Gatherings.Take(id, Scene.None))!;
+        var again = (await _scene.Gatherings.TakeFence(id, Scene.None))!;
         Assert.Equal((terms, 4L, row.Fence + 1, Scene.Noon), (again.Terms, again.Head, again.Fence, again.AliveAt));
         Assert.Equal(
             ["m-1", "m-1", "m-2"],
@@ -86,7 +86,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         );
         Assert.Equal(
             [new Award("m-1", "spoke", id + "/1", Scene.Noon)],
-            await _scene.Gatherings.Due(id, 10, Scene.None)
+            await _scene.Gatherings.GetDueAwards(id, 10, Scene.None)
         );
     }
 
@@ -94,7 +94,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task A_batch_of_an_older_fence_writes_nothing()
     {
         var stale = await _scene.GatheringAsync();
-        var owner = (await _scene.Gatherings.Take(stale.Info.Id, Scene.None))!;
+        var owner = (await _scene.Gatherings.TakeFence(stale.Info.Id, Scene.None))!;
 
         var late = await _journal.AppendAsync(
             Scene.Facts(stale, 0, Scene.Message(1)) with
@@ -121,7 +121,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
             Commit.Fenced,
             await _journal.AppendAsync(Scene.Facts(row, head, Scene.Message(head + 1, "other")))
         );
-        Assert.Equal(1, (await _scene.Gatherings.Take(row.Info.Id, Scene.None))!.Head);
+        Assert.Equal(1, (await _scene.Gatherings.TakeFence(row.Info.Id, Scene.None))!.Head);
     }
 
     [Fact]
@@ -134,7 +134,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
             await _journal.AppendAsync(new GatheringWrites(row.Info.Id, row.Fence, 0, Scene.Noon.AddMinutes(9)))
         );
 
-        var again = (await _scene.Gatherings.Take(row.Info.Id, Scene.None))!;
+        var again = (await _scene.Gatherings.TakeFence(row.Info.Id, Scene.None))!;
         Assert.Equal((0L, Scene.Noon.AddMinutes(9)), (again.Head, again.AliveAt));
     }
 
@@ -215,7 +215,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         var (id, member) = (row.Info.Id, Scene.Id("m-"));
         var award = new Award(member, "spoke", id + "/1", Scene.Noon);
         await _journal.AppendAsync(Scene.Facts(row, 0, Scene.Message(1)) with { Awards = [award] });
-        Assert.Equal([award], await _scene.Gatherings.Due(id, 10, Scene.None));
+        Assert.Equal([award], await _scene.Gatherings.GetDueAwards(id, 10, Scene.None));
 
         var paid = await _journal.AppendAsync(
             new LedgerWrites(member, 0)
@@ -225,11 +225,11 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
             }
         );
         Assert.Equal(Commit.Done, paid);
-        Assert.Empty(await _scene.Gatherings.Due(id, 10, Scene.None));
+        Assert.Empty(await _scene.Gatherings.GetDueAwards(id, 10, Scene.None));
 
         // Claimed again by an activation that did not know: the ledger holds it, so it is not due.
         await _journal.AppendAsync(Scene.Facts(row, 1) with { Awards = [award] });
-        Assert.Empty(await _scene.Gatherings.Due(id, 10, Scene.None));
+        Assert.Empty(await _scene.Gatherings.GetDueAwards(id, 10, Scene.None));
     }
 
     [Fact]
@@ -268,7 +268,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         var draft = new MinutesVersion(1, Scene.Noon, body, null, null, null, null);
         var signed = draft with { SignedBy = "m-9", SignedByName = "书记", SignedAt = Scene.Noon.AddHours(1) };
         Task<Commit> Append(MinutesVersion minutes) =>
-            _journal.AppendAsync(Scene.Facts(row, 0) with { Facts = [minutes] });
+            _journal.AppendAsync(Scene.Facts(row, 0) with { OtherWrites = [minutes] });
 
         Assert.Equal(Commit.Done, await Append(draft));
         Assert.Equal(Commit.Done, await Append(signed));
@@ -309,7 +309,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
             await _journal.AppendAsync(
                 Scene.Facts(row, 0, entry) with
                 {
-                    Facts = [new Excuse("m-1", text, "m-1", Scene.Noon)],
+                    OtherWrites = [new Excuse("m-1", text, "m-1", Scene.Noon)],
                 }
             )
         );

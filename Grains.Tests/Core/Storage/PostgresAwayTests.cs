@@ -69,7 +69,7 @@ public sealed class PostgresAwayTests
         );
         foreach (var row in rooms)
         {
-            var taken = await Retry(() => scene.Gatherings.Take(row.Info.Id, Scene.None));
+            var taken = await Retry(() => scene.Gatherings.TakeFence(row.Info.Id, Scene.None));
             var entries = await scene.Gatherings.Entries(row.Info.Id, 0, 1_000_000, Scene.None);
             Assert.Equal(taken!.Head, entries.Count);
             Assert.Equal(
@@ -112,7 +112,7 @@ public sealed class PostgresAwayTests
             Commit.Done,
             await JournalFaultSuite.Eventually(journal, new AuditWrites([new(Scene.Noon, "m-1", "back", "hub", "")]))
         );
-        var again = (await Retry(() => scene.Gatherings.Take(row.Info.Id, Scene.None)))!;
+        var again = (await Retry(() => scene.Gatherings.TakeFence(row.Info.Id, Scene.None)))!;
         // The write that was under way when time stood still may have been made after all: then it is there once.
         Assert.InRange(again.Head, 1, 2);
         Assert.Equal(

@@ -90,7 +90,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         );
         Assert.Empty(await new AccountService(database).Running(["none", "neither"], Noon));
         Assert.NotEmpty(await new NodeQueries(database).Officers(_branch.Id, Noon.AddYears(10)));
-        var summary = await gatherings.One(_gathering);
+        var summary = await gatherings.Find(_gathering);
         Assert.Contains(
             (await new AttendanceQueries(database, new OpenDisputes(database)).Roster(summary!, 0, 50, null)).Lines,
             line => line.Line.Name == "甲" && line.Seconds > 0
@@ -106,7 +106,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     [Fact]
     public async Task A_roster_that_is_over_is_read_page_by_page()
     {
-        var summary = (await new GatheringQueries(fixture.Database).One(_gathering))!;
+        var summary = (await new GatheringQueries(fixture.Database).Find(_gathering))!;
         var rosters = new AttendanceQueries(fixture.Database, new OpenDisputes(fixture.Database));
         var whole = (await rosters.Roster(summary, 0, 50, null))
             .Lines.Select(static line => line.Line.Member)
@@ -125,7 +125,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     [Fact]
     public async Task Attendance_tells_who_came_how_long_and_why_not()
     {
-        var summary = (await new GatheringQueries(fixture.Database).One(_gathering))!;
+        var summary = (await new GatheringQueries(fixture.Database).Find(_gathering))!;
         var attendance = new AttendanceQueries(fixture.Database, new OpenDisputes(fixture.Database));
         var (rows, _) = await attendance.Roster(summary, 0, 50, null);
 
@@ -184,15 +184,15 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task A_list_shows_the_counts_of_the_frozen_roster()
     {
         var query = new GatheringQueries(fixture.Database);
-        var summary = (await query.One(_gathering))!;
+        var summary = (await query.Find(_gathering))!;
         var counts = (await new FigureQueries(fixture.Database).Get(_gathering)).Counts();
 
         Assert.Equal((5, 3, 1, 1), (counts.Expected, counts.Present, counts.Excused, counts.Absent));
         Assert.Equal((7L, GatheringState.Closed), (summary.Head, summary.Terms.State));
-        Assert.Equal([_gathering], Ids(await query.OfMember(_people["乙"].Id, GatheringScope.Recent)));
-        Assert.Empty(await query.OfMember(_people["庚"].Id, GatheringScope.Recent));
-        Assert.Equal([_gathering], Ids(await query.OfSubtree(_committee.Path, GatheringScope.Recent)));
-        Assert.Empty(await query.OfSubtree(_branch.Path, GatheringScope.Recent));
+        Assert.Equal([_gathering], Ids(await query.ListForMember(_people["乙"].Id, GatheringScope.Recent)));
+        Assert.Empty(await query.ListForMember(_people["庚"].Id, GatheringScope.Recent));
+        Assert.Equal([_gathering], Ids(await query.ListInSubtree(_committee.Path, GatheringScope.Recent)));
+        Assert.Empty(await query.ListInSubtree(_branch.Path, GatheringScope.Recent));
     }
 
     [Fact]
@@ -204,15 +204,15 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         await _scene.Gatherings.Create(own, Scene.Terms(opens: own.OpensAt), "e", Scene.None);
         await _scene.Gatherings.Create(all, Scene.Terms(opens: all.OpensAt), "e", Scene.None);
 
-        Assert.Equal([all.Id], Ids(await query.OfMember(_people["甲"].Id, GatheringScope.Planned)));
-        Assert.Equal([all.Id], Ids(await query.OfMember(_people["己"].Id, GatheringScope.Planned)));
-        Assert.Empty(await query.OfMember(_people["庚"].Id, GatheringScope.Planned));
-        Assert.Equal([own.Id, all.Id], Ids(await query.OfSubtree(_committee.Path, GatheringScope.Planned)));
-        Assert.Equal([all.Id], Ids(await query.OfMember(_people["乙"].Id, GatheringScope.Planned)));
+        Assert.Equal([all.Id], Ids(await query.ListForMember(_people["甲"].Id, GatheringScope.Planned)));
+        Assert.Equal([all.Id], Ids(await query.ListForMember(_people["己"].Id, GatheringScope.Planned)));
+        Assert.Empty(await query.ListForMember(_people["庚"].Id, GatheringScope.Planned));
+        Assert.Equal([own.Id, all.Id], Ids(await query.ListInSubtree(_committee.Path, GatheringScope.Planned)));
+        Assert.Equal([all.Id], Ids(await query.ListForMember(_people["乙"].Id, GatheringScope.Planned)));
 
-        await _scene.Gatherings.Freeze(all, Scene.None);
+        await _scene.Gatherings.FreezeRoster(all, Scene.None);
         var late = await _scene.MemberAsync(_branch, "迟");
-        Assert.Empty(await query.OfMember(late.Id, GatheringScope.Planned));
+        Assert.Empty(await query.ListForMember(late.Id, GatheringScope.Planned));
     }
 
     [Fact]
@@ -256,10 +256,10 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
 
         Assert.Equal(
             new OwnAttendance(_gathering, "学习讨论", Noon, 29 * 60, 0.967, Presence.Present, Disputed: false),
-            Assert.Single(await attendance.Own(_people["甲"].Id))
+            Assert.Single(await attendance.GetOwnHistory(_people["甲"].Id))
         );
-        Assert.Equal(Presence.Excused, Assert.Single(await attendance.Own(_people["丁"].Id)).Presence);
-        Assert.Empty(await attendance.Own(_people["庚"].Id));
+        Assert.Equal(Presence.Excused, Assert.Single(await attendance.GetOwnHistory(_people["丁"].Id)).Presence);
+        Assert.Empty(await attendance.GetOwnHistory(_people["庚"].Id));
     }
 
     [Fact]
@@ -402,8 +402,8 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var info = Scene.BuildInfo(_committee, activists: true);
         await _scene.Gatherings.Create(info, Scene.Terms(GatheringState.Open), "e", Scene.None);
-        await _scene.Gatherings.Freeze(info, Scene.None);
-        var row = (await _scene.Gatherings.Take(info.Id, Scene.None))!;
+        await _scene.Gatherings.FreezeRoster(info, Scene.None);
+        var row = (await _scene.Gatherings.TakeFence(info.Id, Scene.None))!;
         _gathering = info.Id;
         string Member(string name) => _people[name].Id;
         AttendanceMark Mark(string name, bool inside, double minute) =>
@@ -439,7 +439,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
                         Mark("甲", false, 30),
                         Mark("己", false, 30),
                     ],
-                    Facts =
+                    OtherWrites =
                     [
                         new Excuse(Member("丁"), "出差", Member("丁"), Noon),
                         new GatheringTerms(GatheringState.Closed, Noon, Noon.AddMinutes(30), Noon.AddMinutes(30), 0),

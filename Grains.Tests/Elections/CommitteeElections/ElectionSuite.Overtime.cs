@@ -20,7 +20,7 @@ public abstract partial class ElectionSuite
         Assert.Null(await OpenAsync(ElectionVotes.Ballot));
         Assert.True(await IsOpenAfterAsync(minutes: 50));
         Assert.Equal(VoteState.Open, (await ElectionAsync()).Votes[^1].State);
-        Assert.Null((await _meeting.Conduct(Secretary, new VoidVote(_vote, "选票印错"))).Refusal);
+        Assert.Null((await _meeting.RunVoteOrder(Secretary, new VoidVote(_vote, "选票印错"))).Refusal);
 
         Assert.Equal(Ids(2), (await BallotAsync(7, [4, 3])).Result!.Elected);
         await BallotAsync(3, [3]);
@@ -43,7 +43,7 @@ public abstract partial class ElectionSuite
     public async Task Exclusions_are_possible_after_the_method_and_until_the_first_ballot_opens()
     {
         await HoldAsync(members: 10, present: 7);
-        Assert.Equal(VoteRefusals.Gate.Rule, (await OpenAsync(ElectionVotes.Ballot))?.Rule);
+        Assert.Equal(VoteRefusals.NoQuorum.Rule, (await OpenAsync(ElectionVotes.Ballot))?.Rule);
         var exclusions = Get<Exclusions>();
         foreach (var away in Ids(5, 6))
         {

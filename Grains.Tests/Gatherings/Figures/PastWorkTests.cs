@@ -44,11 +44,11 @@ public sealed class PastWorkTests(SqliteGrains hub) : IClassFixture<SqliteGrains
         RosterNode branch
     ) =>
         (
-            await StepsAsync(async () => Assert.NotNull(await Gatherings.One($"g-{_meetings}"))),
+            await StepsAsync(async () => Assert.NotNull(await Gatherings.Find($"g-{_meetings}"))),
             await StepsAsync(() => hub.Services.GetRequiredService<AttendanceQueries>().Timeline("g-250")),
-            await StepsAsync(() => ShowAsync(Gatherings.OfSubtree(committee.Path, GatheringScope.Recent, Page))),
-            await StepsAsync(() => ShowAsync(Gatherings.OfSubtree(branch.Path, GatheringScope.Recent, Page))),
-            await StepsAsync(() => ShowAsync(Gatherings.OfMember("m-1", GatheringScope.Recent, Page)))
+            await StepsAsync(() => ShowAsync(Gatherings.ListInSubtree(committee.Path, GatheringScope.Recent, Page))),
+            await StepsAsync(() => ShowAsync(Gatherings.ListInSubtree(branch.Path, GatheringScope.Recent, Page))),
+            await StepsAsync(() => ShowAsync(Gatherings.ListForMember("m-1", GatheringScope.Recent, Page)))
         );
 
     private async Task ShowAsync(Task<IReadOnlyList<GatheringSummary>> list)

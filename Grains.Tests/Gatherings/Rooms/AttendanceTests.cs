@@ -154,7 +154,7 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
             var (read, next) = (new HashSet<string>(), (int?)0);
             while (next is { } after)
             {
-                var page = await gathering.Grain.Roster(after, RoomLimits.RosterPage, only);
+                var page = await gathering.Grain.GetRoster(after, RoomLimits.RosterPage, only);
                 Assert.All(page.Lines, line => Assert.True(read.Add(line.Line.Member)));
                 next = page.Next;
             }
@@ -199,7 +199,7 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
             }
 
             var counts = await gathering.Counts();
-            var lines = (await gathering.Grain.Roster(0, Members, null)).Lines;
+            var lines = (await gathering.Grain.GetRoster(0, Members, null)).Lines;
             Assert.Equal(Members, counts.Present + counts.Excused + counts.Absent);
             Assert.Equal(counts.Present, lines.Count(l => l.Presence == Presence.Present));
             Assert.Equal(counts.Excused, lines.Count(l => l.Presence == Presence.Excused));

@@ -30,7 +30,7 @@ public abstract class ConductSuite(DatabaseFixture fixture)
         await journal.AppendAsync(
             Scene.Facts(row, 0) with
             {
-                Facts =
+                OtherWrites =
                 [
                     new RulesWrite(above, "m-9", Scene.Noon),
                     consent with
@@ -50,7 +50,7 @@ public abstract class ConductSuite(DatabaseFixture fixture)
         await journal.AppendAsync(
             Scene.Facts(row, 0) with
             {
-                Facts =
+                OtherWrites =
                 [
                     new RulesWrite(own with { Version = 1 }, "m-9", Scene.Noon),
                     new RulesWrite(own, "m-9", Scene.Noon),
@@ -60,7 +60,12 @@ public abstract class ConductSuite(DatabaseFixture fixture)
         Assert.Equivalent(new RulesRows(own, 2, [consent]), await Rows(), strict: true);
         Assert.Equal(
             Commit.Fenced,
-            await journal.AppendAsync(Scene.Facts(row, 0) with { Facts = [new RulesWrite(own, "m-8", Scene.Noon)] })
+            await journal.AppendAsync(
+                Scene.Facts(row, 0) with
+                {
+                    OtherWrites = [new RulesWrite(own, "m-8", Scene.Noon)],
+                }
+            )
         );
 
         Task<RulesRows> Rows() => _scene.Gatherings.PostingRules(row.Info, Scene.None);

@@ -42,7 +42,7 @@ public sealed class CrashTests(HubFixture hub) : IClassFixture<HubFixture>
         var gathering = await Inside();
         var relay = new TestRelay();
         await gathering.Grain.Subscribe("n-1", hub.Grains.Listen<IRelayObserver>(relay));
-        await hub.Database.Take(gathering.Id, default);
+        await hub.Database.TakeFence(gathering.Id, default);
         Assert.Equal("hub.overtaken", (await gathering.Post("m-1", "c-1")).Refusal!.Rule);
         Assert.DoesNotContain(relay.Delivered(), f => f.Entries.Length > 0);
         Assert.DoesNotContain(gathering.Stored.Log, e => e.Kind == EntryKind.Message);

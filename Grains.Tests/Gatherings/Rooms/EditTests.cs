@@ -71,7 +71,7 @@ public sealed class EditTests(HubFixture hub) : IClassFixture<HubFixture>
                 retractions.Note(entry);
             }
 
-            var told = log.ConvertAll(retractions.Told);
+            var told = log.ConvertAll(retractions.ApplyTo);
             var hiding = log.Where(e => e.Kind == EntryKind.Hidden).ToDictionary(e => e.Target!.Value, e => e.Seq);
             var hidden = hiding
                 .Keys.Where(t => !log.Exists(e => e.Kind == EntryKind.Restored && e.Target == t))
@@ -115,7 +115,7 @@ public sealed class EditTests(HubFixture hub) : IClassFixture<HubFixture>
                 backward.Note(entry);
             }
 
-            Assert.Equal(log.ConvertAll(forward.Told), log.ConvertAll(backward.Told));
+            Assert.Equal(log.ConvertAll(forward.ApplyTo), log.ConvertAll(backward.ApplyTo));
         }
     }
 

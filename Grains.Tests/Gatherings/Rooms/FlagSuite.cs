@@ -24,7 +24,7 @@ public abstract class FlagSuite(DatabaseFixture fixture)
         await Write(
             Scene.Facts(row, 0, Scene.Message(1), Scene.Message(2)) with
             {
-                Facts =
+                OtherWrites =
                 [
                     new FlagWrite(1, "m-2", "离题", Scene.Noon),
                     new FlagWrite(1, "m-3", "不实", Scene.Noon.AddSeconds(1)),
@@ -39,7 +39,7 @@ public abstract class FlagSuite(DatabaseFixture fixture)
         await Write(
             Scene.Facts(row, 3, new Entry(4, EntryKind.Hidden, Scene.Noon, "m-9", Target: 1, Text: "离题")) with
             {
-                Facts = [new FlagsSettled(1, FlagsSettled.Hidden), appeal],
+                OtherWrites = [new FlagsSettled(1, FlagsSettled.Hidden), appeal],
             }
         );
 
@@ -53,18 +53,18 @@ public abstract class FlagSuite(DatabaseFixture fixture)
         );
         Assert.False(Assert.Single(await log.Appeals(id, HubFixture.Actor("m-8"))).Mine);
         Assert.True((await log.Edits(id, 1)).Hidden);
-        Assert.Null((await log.About(id, [Scene.Message(1)])).Told(Scene.Message(1)).Text);
+        Assert.Null((await log.LoadRetractions(id, [Scene.Message(1)])).ApplyTo(Scene.Message(1)).Text);
 
         var decided = appeal with { Restored = true, DecidedBy = "m-8", DecidedAt = Scene.Noon };
         await Write(
             Scene.Facts(row, 4, new Entry(5, EntryKind.Restored, Scene.Noon, "m-8", Target: 1, Text: "您好")) with
             {
-                Facts = [decided],
+                OtherWrites = [decided],
             }
         );
         Assert.Equal(
             Commit.Fenced,
-            await journal.AppendAsync(Scene.Facts(row, 5) with { Facts = [decided with { Restored = false }] })
+            await journal.AppendAsync(Scene.Facts(row, 5) with { OtherWrites = [decided with { Restored = false }] })
         );
 
         Assert.Equal(decided, Assert.Single((await _scene.Gatherings.Flags(id, Scene.None)).Appeals));
@@ -73,7 +73,7 @@ public abstract class FlagSuite(DatabaseFixture fixture)
             (await _scene.Gatherings.Flags(id, Scene.None)).Flags
         );
         Assert.False((await log.Edits(id, 1)).Hidden);
-        Assert.Equal("您好", (await log.About(id, [Scene.Message(1)])).Told(Scene.Message(1)).Text);
+        Assert.Equal("您好", (await log.LoadRetractions(id, [Scene.Message(1)])).ApplyTo(Scene.Message(1)).Text);
 
         async Task Write(GatheringWrites writes) => Assert.Equal(Commit.Done, await journal.AppendAsync(writes));
     }

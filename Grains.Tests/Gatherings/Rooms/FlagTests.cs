@@ -182,7 +182,7 @@ public sealed class FlagTests(HubFixture hub) : IClassFixture<HubFixture>
         await gathering.Do(new Close(HubFixture.Secretary));
         if (signed)
         {
-            Assert.Null((await gathering.Grain.Sign(HubFixture.Secretary, 1, "", null)).Refusal);
+            Assert.Null((await gathering.Grain.SignMinutes(HubFixture.Secretary, 1, "", null)).Refusal);
         }
 
         Assert.Equal(

@@ -28,13 +28,13 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         Assert.True(await _scene.Gatherings.Create(info, Scene.Terms(), "e-1", Scene.None));
         Assert.False(await _scene.Gatherings.Create(info with { Topic = "other" }, Scene.Terms(), "e-2", Scene.None));
 
-        var row = (await _scene.Gatherings.Take(info.Id, Scene.None))!;
+        var row = (await _scene.Gatherings.TakeFence(info.Id, Scene.None))!;
         Assert.Equal(new GatheringRow(info, Scene.Terms(), "e-1", 0, 1, info.SummonedAt), row);
     }
 
     [Fact]
     public async Task Taking_an_unknown_gathering_answers_nothing() =>
-        Assert.Null(await _scene.Gatherings.Take("g-none", Scene.None));
+        Assert.Null(await _scene.Gatherings.TakeFence("g-none", Scene.None));
 
     [Fact]
     public async Task Every_taking_gets_a_fence_of_its_own()
@@ -42,7 +42,9 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         var row = await _scene.GatheringAsync();
 
         var fences = await Task.WhenAll(
-            Enumerable.Range(0, 20).Select(async _ => (await _scene.Gatherings.Take(row.Info.Id, Scene.None))!.Fence)
+            Enumerable
+                .Range(0, 20)
+                .Select(async _ => (await _scene.Gatherings.TakeFence(row.Info.Id, Scene.None))!.Fence)
         );
 
         Assert.Equal(Enumerable.Range(2, 20).Select(fence => (long)fence), fences.Order());
@@ -94,7 +96,9 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
         var first = await FreezeAsync(info);
 
         await _scene.MemberAsync(branch, "乙");
-        var again = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => _scene.Gatherings.Freeze(info, Scene.None)));
+        var again = await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(_ => _scene.Gatherings.FreezeRoster(info, Scene.None))
+        );
 
         Assert.Single(first);
         Assert.All(again, lines => Assert.Equal(first, lines));
@@ -153,13 +157,13 @@ public abstract class GatheringStoreSuite(DatabaseFixture fixture)
             [11L, 12L],
             (await _scene.Gatherings.Entries(row.Info.Id, 10, 2, Scene.None)).Select(entry => entry.Seq)
         );
-        Assert.Equal("c-7", (await log.One(row.Info.Id, 7))?.ClientId);
-        Assert.Null(await log.One(row.Info.Id, 121));
+        Assert.Equal("c-7", (await log.FindEntry(row.Info.Id, 7))?.ClientId);
+        Assert.Null(await log.FindEntry(row.Info.Id, 121));
     }
 
     private async Task<IReadOnlyList<RosterLine>> FreezeAsync(GatheringInfo info)
     {
         await _scene.Gatherings.Create(info, Scene.Terms(), "e-1", Scene.None);
-        return await _scene.Gatherings.Freeze(info, Scene.None);
+        return await _scene.Gatherings.FreezeRoster(info, Scene.None);
     }
 }

@@ -248,17 +248,20 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
 
         Assert.Equal(
             "request.not-found",
-            (await gathering.Grain.Sign(HubFixture.Actor("m-1"), 1, "", null)).Refusal!.Rule
+            (await gathering.Grain.SignMinutes(HubFixture.Actor("m-1"), 1, "", null)).Refusal!.Rule
         );
-        var signed = await gathering.Grain.Sign(HubFixture.Secretary, 1, "到会踊跃", null);
-        var again = await gathering.Grain.Sign(HubFixture.Secretary, 1, "到会踊跃", null);
+        var signed = await gathering.Grain.SignMinutes(HubFixture.Secretary, 1, "到会踊跃", null);
+        var again = await gathering.Grain.SignMinutes(HubFixture.Secretary, 1, "到会踊跃", null);
         Assert.Equal(signed.Minutes!.Version, again.Minutes!.Version);
-        Assert.Equal("minutes.reason", (await gathering.Grain.Sign(HubFixture.Secretary, 2, "改", null)).Refusal!.Rule);
+        Assert.Equal(
+            "minutes.reason",
+            (await gathering.Grain.SignMinutes(HubFixture.Secretary, 2, "改", null)).Refusal!.Rule
+        );
         Assert.Equal(
             "minutes.version",
-            (await gathering.Grain.Sign(HubFixture.Secretary, 1, "改", "笔误")).Refusal!.Rule
+            (await gathering.Grain.SignMinutes(HubFixture.Secretary, 1, "改", "笔误")).Refusal!.Rule
         );
-        var amended = await gathering.Grain.Sign(HubFixture.Secretary, 2, "改", "笔误");
+        var amended = await gathering.Grain.SignMinutes(HubFixture.Secretary, 2, "改", "笔误");
         Assert.Equal((3, "笔误"), (amended.Minutes!.Version, amended.Minutes.Reason));
         Assert.Equal(
             [null, "到会踊跃", "改"],

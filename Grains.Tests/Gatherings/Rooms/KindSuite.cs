@@ -176,9 +176,9 @@ public abstract class KindSuite(GrainsOverStorage hub)
         Assert.Null(await Summoning.Find(await Actor(units[0].Secretary), grid.Id));
         Assert.Equal(
             "grid.centre",
-            (await Summoning.Name(above, grid.Id, new NameCentre(People.Request(), root.Id)))?.Rule
+            (await Summoning.Appoint(above, grid.Id, new NameCentre(People.Request(), root.Id)))?.Rule
         );
-        Assert.Null(await Summoning.Name(above, grid.Id, new NameCentre(People.Request(), units[0].Node.Id)));
+        Assert.Null(await Summoning.Appoint(above, grid.Id, new NameCentre(People.Request(), units[0].Node.Id)));
         var centre = await Actor(units[0].Secretary);
         Assert.Equal(
             [GatheringType.Secretaries, JointActivity],
@@ -236,7 +236,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
             (await Summoning.Validate(await Actor(actor.Member), Row(branch), type))?.Rule;
 
         async Task<string?> Name(Actor actor, Actor whom, bool named) =>
-            (await Summoning.Name(actor, branch.Id, new NameStandIn(People.Request(), whom.Member, named)))?.Rule;
+            (await Summoning.Appoint(actor, branch.Id, new NameStandIn(People.Request(), whom.Member, named)))?.Rule;
     }
 
     [Theory]
@@ -390,7 +390,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
             (await editing.Edit(member, meeting.Id, new EditRecord("r-2", "text/2", "周五前换灯", "初稿"))).Refusal
         );
         var (stored, proceedings) = (
-            (await Queries.One(meeting.Id))!,
+            (await Queries.Find(meeting.Id))!,
             hub.Services.GetRequiredService<ProceedingsQueries>()
         );
         Assert.Equal(
@@ -404,7 +404,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
         Assert.Equal([new ItemGist(2, "周五前换灯")], await proceedings.Gists(meeting.Id));
         Assert.Equal(
             member.Member,
-            Assert.Single(await _scene.Gatherings.Freeze(meeting, default), static line => line.OnSite).Member
+            Assert.Single(await _scene.Gatherings.FreezeRoster(meeting, default), static line => line.OnSite).Member
         );
         Assert.True(
             await hub.Services.GetRequiredService<DutyProofs>().Get(secretary, meeting)
@@ -462,13 +462,13 @@ public abstract class KindSuite(GrainsOverStorage hub)
     }
 
     private async Task<bool> IsListed(GatheringInfo planned, Actor who) =>
-        (await Queries.OfMember(who.Member, GatheringScope.Planned)).Any(it => it.Info.Id == planned.Id);
+        (await Queries.ListForMember(who.Member, GatheringScope.Planned)).Any(it => it.Info.Id == planned.Id);
 
     private Task<RosterPage> Roster(GatheringInfo meeting) =>
-        hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Roster(0, RoomLimits.RosterPage, null);
+        hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).GetRoster(0, RoomLimits.RosterPage, null);
 
     private async Task<Refusal?> Sign(GatheringInfo meeting, Actor actor) =>
-        (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Sign(actor, 1, "", null)).Refusal;
+        (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).SignMinutes(actor, 1, "", null)).Refusal;
 
     private async Task<string?> Do(GatheringInfo meeting, RoomCommand command) =>
         (await hub.Grains.GetGrain<IGatheringGrain>(meeting.Id).Submit("n", [command]))[0].Refusal?.Rule;

@@ -89,13 +89,13 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
         await Write(
             Scene.Facts(row, 0) with
             {
-                Facts = [new PollDraft("p-1", Form), new PollDraft("p-2", Form with { Id = "p-2" })],
+                OtherWrites = [new PollDraft("p-1", Form), new PollDraft("p-2", Form with { Id = "p-2" })],
             }
         );
         await Write(
             Scene.Facts(row, 0) with
             {
-                Facts = [new PollDraft("p-1", Form with { Title = "新" }), new PollDraft("p-2", null)],
+                OtherWrites = [new PollDraft("p-1", Form with { Title = "新" }), new PollDraft("p-2", null)],
             }
         );
 

@@ -125,7 +125,7 @@ public sealed class ProceedingsTests
             Try(new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), .. Enumerable.Repeat(new AgendaItem("再议"), 19)]))
         );
         Assert.Equal("agenda.item", Try(new GoToItem(Secretary, 3)));
-        Assert.False(RosterScope.Records(_room.Info, _room.Proceedings, Member));
+        Assert.False(RosterScope.MayTakeNotes(_room.Info, _room.Proceedings, Member));
         Do(
             new SetAgenda(Secretary, [.. Lesson.OfferedAgenda(), new("分工")], was),
             new GoToItem(Secretary, 3),
@@ -133,7 +133,7 @@ public sealed class ProceedingsTests
         );
         Assert.Equal(3, _room.Decisions[0].Value);
         Do(new NameRecorder(Secretary, NamedPerson.From(Member)), new Close(Secretary));
-        Assert.True(RosterScope.Records(_room.Info, _room.Proceedings, Member));
+        Assert.True(RosterScope.MayTakeNotes(_room.Info, _room.Proceedings, Member));
     }
 
     [Fact]
@@ -200,7 +200,7 @@ public sealed class ProceedingsTests
         ]);
         Do(
             new Enter(HubFixture.Actor("m-activist"), "d"),
-            new AdmitGuest(Guests.New("token", "客人")!),
+            new AdmitGuest(Guests.CreateGuest("token", "客人")!),
             new Post(Secretary, "c", "开始", null, null)
         );
         Pass(600);
@@ -212,7 +212,7 @@ public sealed class ProceedingsTests
     public void A_guest_speaks_without_points_or_a_ballot_and_leaves_when_the_page_falls_silent()
     {
         Open(Flash, inside: 3);
-        var guest = Guests.New("token", "客人")!;
+        var guest = Guests.CreateGuest("token", "客人")!;
         Do(
             new AdmitGuest(guest),
             new Post(guest, "c", "大家好", null, null),
@@ -234,7 +234,7 @@ public sealed class ProceedingsTests
     {
         Open(Flash, inside: 3);
         _room.Attendance.Grace = TimeSpan.FromMinutes(3);
-        Do(new AdmitGuest(Guests.New("token", "客人")!));
+        Do(new AdmitGuest(Guests.CreateGuest("token", "客人")!));
         Pass(179);
         Assert.Equal(4, _room.Counts.Inside);
         Pass(1);
@@ -341,7 +341,7 @@ public sealed class ProceedingsTests
     {
         var draft = _room.Begin(_now);
         var answer = _room.Decide(command, draft);
-        _awards.AddRange(draft.ToFacts().Awards);
+        _awards.AddRange(draft.ToWrites().Awards);
         return answer.Refusal?.Rule;
     }
 }

@@ -90,11 +90,11 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
             Assert.Equal(expected, RosterScope.Covers(info, (await organisation.Actor(member, Scene.None))!));
             Assert.Equal(
                 expected is not null,
-                (await query.OfMember(member, GatheringScope.Planned)).Any(one => one.Info.Id == info.Id)
+                (await query.ListForMember(member, GatheringScope.Planned)).Any(one => one.Info.Id == info.Id)
             );
         }
 
-        var lines = (await _scene.Gatherings.Freeze(info, Scene.None)).ToDictionary(static line => line.Member);
+        var lines = (await _scene.Gatherings.FreezeRoster(info, Scene.None)).ToDictionary(static line => line.Member);
         Assert.Equal(3, lines.Count);
         Assert.True(lines[full] is { Expected: true, Eligible: false });
         Assert.True(lines[applicant] is { Expected: false, Eligible: false });
@@ -114,7 +114,7 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
     private async Task<Dictionary<string, RosterLine>> FreezeAsync(GatheringInfo info)
     {
         Assert.True(await _scene.Gatherings.Create(info, Scene.Terms(), "e-1", Scene.None));
-        return (await _scene.Gatherings.Freeze(info, Scene.None)).ToDictionary(static line => line.Member);
+        return (await _scene.Gatherings.FreezeRoster(info, Scene.None)).ToDictionary(static line => line.Member);
     }
 
     private async Task<RosterNode> OutsideAsync(string prefix)

@@ -81,10 +81,10 @@ internal sealed class TestGathering(HubFixture hub)
     public Task<RoomAnswer> Post(string member, string clientId, string? text = null) =>
         Do(new Post(HubFixture.Actor(member), clientId, text ?? $"同意 {clientId}", null, null));
 
-    public async Task<Counts> Counts() => (await Grain.Roster(0, 1, null)).Counts;
+    public async Task<Counts> Counts() => (await Grain.GetRoster(0, 1, null)).Counts;
 
     public async Task<RosterStatus> Status(string member) =>
-        (await Grain.Roster(0, RoomLimits.RosterPage, null)).Lines.Single(l => l.Line.Member == member);
+        (await Grain.GetRoster(0, RoomLimits.RosterPage, null)).Lines.Single(l => l.Line.Member == member);
 
     public async Task Pass(TimeSpan time)
     {

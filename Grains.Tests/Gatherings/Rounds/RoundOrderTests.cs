@@ -64,7 +64,7 @@ public sealed class RoundOrderTests
         public PlayedRound(int people, int seed)
         {
             _random = new Random(seed);
-            _play = new RoundPlay("g-1", 1, new RoundBox(), new Random(seed)) { IsWriting = true };
+            _play = new RoundPlay("g-1", 1, new RoundSecrets(), new Random(seed)) { IsWriting = true };
             for (var step = 0; step < 3 * people; step++)
             {
                 Act(_random.Next(people), step, texts: Math.Max(3, people / 5));
@@ -94,7 +94,7 @@ public sealed class RoundOrderTests
             );
         }
 
-        public RoundSheet Close() =>
+        public RoundRanking Close() =>
             new(
                 new RoundRow(
                     1,

@@ -8,9 +8,9 @@ public sealed class RoundPlayTests
 {
     private static readonly DateTimeOffset Noon = new(2026, 7, 8, 4, 0, 0, TimeSpan.Zero);
 
-    private RoundPlay _play = NewPlay(new RoundBox(), seed: 1);
+    private RoundPlay _play = NewPlay(new RoundSecrets(), seed: 1);
 
-    private static RoundPlay NewPlay(RoundBox box, int seed) =>
+    private static RoundPlay NewPlay(RoundSecrets box, int seed) =>
         new("g-1", 1, box, new Random(seed)) { IsWriting = true };
 
     private static Actor Person(int n) => HubFixture.Actor($"m-{n}");
@@ -136,12 +136,12 @@ public sealed class RoundPlayTests
         var text = string.Concat(Enumerable.Repeat("😀", RoundLimits.MaxOpinionLength));
         Do(Opinion(0, "好"));
         var length = _play.Box.Seal().Length;
-        _play = NewPlay(new RoundBox(), seed: 1);
+        _play = NewPlay(new RoundSecrets(), seed: 1);
         Do(Opinion(0, text));
 
         var seal = _play.Box.Seal();
 
-        var box = RoundBox.Open(System.Runtime.InteropServices.MemoryMarshal.AsBytes<int>(seal).ToArray())!;
+        var box = RoundSecrets.Open(System.Runtime.InteropServices.MemoryMarshal.AsBytes<int>(seal).ToArray())!;
         Assert.Equal((length, text, true), (seal.Length, box.Cards[0].Text, box.Cards[0].IsWaiting));
     }
 
@@ -204,7 +204,7 @@ public sealed class RoundPlayTests
         Do(new JudgeOpinion(Person(7), 1, first, Stance.Skip));
         var seal = _play.Box.Seal();
 
-        var box = RoundBox.Open(System.Runtime.InteropServices.MemoryMarshal.AsBytes<int>(seal).ToArray())!;
+        var box = RoundSecrets.Open(System.Runtime.InteropServices.MemoryMarshal.AsBytes<int>(seal).ToArray())!;
         foreach (var card in box.Cards)
         {
             (card.Text, card.IsReleased) = (_play.Box.Find(card.Id)!.Text, true);
@@ -234,7 +234,7 @@ public sealed class RoundPlayTests
             opinions = 600,
             writingEnds = 180;
         var (random, support) = (new Random(seed), new Dictionary<string, double>());
-        _play = NewPlay(new RoundBox(), seed);
+        _play = NewPlay(new RoundSecrets(), seed);
         _play.SavesJudgments = true;
         var steps = new PriorityQueue<(int Person, bool Writes), double>();
         for (var n = 0; n < people; n++)

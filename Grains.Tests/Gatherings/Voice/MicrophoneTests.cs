@@ -135,7 +135,7 @@ public sealed class MicrophoneTests(HubFixture hub) : IClassFixture<HubFixture>
         {
             var opened = await Open(member);
             Assert.Null(opened.Refusal);
-            await _gathering.Grain.Sound(member, Speech(opened.Seq));
+            await _gathering.Grain.PlaySound(member, Speech(opened.Seq));
         }
 
         Assert.Equal(["m-4", Chair, "m-5", "m-6"], (await Shown()).Select(static it => it.Member));
@@ -149,9 +149,9 @@ public sealed class MicrophoneTests(HubFixture hub) : IClassFixture<HubFixture>
         await Open(Chair);
         var (first, silent, third) = ((await Open("m-1")).Seq, (await Open("m-2")).Seq, (await Open("m-3")).Seq);
         await _gathering.Pass(VoiceLimits.YieldsAfter);
-        await _gathering.Grain.Sound("m-1", Speech(first));
-        await _gathering.Grain.Sound("m-2", Packet(silent, 0xF8, 0xFF, 0xFE));
-        await _gathering.Grain.Sound("m-3", Speech(third));
+        await _gathering.Grain.PlaySound("m-1", Speech(first));
+        await _gathering.Grain.PlaySound("m-2", Packet(silent, 0xF8, 0xFF, 0xFE));
+        await _gathering.Grain.PlaySound("m-3", Speech(third));
 
         Assert.Null((await Open("m-4")).Refusal);
 
@@ -292,13 +292,13 @@ public sealed class MicrophoneTests(HubFixture hub) : IClassFixture<HubFixture>
 
     private async Task AssertHeard(string member, long microphone)
     {
-        await _gathering.Grain.Sound(member, Packet(microphone, 1));
+        await _gathering.Grain.PlaySound(member, Packet(microphone, 1));
         Assert.Equal(Packet(microphone, 1), (await _relay.Heard()).Packets);
     }
 
     private async Task AssertSilent(string member, long microphone)
     {
-        await _gathering.Grain.Sound(member, Packet(microphone, 2));
+        await _gathering.Grain.PlaySound(member, Packet(microphone, 2));
         await AssertHeard(Chair, (await Open(Chair)).Seq);
     }
 }

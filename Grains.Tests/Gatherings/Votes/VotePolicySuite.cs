@@ -74,7 +74,7 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null((await room.Summon(_people.Officer, info, TimeSpan.FromMinutes(30))).Refusal);
         Assert.Equal(
             guest.Member,
-            Assert.Single((await room.Roster(0, 10, null)).Lines, static it => it.Line.Granted).Line.Member
+            Assert.Single((await room.GetRoster(0, 10, null)).Lines, static it => it.Line.Granted).Line.Member
         );
         Assert.Equal(
             1,
@@ -109,7 +109,7 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
         var store = new GatheringStore(hub.Database);
         var info = BuildInfo();
         await store.Create(info, Scene.Terms(opens: info.OpensAt), "e-1", Scene.None);
-        return await store.Freeze(info, Scene.None);
+        return await store.FreezeRoster(info, Scene.None);
     }
 
     private async Task<Refusal?> SetAsync(

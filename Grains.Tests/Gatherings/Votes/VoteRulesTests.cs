@@ -16,11 +16,11 @@ public sealed class VoteRulesTests
         int voters,
         int present,
         int ayes
-    ) => Assert.Equal((present, ayes), (VoteThresholds.Present(rule, voters), VoteThresholds.Majority(voters)));
+    ) => Assert.Equal((present, ayes), (VoteThresholds.Quorum(rule, voters), VoteThresholds.Majority(voters)));
 
     [Fact]
     public void Policy_can_ask_for_more_than_half_of_60() =>
-        Assert.Equal(31, VoteThresholds.Present(VoteRule.Resolution, 60, halfIsEnough: false));
+        Assert.Equal(31, VoteThresholds.Quorum(VoteRule.Resolution, 60, halfIsEnough: false));
 
     [Theory]
     [InlineData(10, 9, 1, 5, 4, 0, null)]

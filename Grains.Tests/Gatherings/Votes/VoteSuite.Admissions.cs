@@ -372,7 +372,7 @@ public abstract partial class VoteSuite
     }
 
     private static async Task<IEnumerable<string>> Offered(VotingMeeting meeting) =>
-        (await meeting.Grain.ChairDesk(meeting.Chair))!.Offers.Select(static one => one.Topic);
+        (await meeting.Grain.GetChairVoteView(meeting.Chair))!.Offers.Select(static one => one.Topic);
 
     private async Task<string> Candidate(VotingMeeting branch)
     {

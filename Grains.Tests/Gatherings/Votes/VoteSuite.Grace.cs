@@ -21,7 +21,7 @@ public abstract partial class VoteSuite
         var vote = await meeting.Close();
         Assert.Equal((7, 6, 0, false), (vote.Present, vote.Result!.Ayes, vote.Result.Abstentions, vote.Passed));
         await Wait(meeting, seconds: 61);
-        Assert.Equal(VoteRefusals.Gate.Rule, (await meeting.Open())?.Rule);
+        Assert.Equal(VoteRefusals.NoQuorum.Rule, (await meeting.Open())?.Rule);
         Assert.Empty(await Dropped(meeting));
     }
 
@@ -76,7 +76,7 @@ public abstract partial class VoteSuite
     }
 
     private static async Task<IEnumerable<string>> Dropped(VotingMeeting meeting) =>
-        (await meeting.Grain.Roster(0, 100, null))
+        (await meeting.Grain.GetRoster(0, 100, null))
             .Lines.Where(static line => line.DroppedAt is not null)
             .Select(static line => line.Line.Member);
 

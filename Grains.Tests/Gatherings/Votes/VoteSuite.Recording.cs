@@ -14,7 +14,7 @@ public abstract partial class VoteSuite
 
         Assert.Null(await branch.Open(VoteMethod.Paper, BranchVotes.Admission, person));
 
-        var stored = await Get<GatheringQueries>().One(branch.Id);
+        var stored = await Get<GatheringQueries>().Find(branch.Id);
         Assert.Equal(RecordingState.Barred, stored!.Terms.Proceedings.Recording);
         Assert.Equal(RecordingRefusals.Personal, await branch.Do(record));
         Assert.Null(await branch.Do(new VoidVote(branch.Vote, "材料不全")) ?? await branch.Do(record));

@@ -85,15 +85,15 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         await meeting.Cast(5..6, Choice.No);
         Assert.Equal(VoteRefusals.Cast, await meeting.Do(meeting.Ballot(meeting.Chair, Choice.No, "second")));
         Assert.True(await meeting.SeenBy(0) is { Voted: true, Counts.Ballots: 5, Votes: [{ Result: null }] });
-        Assert.Null(await meeting.Grain.VoteNames(meeting.Chair, meeting.Vote));
+        Assert.Null(await meeting.Grain.GetVoteNames(meeting.Chair, meeting.Vote));
         Assert.True(await meeting.Close() is { Present: 6, Result: { Ayes: 4, Noes: 1 } });
 
         Assert.Equal(
             method == VoteMethod.Open ? ["党员5"] : null,
-            (await meeting.Grain.VoteNames(meeting.Voters[4], meeting.Vote))?.Noes
+            (await meeting.Grain.GetVoteNames(meeting.Voters[4], meeting.Vote))?.Noes
         );
         Assert.Null(await meeting.Do(new Enter(_committee.Chair, "desk")));
-        Assert.Null(await meeting.Grain.VoteNames(_committee.Chair, meeting.Vote));
+        Assert.Null(await meeting.Grain.GetVoteNames(_committee.Chair, meeting.Vote));
         await meeting.Restart();
         await meeting.Cast(..1, Choice.Aye);
         Assert.Equal(VoteRefusals.Over, await meeting.Do(meeting.Ballot(meeting.Voters[4], Choice.Aye)));
@@ -453,10 +453,10 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await meeting.Open(VoteMethod.Paper));
         Assert.Equal(VoteRefusals.PaperIssued, await meeting.Count(8, 0));
         Assert.Single(await Get<VoteQueries>().ToConfirm(meeting.Voters[1].Member, default));
-        Assert.Equal(VoteRefusals.Running, (await meeting.Grain.Sign(meeting.Chair, 1, "", null)).Refusal);
+        Assert.Equal(VoteRefusals.Running, (await meeting.Grain.SignMinutes(meeting.Chair, 1, "", null)).Refusal);
         Assert.Null(await meeting.Count(7, 0) ?? await meeting.Confirm(1) ?? await meeting.Confirm(2));
         Assert.True(await meeting.Stored() is { Base: 13, Present: 7, Passed: true });
-        Assert.Null((await meeting.Grain.Sign(meeting.Chair, 1, "", null)).Refusal);
+        Assert.Null((await meeting.Grain.SignMinutes(meeting.Chair, 1, "", null)).Refusal);
         Assert.Equal(GatheringRefusals.NotOpen, await meeting.Open(VoteMethod.Paper));
 
         Task<CommandOutcome> Enter(int came, int daysAgo = 3) => EnterLate(meeting, came, daysAgo);

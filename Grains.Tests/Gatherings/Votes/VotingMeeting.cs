@@ -75,7 +75,7 @@ internal sealed class VotingMeeting(GrainsOverStorage hub, RosterNode node, Acto
     public async Task<Refusal?> Do(RoomCommand command) => (await Grain.Submit("n-1", [command]))[0].Refusal;
 
     public async Task<Refusal?> Do(VoteOrder order, Actor? actor = null) =>
-        (await Grain.Conduct(actor ?? Chair, order)).Refusal;
+        (await Grain.RunVoteOrder(actor ?? Chair, order)).Refusal;
 
     public Task<Refusal?> Open(
         VoteMethod method = VoteMethod.Open,
@@ -126,7 +126,7 @@ internal sealed class VotingMeeting(GrainsOverStorage hub, RosterNode node, Acto
         return await Stored();
     }
 
-    public async Task<MeetingVotes> SeenBy(int voter) => (await Grain.Votes(voters[voter]))!;
+    public async Task<MeetingVotes> SeenBy(int voter) => (await Grain.GetVotes(voters[voter]))!;
 
     public async Task<VoteRecord> Stored() => (await hub.Services.GetRequiredService<VoteQueries>().GetAll(Id))[^1];
 

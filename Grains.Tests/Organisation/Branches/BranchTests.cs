@@ -28,17 +28,17 @@ public sealed class BranchTests(SqliteGrains hub) : IClassFixture<SqliteGrains>
     public async Task A_report_is_amended_by_who_came_and_went_and_a_grain_that_has_lost_count_says_so()
     {
         var branch = hub.Grains.GetGrain<IBranchGrain>($"b-{Guid.NewGuid():N}");
-        Assert.False(await branch.Amend("n-1", [], [], total: 2));
+        Assert.False(await branch.ReportChanges("n-1", [], [], total: 2));
         await branch.Report("n-1", ["m-1", "m-2"]);
         await branch.Report("n-2", ["m-2"]);
-        Assert.True(await branch.Amend("n-1", [], [], total: 2));
-        Assert.Equal(2, await branch.Count());
+        Assert.True(await branch.ReportChanges("n-1", [], [], total: 2));
+        Assert.Equal(2, await branch.GetOnlineCount());
 
-        Assert.True(await branch.Amend("n-1", ["m-3"], ["m-2"], total: 2));
-        Assert.Equal(["m-1", "m-2", "m-3"], await branch.Online());
-        Assert.Equal(3, await branch.Count());
+        Assert.True(await branch.ReportChanges("n-1", ["m-3"], ["m-2"], total: 2));
+        Assert.Equal(["m-1", "m-2", "m-3"], await branch.GetOnlineMembers());
+        Assert.Equal(3, await branch.GetOnlineCount());
         await branch.Report("n-2", []);
-        Assert.Equal(2, await branch.Count());
+        Assert.Equal(2, await branch.GetOnlineCount());
     }
 
     [Fact]
@@ -48,12 +48,12 @@ public sealed class BranchTests(SqliteGrains hub) : IClassFixture<SqliteGrains>
         var listed = hub.Grains.GetGrain<IBranchGrain>($"b-{Guid.NewGuid():N}");
         await counted.Report("n-1", ["m-1"]);
         await listed.Report("n-1", ["m-1"]);
-        Assert.Equal(1, await counted.Count());
+        Assert.Equal(1, await counted.GetOnlineCount());
 
         hub.Clock.Elapse(TimeSpan.FromSeconds(31));
 
-        Assert.Equal(0, await counted.Count());
-        Assert.Empty(await listed.Online());
+        Assert.Equal(0, await counted.GetOnlineCount());
+        Assert.Empty(await listed.GetOnlineMembers());
     }
 
     private sealed class Page : IBranchObserver

@@ -12,14 +12,14 @@ public sealed class OwnStateTests(SqliteGrains hub) : IClassFixture<SqliteGrains
     [Fact]
     public async Task Of_two_devices_the_last_word_holds_and_what_was_sent_leaves_no_draft()
     {
-        Assert.Null(await _own.Draft("g-1", "从手机上"));
-        Assert.Null(await _own.Draft("q-1", "想问一下"));
-        Assert.Null(await _own.Draft("g-1", "从电脑上"));
+        Assert.Null(await _own.SaveDraft("g-1", "从手机上"));
+        Assert.Null(await _own.SaveDraft("q-1", "想问一下"));
+        Assert.Null(await _own.SaveDraft("g-1", "从电脑上"));
         Assert.Equal(
             [("q-1", "想问一下"), ("g-1", "从电脑上")],
             (await _own.Read()).Drafts.Select(static draft => (draft.Place, draft.Text))
         );
-        Assert.Null(await _own.Draft("g-1", ""));
+        Assert.Null(await _own.SaveDraft("g-1", ""));
         Assert.Equal(["q-1"], (await _own.Read()).Drafts.Select(static draft => draft.Place));
     }
 
@@ -28,12 +28,12 @@ public sealed class OwnStateTests(SqliteGrains hub) : IClassFixture<SqliteGrains
     {
         Assert.Equal(
             CommonRefusals.PostTooLong,
-            await _own.Draft("g-1", new string('长', OwnLimits.DraftCodePoints + 1))
+            await _own.SaveDraft("g-1", new string('长', OwnLimits.DraftCodePoints + 1))
         );
-        Assert.Equal(CommonRefusals.Invalid, await _own.Draft("b-1", "不是可以发言的地方"));
+        Assert.Equal(CommonRefusals.Invalid, await _own.SaveDraft("b-1", "不是可以发言的地方"));
         for (var i = 0; i <= OwnLimits.MaxDrafts; i++)
         {
-            Assert.Null(await _own.Draft($"g-{i}", "草稿"));
+            Assert.Null(await _own.SaveDraft($"g-{i}", "草稿"));
         }
 
         var held = (await _own.Read()).Drafts;
@@ -45,8 +45,8 @@ public sealed class OwnStateTests(SqliteGrains hub) : IClassFixture<SqliteGrains
     [Fact]
     public async Task What_was_seen_only_goes_forward()
     {
-        Assert.Null(await _own.See(7));
-        Assert.Null(await _own.See(3));
+        Assert.Null(await _own.MarkPointsSeen(7));
+        Assert.Null(await _own.MarkPointsSeen(3));
         Assert.Equal(7, (await _own.Read()).Points);
     }
 

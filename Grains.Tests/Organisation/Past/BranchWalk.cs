@@ -246,7 +246,7 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
 
     private async Task<Refusal?> Sign()
     {
-        if (await Dues.Get<GatheringQueries>().One(Any(_meetings) ?? "") is not { } meeting)
+        if (await Dues.Get<GatheringQueries>().Find(Any(_meetings) ?? "") is not { } meeting)
         {
             return CommonRefusals.NotFound;
         }

@@ -59,7 +59,7 @@ public abstract partial class RosterChangeSuite
         Assert.Equal((second.Expected - 1, second.Present - 1), await _room.TurnoutAsync(twice));
         Assert.Equal(
             [Presence.Present, Presence.Present, Presence.Present],
-            (await Dues.Get<AttendanceQueries>().Own(kept.Member)).Select(static it => it.Presence)
+            (await Dues.Get<AttendanceQueries>().GetOwnHistory(kept.Member)).Select(static it => it.Presence)
         );
         Assert.Equal(1 + 5 + 5, await _room.PointsAsync(kept));
         Assert.Equal(5_000, Assert.Single((await Dues.Dues.Own(kept)).Receipts).Fen);
@@ -295,7 +295,9 @@ public abstract partial class RosterChangeSuite
                     dues.Months.Select(static it => $"{it}").Concat(dues.Receipts.Select(static it => it.Id))
                 );
                 figures.AddRange(
-                    (await Dues.Get<AttendanceQueries>().Own(id)).Select(static it => $"{it.Gathering} {it.Presence}")
+                    (await Dues.Get<AttendanceQueries>().GetOwnHistory(id)).Select(static it =>
+                        $"{it.Gathering} {it.Presence}"
+                    )
                 );
             }
 

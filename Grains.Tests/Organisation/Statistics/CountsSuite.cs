@@ -63,7 +63,7 @@ public abstract class CountsSuite(GrainsOverStorage hub)
 
         Assert.Equal(Commit.Done, await _province.ChangeAsync(member.Id, branch.Id, Category.Full, Relation.Pocket));
         await _province.CheckAsync(counts);
-        Assert.Equal(changes + 1, (await counts.Where()).Seq);
+        Assert.Equal(changes + 1, (await counts.GetPosition()).Seq);
     }
 
     [Fact]

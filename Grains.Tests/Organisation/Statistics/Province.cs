@@ -182,7 +182,7 @@ internal sealed class Province(GrainsOverStorage hub)
             }
         }
 
-        Assert.Equal(head, (await counts.Where()).Seq);
+        Assert.Equal(head, (await counts.GetPosition()).Seq);
         Assert.Equal(expected.OrderBy(static e => e.Key), actual.OrderBy(static e => e.Key));
     }
 
@@ -191,9 +191,9 @@ internal sealed class Province(GrainsOverStorage hub)
         var state = await counts.Recount();
         while (state.EndedAt is null)
         {
-            await counts.Where();
+            await counts.GetPosition();
             await Task.Yield();
-            state = (await counts.Recounted())!;
+            state = (await counts.GetRecountState())!;
         }
 
         return state;

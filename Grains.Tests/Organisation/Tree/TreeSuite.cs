@@ -36,7 +36,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal((2, 1), (answer.Nodes, answer.Members));
         var path = $"/{_tree.Root.Id}/{right}/{general}/{branch}/";
         Assert.Equal(path, (await _tree.Store.Actor(member, default))!.Path);
-        Assert.Equal(path, (await _tree.Scene.Gatherings.Take(gathering.Info.Id, default))!.Info.NodePath);
+        Assert.Equal(path, (await _tree.Scene.Gatherings.TakeFence(gathering.Info.Id, default))!.Info.NodePath);
         Assert.Equal(3, (await _tree.Tree.Line(path)).Count - 1);
         // Who ran the gathering until now is fenced out, so that it decides by the new path.
         Assert.Equal(
@@ -80,7 +80,7 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
             Assert.Equal(members.IndexOf(member) < 10 ? to : branch, _tree.Store.Standing(member, default).Result!.Node)
         );
         Assert.Equal($"/{_tree.Root.Id}/{to}/{branch}/", (await _tree.Store.Node(branch, default))!.Path);
-        Assert.Equal(to, (await _tree.Scene.Gatherings.Take(planned.Id, default))!.Info.Node);
+        Assert.Equal(to, (await _tree.Scene.Gatherings.TakeFence(planned.Id, default))!.Info.Node);
         Assert.Equal(
             10,
             await _tree.ScalarAsync<long>(

@@ -65,7 +65,7 @@ public abstract class JoinCostSuite(MeteredGrains hub, ITestOutputHelper output)
             Scene.Noon
         );
         Assert.True(await world.Scene.Gatherings.Create(info, Scene.Terms(), "e-1", Scene.None));
-        Assert.Equal(seen, (await world.Scene.Gatherings.Freeze(info, Scene.None)).Count);
+        Assert.Equal(seen, (await world.Scene.Gatherings.FreezeRoster(info, Scene.None)).Count);
     }
 
     private static async Task<string[]> PeopleAsync(VirtualWorld world, int count)

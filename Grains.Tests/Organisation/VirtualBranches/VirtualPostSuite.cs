@@ -70,7 +70,7 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
             new GatheringRow(info, Scene.Terms(), "e-1", 0, 0, hub.Clock.GetUtcNow()),
             new RoomOptions()
         );
-        room.Attendance.Load(await _world.Scene.Gatherings.Freeze(info, default));
+        room.Attendance.Load(await _world.Scene.Gatherings.FreezeRoster(info, default));
         Assert.Equal(
             [false, false, true],
             new[] { head, activist, member }.Select(it => room.Attendance.Find(it)!.Earns)
@@ -296,7 +296,7 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         await _world.Grain(id).Tick();
         Assert.Null((await _world.RowAsync(id)).Election);
         hub.Clock.Advance(TimeSpan.FromDays(15));
-        await _world.Grain(id).Seen(await _world.ActorAsync(founder));
+        await _world.Grain(id).RecordVisit(await _world.ActorAsync(founder));
         hub.Clock.Advance(TimeSpan.FromDays(29));
         await _world.Grain(id).Tick();
         Assert.Null((await _world.RowAsync(id)).Election);

@@ -130,7 +130,7 @@ internal sealed class WholeOrganisationTruths(GrainsOverStorage hub)
         var head = await lease.Connection.ExecuteScalarAsync<long>(
             "select coalesce(max(seq), 0) from organisation_change"
         );
-        Assert.True(head == (await _counts.Where()).Seq, $"{when}: the counts have not followed the log");
+        Assert.True(head == (await _counts.GetPosition()).Seq, $"{when}: the counts have not followed the log");
         foreach (var line in Enum.GetValues<Line>())
         {
             var above = nodes

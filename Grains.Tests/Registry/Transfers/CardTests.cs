@@ -183,7 +183,7 @@ public abstract class CardSuite(GrainsOverStorage hub)
         async Task<IReadOnlyList<RosterLine>> FreezeAsync(GatheringInfo info)
         {
             Assert.True(await town.Scene.Gatherings.Create(info, Scene.Terms(), "e-1", default));
-            return await town.Scene.Gatherings.Freeze(info, default);
+            return await town.Scene.Gatherings.FreezeRoster(info, default);
         }
     }
 
@@ -239,7 +239,7 @@ public abstract class CardSuite(GrainsOverStorage hub)
         var now = hub.Clock.GetUtcNow();
         var info = Scene.BuildInfo(node, subtree: false, opens: now);
         Assert.True(await town.Scene.Gatherings.Create(info, Scene.Terms(GatheringState.Open, now), "e-1", default));
-        var row = (await town.Scene.Gatherings.Take(info.Id, default))!;
+        var row = (await town.Scene.Gatherings.TakeFence(info.Id, default))!;
         var marks = entered.SelectMany(member =>
             new[] { new AttendanceMark(member, true, now), new AttendanceMark(member, false, now.AddMinutes(1)) }
         );

@@ -180,9 +180,9 @@ public abstract partial class ActivitySuite
         Assert.Equal((room, null), ((await ViewAsync(id, _member)).Room, (await ViewAsync(id, _c)).Room));
 
         // Somebody who gets a place later comes in too.
-        Assert.Empty(await Get<GatheringQueries>().OfMember(_c.Member, GatheringScope.Live));
+        Assert.Empty(await Get<GatheringQueries>().ListForMember(_c.Member, GatheringScope.Live));
         Assert.Null(await JoinAsync(_c, id));
-        Assert.Single(await Get<GatheringQueries>().OfMember(_c.Member, GatheringScope.Live));
+        Assert.Single(await Get<GatheringQueries>().ListForMember(_c.Member, GatheringScope.Live));
         Assert.Null(
             (await hub.Grains.GetGrain<IGatheringGrain>(room).Submit("node", [new Enter(_c, "phone")]))[0].Refusal
         );

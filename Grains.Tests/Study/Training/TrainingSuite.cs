@@ -147,10 +147,10 @@ public abstract partial class TrainingSuite(GrainsOverStorage hub) : IAsyncLifet
         await room.OpenAsync(_scene.Scene.Gatherings);
         foreach (var (person, stay) in present)
         {
-            await room.TellAsync(end.AddMinutes(-stay), new Enter(person, "phone"));
+            await room.SubmitAsync(end.AddMinutes(-stay), new Enter(person, "phone"));
         }
 
-        await room.TellAsync(end, new Close(Secretary));
+        await room.SubmitAsync(end, new Close(Secretary));
         Advance(end - Now);
         return info.Id;
     }

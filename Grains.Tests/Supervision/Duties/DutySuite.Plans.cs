@@ -66,7 +66,7 @@ public abstract partial class DutySuite
         );
         // Each of these has April's meeting too.
         Assert.Equal(1 + 1, (await Notices()).Count());
-        Assert.Equal(3 + 1, (await year.Get<GatheringQueries>().OfMember(member, GatheringScope.Planned)).Count);
+        Assert.Equal(3 + 1, (await year.Get<GatheringQueries>().ListForMember(member, GatheringScope.Planned)).Count);
         Assert.Equal(12 + 1, (await year.Get<GatheringQueries>().AllPlanned(member, default)).Count);
 
         Assert.Null(

@@ -41,7 +41,7 @@ public abstract partial class DutySuite
         var info = year.BuildInfo("2026-06-01 16:00", Flash);
         var open = await year.Plan(info);
         await open.OpenAsync(year.Get<IGatheringStore>());
-        await open.TellAsync(info.OpensAt, new Enter(absent, "d"));
+        await open.SubmitAsync(info.OpensAt, new Enter(absent, "d"));
         Assert.Null(await Unseen(year, absent));
     }
 
@@ -76,9 +76,9 @@ public abstract partial class DutySuite
         year.Go("2026-03-10 16:00");
         await trial.OpenAsync(year.Get<IGatheringStore>());
 
-        await trial.TellAsync(info.OpensAt, new Enter(year.Secretary, "d"), new Enter(year.Members[1], "d"));
+        await trial.SubmitAsync(info.OpensAt, new Enter(year.Secretary, "d"), new Enter(year.Members[1], "d"));
         Assert.NotNull(await Unseen(year, year.Members[1]));
-        await trial.TellAsync(info.OpensAt.AddHours(1), new Close(year.Secretary));
+        await trial.SubmitAsync(info.OpensAt.AddHours(1), new Close(year.Secretary));
 
         Assert.Equal(1, (await Unseen(year, year.Members[2]))?.Missed);
         Assert.Null(await year.Line(year.Secretary, WorkItemKind.Absent));

@@ -72,7 +72,7 @@ public abstract partial class DutySuite
 
         async Task<(DutyState, DutyState)> Corrected(int version, int? forYear)
         {
-            var meeting = (await year.Get<GatheringQueries>().One(id))!;
+            var meeting = (await year.Get<GatheringQueries>().Find(id))!;
             var request = new SignMinutes(version, "", "年度不对", null, ForYear: forYear);
             Assert.Null((await year.Get<MinutesService>().Sign(year.Secretary, meeting, request)).Refusal);
             return (await year.State(DutyIds.Life, "2026"), await year.State(DutyIds.Life, "2027"));

@@ -60,11 +60,11 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.Equal(Planned, await year.State(DutyIds.ThemeDay, "2026-03"));
 
         await told.OpenAsync(year.Get<IGatheringStore>());
-        await told.TellAsync(info.OpensAt, year.Members.Select(static it => new Enter(it, "d")));
+        await told.SubmitAsync(info.OpensAt, year.Members.Select(static it => new Enter(it, "d")));
         year.Go("2026-04-01 00:01");
         Assert.Equal(ToSign, await year.State(DutyIds.ThemeDay, "2026-03"));
 
-        await told.TellAsync(info.OpensAt.AddMinutes(40), new Close(year.Secretary));
+        await told.SubmitAsync(info.OpensAt.AddMinutes(40), new Close(year.Secretary));
         year.Go("2026-04-08 23:00");
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-03") is { State: ToSign, Late: false });
         year.Go("2026-04-09 00:00");
@@ -90,7 +90,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             agenda: ["书记讲党课", "书记述职", "党员大会事项"]
         );
         var proof = await year.Get<DutyProofs>()
-            .Get(year.Secretary, (await year.Get<GatheringQueries>().One(id))!.Info);
+            .Get(year.Secretary, (await year.Get<GatheringQueries>().Find(id))!.Info);
         Assert.Equal((4, 3), (proof.Duties.Count(static it => it.Proves), proof.Duties.Count(static it => it.Chosen)));
 
         Assert.Equal(DutyRefusals.MaxDuties, await year.Sign(id, [.. proof.Duties.Select(static it => it.Id)]));
@@ -101,7 +101,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.Equal(DutyRefusals.Kind, await year.Sign(id, type: BranchCommittee));
         Assert.Null(await year.Sign(id, [DutyIds.BranchMeeting], BranchMeeting));
         Assert.Equal((Open, Open, Open, Done), await States());
-        Assert.Equal(BranchMeeting, (await year.Get<GatheringQueries>().One(id))!.Info.Type);
+        Assert.Equal(BranchMeeting, (await year.Get<GatheringQueries>().Find(id))!.Info.Type);
 
         async Task<(DutyState, DutyState, DutyState, DutyState)> States() =>
             (
@@ -302,7 +302,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.Null(await year.Line(year.Secretary, WorkItemKind.DutyMissed));
         Assert.Equal(
             ["周五前换灯"],
-            (await year.Get<MinutesService>().Items((await year.Get<GatheringQueries>().One(id))!)).SelectMany(
+            (await year.Get<MinutesService>().Items((await year.Get<GatheringQueries>().Find(id))!)).SelectMany(
                 static it => it.Decisions,
                 static (_, it) => it.Text
             )

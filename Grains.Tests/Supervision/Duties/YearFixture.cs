@@ -119,14 +119,14 @@ internal sealed class YearFixture(GrainsOverStorage hub)
         var (info, chair) = (BuildInfo(time, type, node, actor), actor ?? Secretary);
         var told = await Plan(info, minutes, agenda);
         await told.OpenAsync(Get<IGatheringStore>());
-        await told.TellAsync(
+        await told.SubmitAsync(
             info.OpensAt,
             [
                 .. came.Select(static it => new Enter(it, "d")),
                 .. (excused ?? []).Select(it => new ExcuseMember(chair, it.Member, "出差")),
             ]
         );
-        await told.TellAsync(info.OpensAt.AddMinutes(minutes), new Close(chair));
+        await told.SubmitAsync(info.OpensAt.AddMinutes(minutes), new Close(chair));
         hub.Clock.Advance(info.OpensAt.AddMinutes(minutes) - hub.Clock.GetUtcNow());
         Assert.Null(sign ? await Sign(info.Id, actor: chair) : null);
         return info.Id;
@@ -141,7 +141,7 @@ internal sealed class YearFixture(GrainsOverStorage hub)
     )
     {
         var latest = (await Get<MinutesService>().Versions(gathering))[0];
-        var meeting = (await Get<GatheringQueries>().One(gathering))!;
+        var meeting = (await Get<GatheringQueries>().Find(gathering))!;
         var seen = await Get<RecordCheck>().SeenAsync(meeting, latest.SignedAt is null ? null : latest);
         return (
             await Get<MinutesService>()

@@ -153,12 +153,12 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
             TimeSpan.FromHours(2)
         );
         await gathering.OpenAsync(_people.Scene.Gatherings);
-        await gathering.TellAsync(opens, new Enter(_secretary, "d"), new Enter(_people.Member, "d"));
-        await gathering.TellAsync(
+        await gathering.SubmitAsync(opens, new Enter(_secretary, "d"), new Enter(_people.Member, "d"));
+        await gathering.SubmitAsync(
             opens.AddMinutes(30),
             decision is null ? [] : [new Decide(_secretary, "c-1", decision)]
         );
-        await gathering.TellAsync(opens.AddHours(1), new Close(_secretary));
+        await gathering.SubmitAsync(opens.AddHours(1), new Close(_secretary));
         await gathering.SignAsync(opens.AddHours(2), _secretary);
         await Get<DutyUpdater>().Settle(_people.Branch.Id);
         return info.Id;

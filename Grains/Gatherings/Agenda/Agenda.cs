@@ -11,7 +11,7 @@ public sealed class Agenda(Room room)
 {
     public RoomAnswer DecideAgenda(SetAgenda set, Draft draft)
     {
-        if (AgendaItem.Checked(set.Items) is not { } requested)
+        if (AgendaItem.CleanOrNull(set.Items) is not { } requested)
         {
             return Refuse(AgendaRefusals.Agenda);
         }
@@ -30,7 +30,7 @@ public sealed class Agenda(Room room)
 
         if (!items.SequenceEqual(before))
         {
-            room.Proceed(draft, room.Proceedings with { Agenda = items });
+            room.SetProceedings(draft, room.Proceedings with { Agenda = items });
             draft.Audit(set.Actor.Member, RoomActions.Agenda, room.Id);
         }
 
@@ -49,7 +49,7 @@ public sealed class Agenda(Room room)
 
         if (go.Item != room.Proceedings.Current)
         {
-            room.Proceed(draft, room.Recording.AtItem(go.Item));
+            room.SetProceedings(draft, room.Recording.AtItem(go.Item));
         }
 
         return Done with

@@ -115,7 +115,7 @@ public sealed record AgendaItem(
     public const int GistCodePoints = 2_000;
 
     /// <summary>Returns the items with cleaned titles, or null if there are too many or a title is invalid.</summary>
-    public static AgendaItem[]? Checked(IReadOnlyList<AgendaItem?> items)
+    public static AgendaItem[]? CleanOrNull(IReadOnlyList<AgendaItem?> items)
     {
         AgendaItem[] cleaned =
         [

@@ -95,7 +95,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
             )
         ).ToLookup(static mark => mark.Member);
         var isFolded = await database.First<bool>($"select case when {IsFolded(id)} then 1 else 0 end", cancellation);
-        var (disputed, corrected) = (await disputes.OfMeeting(id), await disputes.FirstMarks(id));
+        var (disputed, corrected) = (await disputes.GetDisputingMembers(id), await disputes.GetOriginalMarks(id));
         var marked = (
             await database.Query<string>(
                 $"select detail from audit where subject = {id} and action || '' = {MinutesActions.Mark}",
@@ -155,7 +155,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
         $"exists (select 1 from gathering f where f.id = {gathering} and f.folded_to is not null)";
 
     /// <summary>The member's last gatherings, the latest first.</summary>
-    public async Task<OwnAttendance[]> Own(string member, CancellationToken cancellation = default)
+    public async Task<OwnAttendance[]> GetOwnHistory(string member, CancellationToken cancellation = default)
     {
         var gatherings = await database.Query<OwnRow>(
             $"""
@@ -182,7 +182,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
                     cancellation
                 )
         ).ToLookup(static mark => mark.Gathering, static mark => new AttendanceMark(mark.Member, mark.Inside, mark.At));
-        var disputed = await disputes.MeetingsOf(member);
+        var disputed = await disputes.GetDisputedMeetings(member);
         return
         [
             .. gatherings.Select(row =>

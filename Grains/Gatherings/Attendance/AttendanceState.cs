@@ -30,7 +30,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     public int MembersInside { get; private set; }
 
     /// <summary>Raised when somebody joins the roster, or their devices, on-site status or marks change.</summary>
-    public event Action<Attendee>? Moved;
+    public event Action<Attendee>? AttendeeChanged;
 
     public Attendee? Find(string member) => _people.GetValueOrDefault(member);
 
@@ -40,14 +40,14 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         foreach (var line in lines)
         {
             var who = _people[line.Member] = new Attendee(line.Member, line.Name, line, inLifeGroup);
-            Moved?.Invoke(who);
+            AttendeeChanged?.Invoke(who);
             _expected += line.Expected ? 1 : 0;
             _eligible += line.Eligible ? 1 : 0;
         }
     }
 
     /// <summary>Adds a person who may watch without being on the roster, such as a higher officer.</summary>
-    public Attendee Observer(Actor actor)
+    public Attendee AddObserver(Actor actor)
     {
         var observer = new Attendee(actor.Member, actor.Name, line: null);
         _people[actor.Member] = observer;
@@ -66,17 +66,17 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     public AttendanceMark? SetOnSite(Attendee who, bool on, DateTimeOffset now)
     {
         (who.OnSite, who.Lost) = (on, null);
-        Touch(who.Member);
-        Moved?.Invoke(who);
+        MarkChanged(who.Member);
+        AttendeeChanged?.Invoke(who);
         return Mark(who, inside: on || who.Connected, now);
     }
 
     /// <summary>Discards a stay that was marked by mistake, and returns when it began.</summary>
-    public DateTimeOffset Unseat(Attendee who)
+    public DateTimeOffset UndoMistakenStay(Attendee who)
     {
         var (inside, presence) = (who.Inside, who.Presence);
         var since = who.ForgetStays();
-        Touch(who.Member);
+        MarkChanged(who.Member);
         Recount(who, inside, presence);
         return since;
     }
@@ -85,8 +85,8 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     public void FollowConference(Attendee who, DateTimeOffset now)
     {
         (who.ConferenceAt, who.Lost) = (now, null);
-        Touch(who.Member);
-        Moved?.Invoke(who);
+        MarkChanged(who.Member);
+        AttendeeChanged?.Invoke(who);
     }
 
     public void Apply(AttendanceMark mark)
@@ -98,7 +98,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
 
         var (inside, presence) = (who.Inside, who.Presence);
         who.Apply(mark);
-        Moved?.Invoke(who);
+        AttendeeChanged?.Invoke(who);
         Recount(who, inside, presence);
     }
 
@@ -118,11 +118,11 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         who.AddDevice(node, device, session);
         if (who.IsInGrace)
         {
-            Touch(who.Member);
+            MarkChanged(who.Member);
         }
 
         (who.Lost, who.LeftAt) = (null, null);
-        Moved?.Invoke(who);
+        AttendeeChanged?.Invoke(who);
         return Mark(who, inside: true, now);
     }
 
@@ -132,7 +132,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         // A device that only watched was never added, so its exit changes nothing.
         var had = who.RemoveDevice(node, device);
         who.LeftAt = had && !lost ? now : who.LeftAt;
-        Moved?.Invoke(who);
+        AttendeeChanged?.Invoke(who);
         if (!had || who.Connected || !who.Inside)
         {
             return null;
@@ -148,7 +148,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         var hasLeft = now - who.LeftAt <= RoomLimits.DeadUnnoticed;
         if (!hasLeft)
         {
-            Linger(who, now);
+            StartGracePeriod(who, now);
             return null;
         }
 
@@ -165,7 +165,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         }
         else if (who.RemoveSessions(departure.Sessions))
         {
-            Moved?.Invoke(who);
+            AttendeeChanged?.Invoke(who);
         }
 
         if (who.Connected)
@@ -182,11 +182,11 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     {
         foreach (var who in _people.Values.Where(w => w.RemoveNode(node)))
         {
-            Moved?.Invoke(who);
+            AttendeeChanged?.Invoke(who);
             if (!who.Connected && who.Inside)
             {
                 who.LastSeen = now;
-                Linger(who, now);
+                StartGracePeriod(who, now);
             }
         }
     }
@@ -200,12 +200,12 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         foreach (var who in _people.Values.Where(w => w.Inside))
         {
             who.LastSeen = alive;
-            Linger(who, alive, atLeastUntil: until);
+            StartGracePeriod(who, alive, atLeastUntil: until);
         }
     }
 
     /// <summary>After a reload in the same activation, keeps the devices of those who are inside.</summary>
-    public void TakeOver(AttendanceState discarded, DateTimeOffset now)
+    public void CopyDevicesFrom(AttendanceState discarded, DateTimeOffset now)
     {
         _changed.UnionWith(discarded._changed);
         foreach (var who in _people.Values.Where(static who => who.Inside))
@@ -213,13 +213,13 @@ public sealed class AttendanceState(bool inLifeGroup = false)
             var before = discarded.Find(who.Member);
             if (before is not null)
             {
-                who.TakeOver(before);
-                Moved?.Invoke(who);
+                who.CopyDevicesFrom(before);
+                AttendeeChanged?.Invoke(who);
             }
 
             if (!who.Connected)
             {
-                Linger(who, before?.Lost?.At ?? now);
+                StartGracePeriod(who, before?.Lost?.At ?? now);
             }
         }
     }
@@ -242,7 +242,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         [.. _people.Values.Where(w => w.Inside).Select(w => Mark(w, inside: false, w.Lost?.At ?? now)!)];
 
     /// <summary>Marks the member's roster line as changed, for <see cref="TakeChanges"/>.</summary>
-    public void Touch(string member) => _changed.Add(member);
+    public void MarkChanged(string member) => _changed.Add(member);
 
     /// <summary>Records that a member was reminded to come. Null stands for everybody who is absent.</summary>
     public void Remind(string? member, DateTimeOffset at)
@@ -275,7 +275,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         return changes;
     }
 
-    private void Linger(Attendee who, DateTimeOffset lostAt, DateTimeOffset atLeastUntil = default)
+    private void StartGracePeriod(Attendee who, DateTimeOffset lostAt, DateTimeOffset atLeastUntil = default)
     {
         if (who.OnSite || who.IsInConference)
         {
@@ -290,8 +290,8 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         _lingering.Add(who);
         if (who.IsInGrace)
         {
-            Touch(who.Member);
-            Moved?.Invoke(who);
+            MarkChanged(who.Member);
+            AttendeeChanged?.Invoke(who);
         }
     }
 

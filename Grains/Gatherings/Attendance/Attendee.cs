@@ -13,7 +13,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     /// <summary>The sign-in session of the device that disconnected last.</summary>
     private string? _lastSession;
     private DateTimeOffset _since;
-    private TimeSpan _before;
+    private TimeSpan _earlierStays;
     private bool _hadDevice;
     public string Member => member;
     public string Name => name;
@@ -75,7 +75,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
         (_devices[(node, device)], _hadDevice) = (session, true);
 
     /// <summary>Copies the device state from the instance that a reload of the room has discarded.</summary>
-    public void TakeOver(Attendee discarded)
+    public void CopyDevicesFrom(Attendee discarded)
     {
         (_lastSession, LastSeen, _hadDevice) = (discarded._lastSession, discarded.LastSeen, discarded._hadDevice);
         foreach (var (device, session) in discarded._devices)
@@ -120,7 +120,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
         else if (!mark.Inside && Inside)
         {
             Inside = false;
-            _before += mark.At - _since;
+            _earlierStays += mark.At - _since;
             Lost = null;
             LastSeen ??= mark.At;
             _devices.Clear();
@@ -133,7 +133,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
         && !_hadDevice
         && Messages == 0
         && ConferenceAt is null
-        && _before < TimeSpan.FromMinutes(2);
+        && _earlierStays < TimeSpan.FromMinutes(2);
 
     /// <summary>
     /// Discards the current stay, or all stays if <see cref="IsOnlyTicked"/>. Returns when the first discarded stay
@@ -143,7 +143,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     {
         if (IsOnlyTicked)
         {
-            (_since, _before, LastSeen) = (FirstIn!.Value, TimeSpan.Zero, null);
+            (_since, _earlierStays, LastSeen) = (FirstIn!.Value, TimeSpan.Zero, null);
         }
 
         (Inside, FirstIn) = (false, FirstIn == _since ? null : FirstIn);
@@ -151,7 +151,8 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     }
 
     /// <summary>Total time inside. The time since a lost connection counts only once the person is back.</summary>
-    public TimeSpan TimeInside(DateTimeOffset now) => Inside ? _before + ((Lost?.At ?? now) - _since) : _before;
+    public TimeSpan TimeInside(DateTimeOffset now) =>
+        Inside ? _earlierStays + ((Lost?.At ?? now) - _since) : _earlierStays;
 
     public RosterStatus ToStatus(DateTimeOffset now) =>
         new(

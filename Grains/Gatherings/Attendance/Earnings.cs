@@ -14,32 +14,35 @@ public sealed class Earnings(Room room)
     private readonly Dictionary<string, int> _earned = [];
 
     /// <summary>Each member's messages by a hash of their letters and digits, so that a repeat earns nothing.</summary>
-    private readonly Dictionary<(string Member, int Gist), long> _said = [];
-    private readonly HashSet<long> _spoke = [];
+    private readonly Dictionary<(string Member, int Gist), long> _seqByText = [];
+    private readonly HashSet<long> _rewardedSeqs = [];
 
     /// <summary>Does not wait: a lost award is still due in the database, and is paid later.</summary>
     public static void Pay(IGrainFactory grains, IEnumerable<Award> awards)
     {
         foreach (var own in awards.GroupBy(static award => award.Member))
         {
-            grains.Known<IMemberGrain>(own.Key).Award([.. own]).Ignore();
+            grains.GetCachedGrain<IMemberGrain>(own.Key).Award([.. own]).Ignore();
         }
     }
 
-    /// <inheritdoc cref="ITalk.EarnedBy"/>
+    /// <inheritdoc cref="IModeratedThread.EarnedBy"/>
     public (string Rule, string Source)? EarnedBy(long seq) =>
-        _spoke.Contains(seq) ? (PointRules.Spoke, SourceOf(seq)) : null;
+        _rewardedSeqs.Contains(seq) ? (PointRules.Spoke, SourceOf(seq)) : null;
 
     public void Apply(Entry entry)
     {
-        if (entry is { Kind: EntryKind.Hidden or EntryKind.Restored, Target: { } target } && _spoke.Contains(target))
+        if (
+            entry is { Kind: EntryKind.Hidden or EntryKind.Restored, Target: { } target }
+            && _rewardedSeqs.Contains(target)
+        )
         {
-            Count(target, entry.Kind == EntryKind.Hidden ? -1 : 1);
+            AdjustEarnedCount(target, entry.Kind == EntryKind.Hidden ? -1 : 1);
         }
     }
 
     /// <summary>Remembers the text of a stored message when the log is replayed.</summary>
-    public void Recall(Entry entry)
+    public void LoadMessage(Entry entry)
     {
         if (entry is { Kind: EntryKind.Message, Author: { } author })
         {
@@ -50,9 +53,9 @@ public sealed class Earnings(Room room)
     /// <summary>Restores which messages earned points. Call it after the log has been replayed.</summary>
     public void LoadEarned(IReadOnlyList<long> seqs)
     {
-        foreach (var seq in seqs.Where(_spoke.Add))
+        foreach (var seq in seqs.Where(_rewardedSeqs.Add))
         {
-            Count(seq, room.Conversation.Posting.IsHidden(seq) ? 0 : 1);
+            AdjustEarnedCount(seq, room.Conversation.Posting.IsHidden(seq) ? 0 : 1);
         }
     }
 
@@ -69,8 +72,8 @@ public sealed class Earnings(Room room)
             && NoteIfNew(author.Member, message)
         )
         {
-            _spoke.Add(message.Seq);
-            Count(message.Seq, 1);
+            _rewardedSeqs.Add(message.Seq);
+            AdjustEarnedCount(message.Seq, 1);
             draft.Add(new Award(author.Member, PointRules.Spoke, SourceOf(message.Seq), draft.At));
         }
     }
@@ -101,7 +104,7 @@ public sealed class Earnings(Room room)
         message is not { Picture: null, Clip: null, File: null }
         || message.Text!.EnumerateRunes().Where(Rune.IsLetter).Select(Rune.ToLowerInvariant).Distinct().Skip(1).Any();
 
-    private static int Gist(string? text)
+    private static int HashText(string? text)
     {
         var gist = new HashCode();
         foreach (var sign in text ?? "")
@@ -118,20 +121,20 @@ public sealed class Earnings(Room room)
     // A recalled message loses its point, so saying it again may earn that point back.
     private bool NoteIfNew(string author, Entry message)
     {
-        var said = (author, Gist(message.Text));
+        var said = (author, HashText(message.Text));
         if (
-            _said.TryGetValue(said, out var earlier)
+            _seqByText.TryGetValue(said, out var earlier)
             && room.Conversation.Posting.Find(earlier) is not { IsTakenBack: true }
         )
         {
             return false;
         }
 
-        _said[said] = message.Seq;
+        _seqByText[said] = message.Seq;
         return true;
     }
 
-    private void Count(long message, int step)
+    private void AdjustEarnedCount(long message, int step)
     {
         var author = room.Conversation.Posting.AuthorOf(message)!;
         _earned[author] = _earned.GetValueOrDefault(author) + step;

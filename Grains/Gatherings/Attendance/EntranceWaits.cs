@@ -9,7 +9,7 @@ namespace Grains.Gatherings;
 public sealed class EntranceWaits(CommandRunner commands, TimeProvider clock) : IFeature
 {
     /// <summary>A shorter wait is not worth a write in the middle of a rush.</summary>
-    public static readonly TimeSpan Min = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan MinWait = TimeSpan.FromSeconds(1);
 
     // Overlapping waits, as on two devices, count once. A wait that began after the member first entered does not
     // count. The first statement is for SQLite, the second is the batched form for PostgreSQL.
@@ -31,8 +31,8 @@ public sealed class EntranceWaits(CommandRunner commands, TimeProvider clock) : 
     );
 
     /// <summary>Records a wait that has just ended. The caller need not await the write.</summary>
-    public Task Note(string gathering, string member, DateTimeOffset since) =>
-        clock.Now() is var now && now - since >= Min
+    public Task RecordWait(string gathering, string member, DateTimeOffset since) =>
+        clock.Now() is var now && now - since >= MinWait
             ? commands.Run(new Changes().Row(Add, gathering, member, since, now))
             : Task.CompletedTask;
 }

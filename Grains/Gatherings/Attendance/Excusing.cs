@@ -14,7 +14,7 @@ public sealed class Excusing(Room room)
         var reason = PlainText.Clean(excuse.Reason);
         if (excuse.Member != excuse.Actor.Member && !room.IsOfficer(excuse.Actor))
         {
-            return room.RefuseOrder(excuse.Actor);
+            return room.RefuseNonOfficer(excuse.Actor);
         }
 
         var who = room.Attendance.Find(excuse.Member);
@@ -68,7 +68,7 @@ public sealed class Excusing(Room room)
     {
         if (withdraw.Member != withdraw.Actor.Member && !room.IsOfficer(withdraw.Actor))
         {
-            return room.RefuseOrder(withdraw.Actor);
+            return room.RefuseNonOfficer(withdraw.Actor);
         }
 
         // Before the opening there is no roster to check, so the row is deleted whether or not it exists.

@@ -24,7 +24,7 @@ public sealed record GuestHere(Actor Actor) : RoomCommand(Actor)
 /// </summary>
 public sealed class Guests(HubDatabase database) : IFeature
 {
-    public const int Max = 500;
+    public const int MaxGuests = 500;
     public const int NameCodePoints = 20;
     private const string Prefix = "x-";
 
@@ -34,7 +34,7 @@ public sealed class Guests(HubDatabase database) : IFeature
     /// Creates a guest, or returns null if the name is empty or too long. The name gets the suffix "(guest)", so that
     /// nobody can pose as a member.
     /// </summary>
-    public static Actor? New(string token, string? name) =>
+    public static Actor? CreateGuest(string token, string? name) =>
         PlainText.Clean(name) is var clean && PlainText.CodePoints(clean) is > 0 and <= NameCodePoints
             ? ActorOf(token, $"{clean}（来宾）")
             : null;

@@ -7,14 +7,14 @@ namespace Grains.Gatherings;
 public interface IAttendanceDisputes
 {
     /// <summary>The members whose dispute is still open.</summary>
-    Task<HashSet<string>> OfMeeting(string gathering);
+    Task<HashSet<string>> GetDisputingMembers(string gathering);
 
     /// <summary>The original marks of the members whose dispute was upheld.</summary>
-    Task<Dictionary<string, MeetingMark>> FirstMarks(string gathering);
+    Task<Dictionary<string, MeetingMark>> GetOriginalMarks(string gathering);
 
     /// <summary>The meetings about which the member has an open dispute.</summary>
-    Task<IReadOnlyList<string>> MeetingsOf(string member);
+    Task<IReadOnlyList<string>> GetDisputedMeetings(string member);
 
     /// <summary>The open disputes of these members.</summary>
-    Task<HashSet<(string Member, string Gathering)>> Among(string[] members);
+    Task<HashSet<(string Member, string Gathering)>> FindOpenDisputes(string[] members);
 }

@@ -24,7 +24,7 @@ public sealed record NotJoined : IRoomWrite
 public sealed class NotJoinedQueries(HubDatabase database) : IFeature
 {
     /// <summary>Uses the current state while the gathering is open, and afterwards the flags from its end.</summary>
-    public async Task<HashSet<string>> Among(
+    public async Task<HashSet<string>> FindNotActivated(
         GatheringSummary gathering,
         string[] members,
         CancellationToken cancellation

@@ -25,7 +25,7 @@ public sealed class RollCall(Room room)
     public bool TakesPart(string member) => room.Attendance.Find(member) is { Line: not null } or { Inside: true };
 
     /// <summary>Builds the notification for an @everyone message.</summary>
-    public RosterCall CallAll(Entry message)
+    public RosterCall CreateRosterCall(Entry message)
     {
         var absent = room.Attendance.People.Where(static who => who is { Line: not null, Inside: false });
         return new RosterCall(message.Seq, message.Author!, message.At, [.. absent.Select(static who => who.Member)]);
@@ -57,23 +57,23 @@ public sealed class RollCall(Room room)
         if ((entry.Kind == EntryKind.Message || isRecall) && room.Attendance.Find(entry.Author!) is { } author)
         {
             author.Messages += isRecall ? -1 : 1;
-            room.Attendance.Touch(author.Member);
+            room.Attendance.MarkChanged(author.Member);
         }
     }
 
     /// <summary>Lets a device in. A connected device enters again whenever its owner's rights change.</summary>
     public RoomAnswer DecideEnter(Enter enter, Draft draft)
     {
-        room.Stage.Microphones.Book.Refresh(enter.Actor);
-        room.Feeds.Book.Refresh(enter.Actor);
+        room.Stage.Microphones.State.Refresh(enter.Actor);
+        room.Feeds.State.Refresh(enter.Actor);
         if (enter.Watching && !room.IsOfficer(enter.Actor))
         {
-            return room.RefuseOrder(enter.Actor);
+            return room.RefuseNonOfficer(enter.Actor);
         }
 
-        var records = enter.Actor.Member == room.Proceedings.Recorder?.Member;
-        var guest = room.NeedsNoLine(enter.Actor);
-        var who = room.Attendance.Find(enter.Actor.Member) ?? (guest ? room.Attendance.Observer(enter.Actor) : null);
+        var isRecorder = enter.Actor.Member == room.Proceedings.Recorder?.Member;
+        var guest = room.MayEnterUnlisted(enter.Actor);
+        var who = room.Attendance.Find(enter.Actor.Member) ?? (guest ? room.Attendance.AddObserver(enter.Actor) : null);
         if (who is null || (!guest && (who.Line is null || room.HasLapsed(enter.Actor))))
         {
             return RefuseUnlisted(enter.Actor);
@@ -85,14 +85,14 @@ public sealed class RollCall(Room room)
         }
 
         var leads = enter.Actor.Member == room.Info.Summoner || RosterScope.KeepsAttendance(room.Info, enter.Actor);
-        if (who.Line is null && !leads && !records)
+        if (who.Line is null && !leads && !isRecorder)
         {
             room.Chairing.SitIn(enter.Actor, draft);
         }
 
         if (
             !enter.IsProgram
-            && (leads || !enter.Watching || room.Info.Type.IsLife())
+            && (leads || !enter.Watching || room.Info.Type.IsLifeMeeting())
             && room.Attendance.Enter(who, draft.Node, enter.Device, draft.At, enter.Session) is { } mark
         )
         {
@@ -157,7 +157,7 @@ public sealed class RollCall(Room room)
         var isOfficer = RosterScope.AuthorizeRoster(room.Info, mark.Actor) is null;
         if (!isOfficer && (mark.Member != mark.Actor.Member || mark.On))
         {
-            return room.RefuseOrder(mark.Actor);
+            return room.RefuseNonOfficer(mark.Actor);
         }
 
         if (
@@ -169,7 +169,7 @@ public sealed class RollCall(Room room)
             // If the member's phone was connected during that stay, they did attend and have only left the hall.
             if (who is { IsOnlyTicked: true } or { OnSite: true, Connected: false, LastSeen: null })
             {
-                Forget(mark.Actor, who, draft);
+                UndoMistakenStay(mark.Actor, who, draft);
             }
             else if (who is { OnSite: false, Presence: Presence.Present })
             {
@@ -193,7 +193,7 @@ public sealed class RollCall(Room room)
             if (on && !byCode)
             {
                 draft.Add(new TickedOnSite(member));
-                room.Chairing.NoteRollCall(actor, draft);
+                room.Chairing.MarkChairedByRollCall(actor, draft);
             }
 
             room.Splitting.RefreshGroupOf(who, draft);
@@ -223,7 +223,10 @@ public sealed class RollCall(Room room)
         }
 
         var guest = admit.Actor;
-        if (room.Attendance.People.Count(who => Guests.IsGuest(who.Member) && who.Member != guest.Member) >= Guests.Max)
+        if (
+            room.Attendance.People.Count(who => Guests.IsGuest(who.Member) && who.Member != guest.Member)
+            >= Guests.MaxGuests
+        )
         {
             return Refuse(GatheringRefusals.GuestsFull);
         }
@@ -252,10 +255,10 @@ public sealed class RollCall(Room room)
         return answer;
     }
 
-    private void Forget(Actor actor, Attendee who, Draft draft)
+    private void UndoMistakenStay(Actor actor, Attendee who, Draft draft)
     {
         Sql own = $"gathering = {room.Id} and member = {who.Member}";
-        var since = room.Attendance.Unseat(who);
+        var since = room.Attendance.UndoMistakenStay(who);
         draft.Add(
             SqlWrite.May(
                 $"delete from attendance_mark where {own} and (at > {since} or (at = {since} and (inside = 1 or {who.FirstIn is null} = 1)))"

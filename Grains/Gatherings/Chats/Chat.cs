@@ -12,7 +12,7 @@ public static class ChatLimits
 {
     /// <summary>How many recent log entries an activation loads. Older ones are read on demand.</summary>
     public const int Tail = 500;
-    public static readonly TimeSpan NoticeLongest = TimeSpan.FromDays(366);
+    public static readonly TimeSpan MaxNoticeDuration = TimeSpan.FromDays(366);
 }
 
 /// <summary>A chat's database row, as its grain reads it on activation.</summary>

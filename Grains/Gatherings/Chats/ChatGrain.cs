@@ -45,7 +45,7 @@ internal sealed class ChatGrain(
     private string Id => this.GetPrimaryKeyString();
     private RoomTurn<ChatRoom, Draft> Turn => field ??= new(this, journal, log);
     private ChatReader Reader => field ??= new(chats, messages);
-    private RoomTimer Beats => field ??= new(this, OnTick);
+    private RoomTimer Ticker => field ??= new(this, OnTick);
 
     // This clock never goes backwards, because the log is searched by time to find where a member joined.
     private DateTimeOffset Now => _last = clock.Now() is var now && now > _last ? now : _last;
@@ -58,7 +58,7 @@ internal sealed class ChatGrain(
 
     public async Task<Refusal?> Judge(Actor actor, long seq, bool stands, string reason)
     {
-        if (Turn.State is not { } chat || await chats.Above(actor, Id, seq) is not [var item, ..])
+        if (Turn.State is not { } chat || await chats.GetSupervisedItems(actor, Id, seq) is not [var item, ..])
         {
             return Turn.Missing;
         }
@@ -69,7 +69,8 @@ internal sealed class ChatGrain(
             {
                 var moderation = room.Conversation.Moderation;
                 var answer =
-                    item.Appeal is not null ? moderation.Decide(new DecideAppeal(actor, seq, stands, reason), draft)
+                    item.Appeal is not null
+                        ? moderation.JudgeAppeal(new DecideAppeal(actor, seq, stands, reason), draft)
                     : stands ? moderation.Dismiss(new DismissFlags(actor, seq), draft)
                     : moderation.Hide(new Hide(actor, seq, reason), draft);
                 return answer.Refusal;
@@ -83,7 +84,7 @@ internal sealed class ChatGrain(
         if (snapshot is not null)
         {
             _relays.Renew(node, relay, Now);
-            Beats.Start();
+            Ticker.Start();
         }
 
         return Task.FromResult(snapshot);
@@ -104,7 +105,7 @@ internal sealed class ChatGrain(
     public async Task<ChatRoom?> Load(ChatRoom? discarded, bool takesFence, CancellationToken cancellation)
     {
         if (
-            await (takesFence ? chats.Take(Id, clock.Now(), cancellation) : chats.Stored(Id, cancellation))
+            await (takesFence ? chats.TakeFence(Id, clock.Now(), cancellation) : chats.ReadRow(Id, cancellation))
             is not { } row
         )
         {
@@ -115,18 +116,20 @@ internal sealed class ChatGrain(
         var rules = await store.PostingRules(row.Info, cancellation);
         var (before, reactions) = await chats.Before(row, Now, cancellation);
         var room = new ChatRoom(row, before with { Rules = rules.Current }, _devices, options.Value);
-        var talk = room.Conversation;
-        talk.Reactions.Recall(reactions);
+        var conversation = room.Conversation;
+        conversation.Reactions.LoadOlder(reactions);
         await store.Replay(Id, before.Head, row.Head, room.Log.Load, cancellation);
-        talk.Rules.Load(rules);
-        talk.Moderation.Flags.Load(await store.Flags(Id, cancellation));
-        talk.Reactions.Load(await chats.Reactions(Id, before.Head, [.. talk.Reactions.Told], cancellation));
+        conversation.Rules.Load(rules);
+        conversation.Moderation.Flags.Load(await store.Flags(Id, cancellation));
+        conversation.Reactions.Load(
+            await chats.Reactions(Id, before.Head, [.. conversation.Reactions.LoggedSeqs], cancellation)
+        );
         return room;
     }
 
     public Draft Begin(ChatRoom state, string node) => state.Log.Begin(Now, node);
 
-    public WriteBatch? Seal(ChatRoom state, Draft draft) => draft.IsEmpty ? null : draft.ToFacts();
+    public WriteBatch? Seal(ChatRoom state, Draft draft) => draft.IsEmpty ? null : draft.ToWrites();
 
     public ValueTask Publish(ChatRoom state, Draft draft)
     {
@@ -138,7 +141,7 @@ internal sealed class ChatGrain(
 
         if (ChatNews.From(state.Info.Node, draft.Entries) is { } news)
         {
-            GrainFactory.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).Announce(news).Ignore();
+            GrainFactory.GetCachedGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).Announce(news).Ignore();
         }
 
         return ValueTask.CompletedTask;
@@ -146,18 +149,18 @@ internal sealed class ChatGrain(
 
     private async ValueTask<Func<RoomCommand, Draft, RoomAnswer>> Prepare(ChatRoom room, RoomCommand[] commands)
     {
-        Beats.Start();
+        Ticker.Start();
         // Exit commands need no data.
         if (!Array.TrueForAll(commands, static command => command is Exit))
         {
             room.People = await Reader.ReadFor(room, commands, _devices.Members, Now);
-            DismissAllBut(room.People.Members);
+            DropFormerMembers(room.People.Members);
         }
 
         return room.Decide;
     }
 
-    private void DismissAllBut(IReadOnlyDictionary<string, ChatMember> members)
+    private void DropFormerMembers(IReadOnlyDictionary<string, ChatMember> members)
     {
         foreach (var back in _gone.Keys.Where(members.ContainsKey))
         {
@@ -194,7 +197,7 @@ internal sealed class ChatGrain(
         if (_relays.IsEmpty || _gone.Count + _devices.Members.Count == 0)
         {
             // Stop ticking while nobody is connected: people open hundreds of chats for a moment each.
-            Beats.Stop();
+            Ticker.Stop();
         }
     }
 }

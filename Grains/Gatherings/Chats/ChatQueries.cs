@@ -55,7 +55,9 @@ public sealed record ChatWorkItem(
 /// </summary>
 public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFeature, IWorklistSource, IMemberChats
 {
-    private static readonly string[] Leading = Array.ConvertAll(Rights.ModeratorRoles, static role => role.ToString());
+    private static readonly string[] LeaderRoles = Array.ConvertAll(Rights.ModeratorRoles, static role =>
+        role.ToString()
+    );
 
     /// <summary>A SQL condition: the node with this table alias is of a kind that has a chat.</summary>
     private static Sql HasChat(Sql node) =>
@@ -65,7 +67,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     /// Creates the chat's row if needed, increments its fencing token so that older activations cannot commit, and
     /// returns the row. Null if the node has no chat.
     /// </summary>
-    internal Task<ChatRow?> Take(string chat, DateTimeOffset now, CancellationToken cancellation) =>
+    internal Task<ChatRow?> TakeFence(string chat, DateTimeOffset now, CancellationToken cancellation) =>
         database.WriteAsync(
             async (_, transaction) =>
             {
@@ -85,7 +87,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         );
 
     /// <summary>Reads the row without taking the fence. Null if the chat has not been created.</summary>
-    internal Task<ChatRow?> Stored(string chat, CancellationToken cancellation) =>
+    internal Task<ChatRow?> ReadRow(string chat, CancellationToken cancellation) =>
         database.First<ChatRow>(RowOf(chat), cancellation);
 
     private static Sql RowOf(string chat) =>
@@ -119,7 +121,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         Sql onTop =
             $"gathering = {chat.Id} and seq in (select seq from chat_notice where chat = {chat.Id} and until > {now} and seq <= {after}) order by seq";
         var notices = await messages.Entries(onTop, cancellation);
-        var told = await messages.About(chat.Id, notices, cancellation);
+        var retractions = await messages.LoadRetractions(chat.Id, notices, cancellation);
         var reactions = await Reactions(chat.Id, long.MaxValue, [.. notices.Select(static n => n.Seq)], cancellation);
         return (
             state with
@@ -128,7 +130,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
                 Notices =
                 [
                     .. notices
-                        .Select(told.Told)
+                        .Select(retractions.ApplyTo)
                         .Where(static n => n.Text is not null)
                         .Select(n => new RoomMessage(
                             n,
@@ -163,7 +165,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         );
 
     /// <summary>Finds the posts that are already stored, and so are retries after a lost reply.</summary>
-    internal async Task<Entry[]> Sent(string chat, Post[] posts) =>
+    internal async Task<Entry[]> FindStoredPosts(string chat, Post[] posts) =>
         posts.Length == 0
             ? []
             : await messages.Entries(
@@ -267,7 +269,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             : null;
 
     /// <summary>The member's chats, smallest first.</summary>
-    public async Task<IReadOnlyList<OwnChat>> OfMember(string member, CancellationToken cancellation) =>
+    public async Task<IReadOnlyList<OwnChat>> GetOwnChats(string member, CancellationToken cancellation) =>
         await database.Query<OwnChat>(
             $"""
             select c.id as node, c.name, c.kind, min(coalesce(s.resumes, s.since)) as since, coalesce(
@@ -287,7 +289,12 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     /// The last <paramref name="count"/> messages, without those before <paramref name="since"/>, oldest first and
     /// without quotes.
     /// </summary>
-    public async Task<Entry[]> Last(string chat, DateTimeOffset since, int count, CancellationToken cancellation)
+    public async Task<Entry[]> GetLatestMessages(
+        string chat,
+        DateTimeOffset since,
+        int count,
+        CancellationToken cancellation
+    )
     {
         // An entry that hides or edits a message always comes after it, so this range includes them.
         Sql latest = $"""
@@ -296,16 +303,16 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             order by seq
             """;
         var tail = await messages.Entries(latest, cancellation);
-        var told = new Retractions();
+        var retractions = new Retractions();
         foreach (var entry in tail.Where(static entry => entry.Kind != EntryKind.Message))
         {
-            told.Note(entry);
+            retractions.Note(entry);
         }
 
         return
         [
             .. tail.Where(entry => entry.Kind == EntryKind.Message && entry.At >= since)
-                .Select(entry => told.Told(entry) with { Quote = null }),
+                .Select(entry => retractions.ApplyTo(entry) with { Quote = null }),
         ];
     }
 
@@ -342,7 +349,12 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         database.First<long>($"select coalesce(sum(bytes), 0) from media where gathering = {chat}", cancellation);
 
     /// <summary>Whether a pinned notice contains the upload.</summary>
-    public async Task<bool> IsOnTop(string chat, string media, DateTimeOffset now, CancellationToken cancellation) =>
+    public async Task<bool> IsInPinnedNotice(
+        string chat,
+        string media,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         await database.First<long>(
             $"""
             select count(*) from chat_notice t join message e on e.gathering = t.chat and e.seq = t.seq
@@ -363,7 +375,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
                         node
                     )} and f.settled is null and m.author in {members} and {IsByLeader(node)}
                     union
-                    select member from office where node = {node} and member in {members} and role in {Leading} and ended_at is null
+                    select member from office where node = {node} and member in {members} and role in {LeaderRoles} and ended_at is null
                     """,
                     default
                 )
@@ -372,7 +384,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     /// <summary>The only person who leads the node, if there is just one.</summary>
     internal async Task<string?> SoleLeader(string node) =>
         await database.Query<string>(
-            $"select distinct member from office where node = {node} and role in {Leading} and ended_at is null"
+            $"select distinct member from office where node = {node} and role in {LeaderRoles} and ended_at is null"
         )
             is [var only]
             ? only
@@ -405,7 +417,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     /// The messages that this officer must rule on for the supervising organisation, each without its context. The root
     /// has nobody above it, so its own officers rule on its chat.
     /// </summary>
-    public async Task<ChatWorkItem[]> Above(
+    public async Task<ChatWorkItem[]> GetSupervisedItems(
         Actor officer,
         string? only = null,
         long seq = 0,
@@ -433,7 +445,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             join message m on m.gathering = w.gathering and m.seq = w.seq
             left join virtual_branch v on v.node = n.id
             where (w.flagged = 0 or exists (select 1 from office o where o.node = n.id and o.member = m.author
-                and o.role in {Leading} and {LedSince}))
+                and o.role in {LeaderRoles} and {LedSince}))
                 and m.author <> {officer.Member} and (
                     (v.node is null and (n.parent is null or not (n.id in {nodes})) and n.id in ({OfficerScope.Near(
                 nodes
@@ -446,11 +458,11 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             cancellation
         );
         var items = new List<ChatWorkItem>();
-        foreach (var of in rows.GroupBy(static row => (row.Chat, row.Seq)))
+        foreach (var reports in rows.GroupBy(static row => (row.Chat, row.Seq)))
         {
             // Show the text as it was when the report was made, ignoring later edits.
-            var last = of.Last();
-            var message = (await messages.Whole(of.Key.Chat, [of.Key.Seq], cancellation)).Aggregate(
+            var last = reports.Last();
+            var message = (await messages.ReadWithHistory(reports.Key.Chat, [reports.Key.Seq], cancellation)).Aggregate(
                 (it, next) => next.Kind == EntryKind.Edited && next.At <= last.At ? it.ChangedBy(next) : it
             );
             if (FlagEvidence.Read(last.KeptBody, last.KeptEdit) is { } kept)
@@ -458,7 +470,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
                 message = message with { Text = kept.Text, Picture = kept.Picture, Clip = kept.Clip, File = kept.File };
             }
 
-            var first = of.First();
+            var first = reports.First();
             items.Add(
                 new ChatWorkItem(
                     first.Chat,
@@ -469,8 +481,8 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
                     message.Picture,
                     message.Clip,
                     message.File,
-                    [.. of.Select(static row => row.Reason).Where(static reason => reason.Length > 0)],
-                    of.Select(static row => row.Appeal).FirstOrDefault(static it => it is not null),
+                    [.. reports.Select(static row => row.Reason).Where(static reason => reason.Length > 0)],
+                    reports.Select(static row => row.Appeal).FirstOrDefault(static it => it is not null),
                     first.At
                 )
                 {
@@ -487,7 +499,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         DateTimeOffset now,
         CancellationToken cancellation
     ) =>
-        (await Above(officer, cancellation: cancellation)).Select(static it => new WorkItem(
+        (await GetSupervisedItems(officer, cancellation: cancellation)).Select(static it => new WorkItem(
             WorkItemKind.Chat,
             it.Chat,
             it.NodeName,
@@ -496,7 +508,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         ));
 
     async Task<IEnumerable<BotChat>> IMemberChats.GetAll(string member, CancellationToken cancellation) =>
-        (await OfMember(member, cancellation)).Select(static chat => new BotChat(chat.Node, chat.Name));
+        (await GetOwnChats(member, cancellation)).Select(static chat => new BotChat(chat.Node, chat.Name));
 
     /// <summary>
     /// The office <c>o</c> did not end before the message <c>m</c>, so a report stays with the level above after its
@@ -505,7 +517,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     private static Sql LedSince => $"(o.ended_at is null or o.ended_at > m.at)";
 
     private static Sql IsByLeader(string node) =>
-        $"exists (select 1 from office o where o.node = {node} and o.member = m.author and o.role in {Leading} and {LedSince})";
+        $"exists (select 1 from office o where o.node = {node} and o.member = m.author and o.role in {LeaderRoles} and {LedSince})";
 
     [method: ExplicitConstructor]
     private sealed record WorkItemRow(

@@ -11,7 +11,7 @@ namespace Grains.Gatherings;
 internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
 {
     /// <summary>How long the members' names are cached for resolving mentions.</summary>
-    private static readonly TimeSpan NamesKept = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan NamesCacheLifetime = TimeSpan.FromMinutes(1);
     private MentionIndex? _names;
     private DateTimeOffset _namedAt;
 
@@ -33,7 +33,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
         var members = await Reads.Together(async () =>
         {
             var reading = chats.Members(node, [.. concerned]);
-            await Task.WhenAll(reading, Recall(room, commands));
+            await Task.WhenAll(reading, LoadOlderMessages(room, commands));
             return await reading;
         });
 
@@ -42,15 +42,18 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
             var member in commands.OfType<Enter>().Select(static enter => enter.Actor.Member).Where(members.ContainsKey)
         )
         {
-            from[member] = await Before(room, members[member].Since);
+            from[member] = await FindSeqBefore(room, members[member].Since);
         }
 
-        if (now - _namedAt > NamesKept && commands.OfType<Post>().Any(static post => MentionIndex.IsIn(post.Text)))
+        if (
+            now - _namedAt > NamesCacheLifetime
+            && commands.OfType<Post>().Any(static post => MentionIndex.HasAtSign(post.Text))
+        )
         {
             (_names, _namedAt) = (new MentionIndex(await chats.Names(node)), now);
         }
 
-        if (commands.OfType<Post>().Any(post => CallsToAll.IsIn(post.Text) && room.IsOfficer(post.Actor)))
+        if (commands.OfType<Post>().Any(post => CallsToAll.MentionsEveryone(post.Text) && room.IsOfficer(post.Actor)))
         {
             await ReadCallsToAll(room, now);
         }
@@ -61,28 +64,28 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
         var isRoot = Rights.IsRoot(room.Info.NodePath) && !OutsideTree.IsOutside(room.Info.NodePath);
         return new ChatPeople(members, from, await chats.Leaders(node, [.. flagged.OfType<string>()]), _names)
         {
-            WithoutJudge = isRoot && commands.OfType<Flag>().Any() ? await chats.SoleLeader(node) : null,
+            SoleRootOfficer = isRoot && commands.OfType<Flag>().Any() ? await chats.SoleLeader(node) : null,
         };
     }
 
     /// <summary>Loads a message with its latest text, before a turn that may hide or restore it.</summary>
     public async Task ReadJudged(ChatRoom room, long seq)
     {
-        await Recall(room, [seq]);
-        room.Conversation.Moderation.Withheld[seq] = (await messages.Whole(room.Log.Id, [seq])).Aggregate(
-            static (message, next) => next.Kind == EntryKind.Edited ? message.ChangedBy(next) : message
-        );
+        await LoadOlderMessages(room, [seq]);
+        room.Conversation.Moderation.HiddenMessages[seq] = (
+            await messages.ReadWithHistory(room.Log.Id, [seq])
+        ).Aggregate(static (message, next) => next.Kind == EntryKind.Edited ? message.ChangedBy(next) : message);
     }
 
     // On a busy day, earlier @everyone messages may be older than the part of the log that is in memory.
     private async Task ReadCallsToAll(ChatRoom room, DateTimeOffset now)
     {
-        var after = await Before(room, now - CallsToAll.Window);
+        var after = await FindSeqBefore(room, now - CallsToAll.Window);
         Sql calls = $"""gathering = {room.Log.Id} and seq > {after} and body like '%"toAll":%'""";
         Array.ForEach(await messages.Entries(calls, default), room.Conversation.CallsToAll.Apply);
     }
 
-    private async Task<long> Before(ChatRoom room, DateTimeOffset since)
+    private async Task<long> FindSeqBefore(ChatRoom room, DateTimeOffset since)
     {
         if (since <= _beforeAll || room.Log.Head == 0)
         {
@@ -95,14 +98,14 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
     }
 
     // The room holds only the tail of its log, so load the older messages that these commands refer to.
-    private async Task Recall(ChatRoom room, RoomCommand[] commands)
+    private async Task LoadOlderMessages(ChatRoom room, RoomCommand[] commands)
     {
         var posts = commands
             .OfType<Post>()
-            .Where(p => !room.Conversation.Posting.Taken.Contains(p.Actor.Member, p.ClientId))
+            .Where(p => !room.Conversation.Posting.UsedIds.Contains(p.Actor.Member, p.ClientId))
             .ToArray();
-        var sent = await chats.Sent(room.Log.Id, posts);
-        await Recall(
+        var sent = await chats.FindStoredPosts(room.Log.Id, posts);
+        await LoadOlderMessages(
             room,
             [
                 .. sent.Select(static entry => entry.Seq),
@@ -126,7 +129,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
         );
     }
 
-    private async Task Recall(ChatRoom room, long[] seqs)
+    private async Task LoadOlderMessages(ChatRoom room, long[] seqs)
     {
         var unknown = seqs.Where(seq =>
                 seq > 0 && seq <= room.Log.Head && room.Conversation.Posting.AuthorOf(seq) is null
@@ -138,11 +141,11 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
             return;
         }
 
-        foreach (var entry in await messages.Whole(room.Log.Id, unknown))
+        foreach (var entry in await messages.ReadWithHistory(room.Log.Id, unknown))
         {
             room.Conversation.Posting.Apply(entry);
         }
 
-        room.Conversation.Reactions.Recall(await chats.Reactions(room.Log.Id, long.MaxValue, unknown));
+        room.Conversation.Reactions.LoadOlder(await chats.Reactions(room.Log.Id, long.MaxValue, unknown));
     }
 }

@@ -70,8 +70,12 @@ internal sealed class ChatRoom : IConversationHost
         }
 
         // The notification's SQL skips people who no longer belong, so nobody is filtered here.
-        var names = MentionIndex.IsIn(message.Text) ? People.Names : null;
-        Conversation.Call(draft, message, Conversation.Named(message, names, meant, static _ => true));
+        var names = MentionIndex.HasAtSign(message.Text) ? People.Names : null;
+        Conversation.NotifyMembers(
+            draft,
+            message,
+            Conversation.FindNotifiedMembers(message, names, meant, static _ => true)
+        );
     }
 
     private Refusal? Validate(RoomCommand command, DateTimeOffset now) =>
@@ -81,10 +85,11 @@ internal sealed class ChatRoom : IConversationHost
             _ when !Knows(command.Actor) => CommonRefusals.NotFound,
             Enter { Watching: false } => Rights.AuthorizeSigned(command.Actor, Info.NodePath),
             Post { Until: not null } when !IsOfficer(command.Actor) => ChatRefusals.Notice,
-            Post { Until: { } until } when until <= now || until > now + ChatLimits.NoticeLongest => ChatRefusals.Until,
+            Post { Until: { } until } when until <= now || until > now + ChatLimits.MaxNoticeDuration =>
+                ChatRefusals.Until,
             Post or Edit when IsSuspended(command.Actor) => RightRefusals.VirtualSuspended,
             Flag flag
-                when People.WithoutJudge is { } officer
+                when People.SoleRootOfficer is { } officer
                     && officer != flag.Actor.Member
                     && Conversation.Posting.AuthorOf(flag.Seq) == officer => ChatRefusals.NoJudge,
             // Only the supervising organisation may dismiss flags on a leader's message.
@@ -132,5 +137,5 @@ internal sealed record ChatPeople(
     /// The root's only officer, about whom nobody in Hub could decide a report. It is loaded only when somebody
     /// reports.
     /// </summary>
-    public string? WithoutJudge { get; init; }
+    public string? SoleRootOfficer { get; init; }
 }

@@ -20,19 +20,19 @@ public enum ToAll
 public sealed partial class CallsToAll(string room)
 {
     /// <summary>How many are allowed in one room within <see cref="Window"/>, for all officers together.</summary>
-    public const int Limit = 5;
+    public const int MaxPerWindow = 5;
 
     public static readonly TimeSpan Window = TimeSpan.FromDays(1);
 
     private readonly Dictionary<long, DateTimeOffset> _made = [];
 
-    public static bool IsIn(string text) => MentionIndex.IsIn(text) && Everybody().IsMatch(text);
+    public static bool MentionsEveryone(string text) => MentionIndex.HasAtSign(text) && Everybody().IsMatch(text);
 
     public ToAll? Decide(string text, bool isOfficer, DateTimeOffset now) =>
-        !IsIn(text) ? null
+        !MentionsEveryone(text) ? null
         : RoomId.IsGroup(room) ? ToAll.NotHere
         : !isOfficer ? ToAll.OfficersOnly
-        : _made.Values.Count(at => now - at < Window) >= Limit ? ToAll.OverLimit
+        : _made.Values.Count(at => now - at < Window) >= MaxPerWindow ? ToAll.OverLimit
         : ToAll.Notified;
 
     public void Apply(Entry entry)

@@ -8,17 +8,17 @@ namespace Grains.Gatherings;
 /// mode. Each method validates a command, then adds log entries and writes to the draft, which the grain commits. The
 /// host has already checked that officer-only commands come from an officer.
 /// </summary>
-public sealed class Conversation : ITalk
+public sealed class Conversation : IModeratedThread
 {
     private readonly EntryLog _log;
     private readonly IConversationHost _host;
-    private readonly MentionsState _calls;
+    private readonly MentionsState _mentions;
 
     public Conversation(EntryLog log, IConversationHost host, RoomOptions options)
     {
         (_log, _host) = (log, host);
         Posting = new PostingState(options);
-        _calls = new MentionsState(Posting);
+        _mentions = new MentionsState(Posting);
         Moderation = new Moderation(this);
         Rules = new PostingConsents(log);
         TakingBack = new TakingBack(log, host, Posting, Moderation);
@@ -35,7 +35,7 @@ public sealed class Conversation : ITalk
 
     public CallsToAll CallsToAll { get; }
 
-    string ITalk.Id => _log.Id;
+    string IModeratedThread.Id => _log.Id;
 
     /// <summary>What a member gets on entering: their own rights, reactions, mentions and appeals.</summary>
     public EntranceView EntranceOf(Actor actor, DateTimeOffset since)
@@ -43,8 +43,8 @@ public sealed class Conversation : ITalk
         var (member, muted) = (actor.Member, _log.Fold.Muted(actor.Member));
         return new EntranceView(_host.IsOfficer(actor), muted is null && _host.IsInside(member), Expected: false, since)
         {
-            Reacted = Reactions.By(member),
-            Called = _calls.GetAll(member),
+            Reacted = Reactions.GetOwnReactions(member),
+            Called = _mentions.GetAll(member),
             Appealed = Moderation.Flags.AppealedBy(member),
             Denied = Moderation.Flags.DeniedTo(member),
             Accepted = Rules.HasAccepted(member),
@@ -61,7 +61,7 @@ public sealed class Conversation : ITalk
 
         var text = PlainText.Clean(post.Text, lines: true);
         var said = Utterance.From(post, text);
-        if (Posting.Taken.Answer(post.Actor, post.ClientId, said, draft) is { } repeated)
+        if (Posting.UsedIds.AnswerIfRepeat(post.Actor, post.ClientId, said, draft) is { } repeated)
         {
             return repeated;
         }
@@ -74,7 +74,12 @@ public sealed class Conversation : ITalk
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? CommonRefusals.PostTooLong
             : _host.AuthorizeWrite(post.Actor)
                 ?? Posting.ValidateTarget(post.ReplyTo)
-                ?? Posting.Spend(post.Actor.Member, _log.Fold.SlowSeconds, _host.IsOfficer(post.Actor), draft.At);
+                ?? Posting.SpendRateLimit(
+                    post.Actor.Member,
+                    _log.Fold.SlowSeconds,
+                    _host.IsOfficer(post.Actor),
+                    draft.At
+                );
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = post.ClientId };
@@ -115,7 +120,7 @@ public sealed class Conversation : ITalk
 
         var text = PlainText.Clean(edit.Text, lines: true);
         var said = new Utterance(EntryKind.Edited, text, edit.Seq);
-        if (Posting.Taken.Answer(edit.Actor, edit.ClientId, said, draft) is { } repeated)
+        if (Posting.UsedIds.AnswerIfRepeat(edit.Actor, edit.ClientId, said, draft) is { } repeated)
         {
             return repeated;
         }
@@ -126,7 +131,7 @@ public sealed class Conversation : ITalk
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? CommonRefusals.PostTooLong
             : _host.AuthorizeWrite(edit.Actor)
                 ?? Posting.ValidateEdit(edit.Seq, edit.Actor.Member, text, draft.At)
-                ?? Posting.Spend(edit.Actor.Member, slowSeconds: 0, _host.IsOfficer(edit.Actor), draft.At);
+                ?? Posting.SpendRateLimit(edit.Actor.Member, slowSeconds: 0, _host.IsOfficer(edit.Actor), draft.At);
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = edit.ClientId };
@@ -225,7 +230,7 @@ public sealed class Conversation : ITalk
             Text: name,
             Why: on ? why : null
         );
-        return _log.Order(draft, entry, on ? MemberActions.Mute : MemberActions.Unmute);
+        return _log.WriteAudited(draft, entry, on ? MemberActions.Mute : MemberActions.Unmute);
     }
 
     public RoomAnswer SetSlowMode(SetSlowMode slow, Draft draft)
@@ -241,7 +246,7 @@ public sealed class Conversation : ITalk
         }
 
         var entry = new Entry(draft.NextSeq, EntryKind.SlowMode, draft.At, slow.Actor.Member, Value: slow.Seconds);
-        return _log.Order(draft, entry, RoomActions.SlowMode);
+        return _log.WriteAudited(draft, entry, RoomActions.SlowMode);
     }
 
     /// <summary>Writes the changed reaction totals to the log. It runs once a tick.</summary>
@@ -258,7 +263,12 @@ public sealed class Conversation : ITalk
     /// <param name="takesPart">
     /// Whether the author of the message replied to still takes part, and so should be notified.
     /// </param>
-    public string[] Named(Entry message, MentionIndex? names, string[] meant, Func<string, bool> takesPart)
+    public string[] FindNotifiedMembers(
+        Entry message,
+        MentionIndex? names,
+        string[] meant,
+        Func<string, bool> takesPart
+    )
     {
         if (message.Target is null && names is null)
         {
@@ -274,7 +284,7 @@ public sealed class Conversation : ITalk
         return [.. members.Where(member => member != message.Author && !Guests.IsGuest(member)).Distinct()];
     }
 
-    public static void Call(Draft draft, Entry message, string[] members)
+    public static void NotifyMembers(Draft draft, Entry message, string[] members)
     {
         foreach (var member in members)
         {
@@ -282,25 +292,25 @@ public sealed class Conversation : ITalk
         }
     }
 
-    (string Rule, string Source)? ITalk.EarnedBy(long seq) => _host.EarnedBy(seq);
+    (string Rule, string Source)? IModeratedThread.EarnedBy(long seq) => _host.EarnedBy(seq);
 
-    void ITalk.Write(Draft draft, Entry entry) => _log.Write(draft, entry);
+    void IModeratedThread.Write(Draft draft, Entry entry) => _log.Write(draft, entry);
 
     private void Apply(Entry entry)
     {
         Posting.Apply(entry);
         CallsToAll.Apply(entry);
-        _calls.Apply(entry);
+        _mentions.Apply(entry);
         if (entry.Kind == EntryKind.Reactions)
         {
             Reactions.Apply(entry);
         }
         else if (
             entry.Kind == EntryKind.Edited
-            && Moderation.Withheld.TryGetValue(entry.Target!.Value, out var message)
+            && Moderation.HiddenMessages.TryGetValue(entry.Target!.Value, out var message)
         )
         {
-            Moderation.Withheld[message.Seq] = message.ChangedBy(entry);
+            Moderation.HiddenMessages[message.Seq] = message.ChangedBy(entry);
         }
     }
 }

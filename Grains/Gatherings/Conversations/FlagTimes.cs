@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// Stores when a message was flagged (reported) and which organisation must handle it, but not who flagged it. With
 /// <see cref="FlagsDecided"/> it shows how long reports wait.
 /// </summary>
-/// <param name="ThreadNode">See <see cref="ITalk.ThreadNode"/>.</param>
+/// <param name="ThreadNode">See <see cref="IModeratedThread.ThreadNode"/>.</param>
 internal sealed record FlagRaised(long Seq, DateTimeOffset At, string ThreadNode = "") : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering) =>

@@ -23,6 +23,6 @@ public interface IConversationHost
     /// <param name="meant">See <see cref="Post.Meant"/>.</param>
     void Posted(Draft draft, Entry message, string[] meant) { }
 
-    /// <inheritdoc cref="ITalk.EarnedBy"/>
+    /// <inheritdoc cref="IModeratedThread.EarnedBy"/>
     (string Rule, string Source)? EarnedBy(long seq) => null;
 }

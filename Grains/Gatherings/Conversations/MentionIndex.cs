@@ -10,7 +10,7 @@ namespace Grains.Gatherings;
 public sealed partial class MentionIndex
 {
     /// <summary>The maximum number of members that one message can mention.</summary>
-    public const int Max = 10;
+    public const int MaxMentions = 10;
     private static readonly SearchValues<char> Signs = SearchValues.Create("@＠");
     private readonly Dictionary<string, string[]>.AlternateLookup<ReadOnlySpan<char>> _members;
     private readonly int _longest;
@@ -26,7 +26,7 @@ public sealed partial class MentionIndex
     }
 
     /// <summary>Whether the text contains an at sign, and so might mention somebody.</summary>
-    public static bool IsIn(string? text) => text.AsSpan().ContainsAny(Signs);
+    public static bool HasAtSign(string? text) => text.AsSpan().ContainsAny(Signs);
 
     /// <summary>
     /// Returns the ids of the mentioned members, matching the longest name after each at sign and skipping mail
@@ -35,7 +35,7 @@ public sealed partial class MentionIndex
     public List<string> Find(string text, params string[] meant)
     {
         var found = new List<string>();
-        for (var rest = text.AsSpan(); found.Count < Max && rest.IndexOfAny(Signs) is >= 0 and var sign; )
+        for (var rest = text.AsSpan(); found.Count < MaxMentions && rest.IndexOfAny(Signs) is >= 0 and var sign; )
         {
             var isAddress =
                 sign > 0 && char.IsAsciiLetterOrDigit(rest[sign - 1]) && Domain().IsMatch(rest[(sign + 1)..]);
@@ -45,7 +45,7 @@ public sealed partial class MentionIndex
                 if (_members.TryGetValue(rest[..length], out var members))
                 {
                     var chosen = members.Any(meant.Contains) ? members.Intersect(meant) : members;
-                    found.AddRange(chosen.Except(found).Take(Max - found.Count));
+                    found.AddRange(chosen.Except(found).Take(MaxMentions - found.Count));
                     rest = rest[length..];
                     break;
                 }

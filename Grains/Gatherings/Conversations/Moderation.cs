@@ -4,7 +4,7 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>What <see cref="Moderation"/> needs from a meeting, a chat, or a study item's comment thread.</summary>
-public interface ITalk
+public interface IModeratedThread
 {
     string Id { get; }
     PostingState Posting { get; }
@@ -23,12 +23,12 @@ public interface ITalk
 /// flags or hides the message; its author may appeal, and a different officer restores it or denies the appeal.
 /// Messages are identified by seq, their log sequence number. Writes go into the draft, which the grain commits.
 /// </summary>
-public sealed class Moderation(ITalk talk)
+public sealed class Moderation(IModeratedThread thread)
 {
     public FlagsState Flags { get; } = new();
 
     /// <summary>Hidden messages with their latest text, loaded before a turn that may restore them.</summary>
-    public Dictionary<long, Entry> Withheld { get; } = [];
+    public Dictionary<long, Entry> HiddenMessages { get; } = [];
 
     public RoomAnswer Flag(Flag flag, Draft draft)
     {
@@ -40,8 +40,8 @@ public sealed class Moderation(ITalk talk)
         var reason = PlainText.Clean(flag.Reason);
         var refusal =
             PlainText.CodePoints(reason) is 0 or > RoomLimits.ReasonCodePoints ? ModerationRefusals.FlagReason
-            : talk.Posting.AuthorOf(flag.Seq) is not { } author
-            || talk.Posting.IsHidden(flag.Seq)
+            : thread.Posting.AuthorOf(flag.Seq) is not { } author
+            || thread.Posting.IsHidden(flag.Seq)
             || author == flag.Actor.Member
                 ? ModerationRefusals.FlagTarget
             : Flags.FlagsBy(flag.Actor.Member) >= RoomLimits.MaxFlags ? ModerationRefusals.FlagTooMany
@@ -54,14 +54,14 @@ public sealed class Moderation(ITalk talk)
         var write = new FlagWrite(flag.Seq, flag.Actor.Member, reason, draft.At);
         // Not audited: the author may be able to read the audit and must not learn who flagged.
         draft.Add(write);
-        draft.Add(new FlagRaised(flag.Seq, draft.At, talk.ThreadNode));
+        draft.Add(new FlagRaised(flag.Seq, draft.At, thread.ThreadNode));
         Flags.Apply(write);
         return Done with { At = draft.At };
     }
 
     public RoomAnswer Dismiss(DismissFlags dismiss, Draft draft)
     {
-        if (talk.Posting.AuthorOf(dismiss.Seq) == dismiss.Actor.Member)
+        if (thread.Posting.AuthorOf(dismiss.Seq) == dismiss.Actor.Member)
         {
             return new RoomAnswer(ModerationRefusals.FlagTarget);
         }
@@ -74,7 +74,7 @@ public sealed class Moderation(ITalk talk)
                 IsRemovedUnderReport(dismiss.Seq) ? FlagsSettled.TakenBack : FlagsSettled.Dismissed
             );
             // Without the seq: an officer who reads the audit must not learn that their own message was flagged.
-            draft.Audit(dismiss.Actor.Member, MessageActions.DismissFlags, talk.Id);
+            draft.Audit(dismiss.Actor.Member, MessageActions.DismissFlags, thread.Id);
         }
 
         return Done with
@@ -86,13 +86,13 @@ public sealed class Moderation(ITalk talk)
     public RoomAnswer Hide(Hide hide, Draft draft)
     {
         var reason = PlainText.Clean(hide.Reason);
-        var upholds = IsRemovedUnderReport(hide.Seq) && talk.Posting.AuthorOf(hide.Seq) != hide.Actor.Member;
+        var upholds = IsRemovedUnderReport(hide.Seq) && thread.Posting.AuthorOf(hide.Seq) != hide.Actor.Member;
         var refusal =
             reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints
                 ? ModerationRefusals.HideReason
-            : talk.Posting.AuthorOf(hide.Seq) is null || (talk.Posting.IsHidden(hide.Seq) && !upholds)
+            : thread.Posting.AuthorOf(hide.Seq) is null || (thread.Posting.IsHidden(hide.Seq) && !upholds)
                 ? ModerationRefusals.HideTarget
-            : talk.Posting.IsRestored(hide.Seq) ? ModerationRefusals.HideRestored
+            : thread.Posting.IsRestored(hide.Seq) ? ModerationRefusals.HideRestored
             : null;
         if (refusal is not null)
         {
@@ -102,14 +102,14 @@ public sealed class Moderation(ITalk talk)
         if (upholds)
         {
             Settle(draft, hide.Seq, FlagsSettled.TakenBack);
-            draft.Audit(hide.Actor.Member, MessageActions.UpholdFlags, talk.Id);
+            draft.Audit(hide.Actor.Member, MessageActions.UpholdFlags, thread.Id);
             return Done with { At = draft.At };
         }
 
-        draft.Told.Add(talk.Posting.AuthorOf(hide.Seq)!);
-        return Order(
+        draft.MembersToNotify.Add(thread.Posting.AuthorOf(hide.Seq)!);
+        return WriteAudited(
             draft,
-            TakeAway(draft, hide.Seq, hide.Actor.Member, reason, FlagsSettled.Hidden),
+            CreateHiddenEntry(draft, hide.Seq, hide.Actor.Member, reason, FlagsSettled.Hidden),
             MessageActions.Hide
         );
     }
@@ -117,17 +117,17 @@ public sealed class Moderation(ITalk talk)
     /// <summary>The author removes a message. Only those who decide an open report can still see it.</summary>
     public RoomAnswer TakeBack(TakeBack back, Draft draft)
     {
-        if (talk.Posting.AuthorOf(back.Seq) != back.Actor.Member)
+        if (thread.Posting.AuthorOf(back.Seq) != back.Actor.Member)
         {
             return new RoomAnswer(PostRefusals.EditOther);
         }
 
-        if (!talk.Posting.IsHidden(back.Seq))
+        if (!thread.Posting.IsHidden(back.Seq))
         {
-            talk.Write(draft, TakeAway(draft, back.Seq, back.Actor.Member, "", FlagsSettled.TakenBack));
+            thread.Write(draft, CreateHiddenEntry(draft, back.Seq, back.Actor.Member, "", FlagsSettled.TakenBack));
         }
 
-        return talk.Posting.HiddenBy(back.Seq) == back.Actor.Member
+        return thread.Posting.HiddenBy(back.Seq) == back.Actor.Member
             ? Done with
             {
                 At = draft.At,
@@ -140,9 +140,9 @@ public sealed class Moderation(ITalk talk)
         var text = PlainText.Clean(appeal.Text, lines: true);
         // There is no appeal for a message that the author removed themselves.
         if (
-            talk.Posting.AuthorOf(appeal.Seq) != appeal.Actor.Member
-            || !talk.Posting.IsHidden(appeal.Seq)
-            || talk.Posting.HiddenBy(appeal.Seq) == appeal.Actor.Member
+            thread.Posting.AuthorOf(appeal.Seq) != appeal.Actor.Member
+            || !thread.Posting.IsHidden(appeal.Seq)
+            || thread.Posting.HiddenBy(appeal.Seq) == appeal.Actor.Member
         )
         {
             return new RoomAnswer(ModerationRefusals.AppealTarget);
@@ -158,7 +158,7 @@ public sealed class Moderation(ITalk talk)
                 : new RoomAnswer(ModerationRefusals.AppealDecided);
         }
 
-        if (talk.Posting.HiddenAt(appeal.Seq) < HubCalendar.Usual.FirstMoment(draft.At, RoomLimits.AppealDays))
+        if (thread.Posting.HiddenAt(appeal.Seq) < HubCalendar.Usual.FirstMoment(draft.At, RoomLimits.AppealDays))
         {
             return new RoomAnswer(ModerationRefusals.AppealLate);
         }
@@ -178,7 +178,7 @@ public sealed class Moderation(ITalk talk)
                 Escalated: Flags.AppealOf(appeal.Seq) is { Escalated: true }
             )
         );
-        draft.Audit(appeal.Actor.Member, MessageActions.Appeal, talk.Id, $"{appeal.Seq}");
+        draft.Audit(appeal.Actor.Member, MessageActions.Appeal, thread.Id, $"{appeal.Seq}");
         return Done with { At = draft.At };
     }
 
@@ -187,7 +187,7 @@ public sealed class Moderation(ITalk talk)
         if (Flags.AppealOf(escalate.Seq) is { Restored: null, Escalated: false } appeal)
         {
             Put(draft, appeal with { Escalated = true });
-            draft.Audit(escalate.Actor.Member, MessageActions.Escalate, talk.Id, $"{appeal.Seq}");
+            draft.Audit(escalate.Actor.Member, MessageActions.Escalate, thread.Id, $"{appeal.Seq}");
         }
 
         return Done with
@@ -196,7 +196,7 @@ public sealed class Moderation(ITalk talk)
         };
     }
 
-    public RoomAnswer Decide(DecideAppeal decide, Draft draft)
+    public RoomAnswer JudgeAppeal(DecideAppeal decide, Draft draft)
     {
         var note = PlainText.Clean(decide.Note);
         if (Flags.AppealOf(decide.Seq) is not { } appeal)
@@ -217,12 +217,12 @@ public sealed class Moderation(ITalk talk)
         // The officer who hid a message may not review that decision. The exception is the only officer in Hub, who may
         // restore it or note why the level above upholds the hiding.
         var refusal =
-            Approval.Bars(decide.Actor, talk.Posting.HiddenBy(decide.Seq), appeal.Member)
+            Approval.Bars(decide.Actor, thread.Posting.HiddenBy(decide.Seq), appeal.Member)
             && !Flow.MessageAppeal.IsAlone(decide.Actor, besides: appeal.Member)
                 ? ModerationRefusals.AppealSameOfficer
             : PlainText.CodePoints(note) > RoomLimits.ReasonCodePoints || (!decide.Restore && note.Length == 0)
                 ? ModerationRefusals.AppealNote
-            : decide.Restore && !Withheld.ContainsKey(decide.Seq) ? CommonRefusals.Busy
+            : decide.Restore && !HiddenMessages.ContainsKey(decide.Seq) ? CommonRefusals.Busy
             : null;
         if (refusal is not null)
         {
@@ -230,17 +230,19 @@ public sealed class Moderation(ITalk talk)
         }
 
         Put(draft, appeal with { Restored = decide.Restore, DecidedBy = decide.Actor.Member, DecidedAt = draft.At });
-        draft.Told.Add(appeal.Member);
-        if (decide.Restore && talk.EarnedBy(decide.Seq) is { } earned)
+        draft.MembersToNotify.Add(appeal.Member);
+        if (decide.Restore && thread.EarnedBy(decide.Seq) is { } earned)
         {
             // A source pays only once, so the points are granted again with the decision as their source. They count
             // for the day of the message, on which the hiding freed up the daily allowance.
-            draft.Add(new Award(appeal.Member, earned.Rule, $"{talk.Id}/{draft.NextSeq}", Withheld[decide.Seq].At));
+            draft.Add(
+                new Award(appeal.Member, earned.Rule, $"{thread.Id}/{draft.NextSeq}", HiddenMessages[decide.Seq].At)
+            );
         }
 
         // The entry repeats the message's content, because clients discarded it when it was hidden.
         var entry = decide.Restore
-            ? Withheld[decide.Seq] with
+            ? HiddenMessages[decide.Seq] with
             {
                 Seq = draft.NextSeq,
                 Kind = EntryKind.Restored,
@@ -259,11 +261,11 @@ public sealed class Moderation(ITalk talk)
                 Target: decide.Seq,
                 Text: note
             );
-        return Order(draft, entry, decide.Restore ? MessageActions.Restore : MessageActions.DenyAppeal);
+        return WriteAudited(draft, entry, decide.Restore ? MessageActions.Restore : MessageActions.DenyAppeal);
     }
 
     // Builds the entry that hides a message, settles its flags, and reverses any points that it earned.
-    public Entry TakeAway(Draft draft, long seq, string actorId, string reason, string outcome)
+    public Entry CreateHiddenEntry(Draft draft, long seq, string actorId, string reason, string outcome)
     {
         // Hiding settles an open report. Removal by the author leaves it open, and only deletes flags already decided.
         if (outcome == FlagsSettled.TakenBack ? !Flags.IsOpen(seq) : Flags.IsOpen(seq))
@@ -271,27 +273,27 @@ public sealed class Moderation(ITalk talk)
             Settle(draft, seq, outcome);
         }
 
-        if (talk.EarnedBy(seq) is { } earned)
+        if (thread.EarnedBy(seq) is { } earned)
         {
-            draft.Add(new Award(talk.Posting.AuthorOf(seq)!, earned.Rule, earned.Source, draft.At, Reverses: true));
+            draft.Add(new Award(thread.Posting.AuthorOf(seq)!, earned.Rule, earned.Source, draft.At, Reverses: true));
         }
 
         return new Entry(draft.NextSeq, EntryKind.Hidden, draft.At, actorId, Target: seq, Text: reason);
     }
 
-    private bool IsRemovedUnderReport(long seq) => Flags.IsOpen(seq) && talk.Posting.IsHidden(seq);
+    private bool IsRemovedUnderReport(long seq) => Flags.IsOpen(seq) && thread.Posting.IsHidden(seq);
 
-    private RoomAnswer Order(Draft draft, Entry entry, string action)
+    private RoomAnswer WriteAudited(Draft draft, Entry entry, string action)
     {
-        talk.Write(draft, entry);
-        return draft.Ordered(entry, action);
+        thread.Write(draft, entry);
+        return draft.AuditAndAnswer(entry, action);
     }
 
     private void Settle(Draft draft, long seq, string outcome)
     {
         if (outcome == FlagsSettled.TakenBack && Flags.IsOpen(seq))
         {
-            draft.Add(SqlWrite.May(FlagEvidence.RemoveUploads(talk.Id, seq)));
+            draft.Add(SqlWrite.May(FlagEvidence.RemoveUploads(thread.Id, seq)));
         }
 
         var settled = new FlagsSettled(seq, outcome);

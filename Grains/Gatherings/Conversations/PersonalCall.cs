@@ -37,12 +37,12 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
                 select 1 from membership s join node n on n.id = s.node where s.member = m.id and s.until is null
                     and (n.id = {node} or n.parent = {node})))
             """;
-        Sql turn = $"""
+        Sql ringAt = $"""
             case when (select count(*) from inbox i join message x on x.gathering = i.place and x.seq = {Message}
                 where i.member = {Member} and i.place = {gathering} and i.rang_at > {At.AddDays(-1)}
                 and x.author = {Author}) >= {MaxRings}
             then null else {At} end
             """;
-        return Sql.May(InboxLines.Add(members, line, Urgency.Soon, gathering, At, turn));
+        return Sql.May(InboxLines.Add(members, line, Urgency.Soon, gathering, At, ringAt));
     }
 }

@@ -11,13 +11,13 @@ namespace Grains.Gatherings;
 public sealed class PostingConsents(EntryLog log)
 {
     private readonly HashSet<(string Node, int Version, string Member)> _consents = [];
-    private PostingRules? _standing;
+    private PostingRules? _storedRules;
     private int _ownVersion;
 
     /// <summary>Loads the stored rules and consents.</summary>
     public void Load(RulesRows rows)
     {
-        (_standing, _ownVersion) = (rows.Current, rows.OwnVersion);
+        (_storedRules, _ownVersion) = (rows.Current, rows.OwnVersion);
         foreach (var consent in rows.Consents)
         {
             _consents.Add((consent.Node, consent.Version, consent.Member));
@@ -25,9 +25,9 @@ public sealed class PostingConsents(EntryLog log)
     }
 
     /// <summary>Writes the rules in force to the log when the room opens, as its second entry.</summary>
-    public void Notify(Draft draft)
+    public void LogCurrentRules(Draft draft)
     {
-        if (_standing is { } rules)
+        if (_storedRules is { } rules)
         {
             log.Write(
                 draft,
@@ -65,7 +65,7 @@ public sealed class PostingConsents(EntryLog log)
         var rules = new PostingRules(node, ++_ownVersion, text);
         draft.Add(new RulesWrite(rules, set.Actor.Member, draft.At));
         Consent(draft, rules, set.Actor.Member);
-        return log.Order(
+        return log.WriteAudited(
             draft,
             new Entry(
                 draft.NextSeq,

@@ -8,12 +8,12 @@ namespace Grains.Gatherings;
 public sealed class PostingState(RoomOptions options)
 {
     private readonly Dictionary<long, PostedMessage> _posts = [];
-    private readonly Dictionary<string, Pace> _paces = [];
-    private Pace _room = new(0, default, default);
+    private readonly Dictionary<string, RateBucket> _memberBuckets = [];
+    private RateBucket _roomBucket = new(0, default, default);
 
-    private readonly record struct Pace(double Spent, DateTimeOffset At, DateTimeOffset LastPost);
+    private readonly record struct RateBucket(double Spent, DateTimeOffset At, DateTimeOffset LastPost);
 
-    public TakenIds Taken { get; } = new();
+    public UsedClientIds UsedIds { get; } = new();
 
     public PostedMessage? Find(long seq) => _posts.GetValueOrDefault(seq);
 
@@ -34,7 +34,7 @@ public sealed class PostingState(RoomOptions options)
     {
         if (entry is { Author: { } author, ClientId: { } clientId })
         {
-            Taken.Add(author, clientId, entry.Seq, Utterance.From(entry));
+            UsedIds.Add(author, clientId, entry.Seq, Utterance.From(entry));
         }
 
         if (entry.Kind == EntryKind.Question)
@@ -100,16 +100,18 @@ public sealed class PostingState(RoomOptions options)
         : null;
 
     /// <summary>Counts a message against the author's and room's rate limits. A refusal counts nothing.</summary>
-    public Refusal? Spend(string author, int slowSeconds, bool officer, DateTimeOffset now)
+    public Refusal? SpendRateLimit(string author, int slowSeconds, bool officer, DateTimeOffset now)
     {
-        var pace = _paces.TryGetValue(author, out var known) ? known : new Pace(0, now, DateTimeOffset.MinValue);
+        var pace = _memberBuckets.TryGetValue(author, out var known)
+            ? known
+            : new RateBucket(0, now, DateTimeOffset.MinValue);
         if (!officer && slowSeconds > 0 && now - pace.LastPost < TimeSpan.FromSeconds(slowSeconds))
         {
             return PostRefusals.Slow;
         }
 
         var mine = Drain(pace, options.MemberRate, now);
-        var room = Drain(_room, options.RoomRate, now);
+        var room = Drain(_roomBucket, options.RoomRate, now);
         if (options.MemberRate > 0 && mine + 1 > options.MemberBurst)
         {
             return PostRefusals.TooFast;
@@ -120,8 +122,8 @@ public sealed class PostingState(RoomOptions options)
             return PostRefusals.RoomBusy;
         }
 
-        _paces[author] = new Pace(mine + 1, now, now);
-        _room = new Pace(room + 1, now, now);
+        _memberBuckets[author] = new RateBucket(mine + 1, now, now);
+        _roomBucket = new RateBucket(room + 1, now, now);
         return null;
     }
 
@@ -143,6 +145,6 @@ public sealed class PostingState(RoomOptions options)
         };
 
     // A leaky bucket: what was spent leaks away at the rate.
-    private static double Drain(Pace pace, double rate, DateTimeOffset now) =>
+    private static double Drain(RateBucket pace, double rate, DateTimeOffset now) =>
         Math.Max(0, pace.Spent - ((now - pace.At).TotalSeconds * rate));
 }

@@ -7,25 +7,25 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed class ReactionsState
 {
-    private const int MaxOwnTold = 300;
+    private const int MaxOwnReactions = 300;
 
-    private static readonly string[] Each = [.. RoomLimits.Emoji, RoomLimits.Received];
+    private static readonly string[] AllEmoji = [.. RoomLimits.Emoji, RoomLimits.Received];
     private readonly Dictionary<string, HashSet<(long Seq, string Emoji)>> _byMember = [];
-    private readonly Dictionary<(long Seq, string Emoji), HashSet<string>> _standing = [];
-    private readonly Dictionary<(long Seq, string Emoji), int> _told = [];
+    private readonly Dictionary<(long Seq, string Emoji), HashSet<string>> _reactors = [];
+    private readonly Dictionary<(long Seq, string Emoji), int> _loggedCounts = [];
     private readonly HashSet<(long Seq, string Emoji)> _pending = [];
 
     /// <summary>Loads the stored reactions. A total that differs from the one in the log becomes pending.</summary>
-    public void Load(IReadOnlyList<ReactionWrite> standing)
+    public void Load(IReadOnlyList<ReactionWrite> stored)
     {
-        foreach (var write in standing)
+        foreach (var write in stored)
         {
             Put(write.Seq, write.Emoji, write.Member);
         }
 
-        foreach (var key in _standing.Keys.Union(_told.Keys))
+        foreach (var key in _reactors.Keys.Union(_loggedCounts.Keys))
         {
-            if (Count(key) != _told.GetValueOrDefault(key))
+            if (Count(key) != _loggedCounts.GetValueOrDefault(key))
             {
                 _pending.Add(key);
             }
@@ -33,15 +33,15 @@ public sealed class ReactionsState
     }
 
     /// <summary>The sequence numbers of the messages whose totals are in the log.</summary>
-    public IEnumerable<long> Told => _told.Keys.Select(static key => key.Seq).Distinct();
+    public IEnumerable<long> LoggedSeqs => _loggedCounts.Keys.Select(static key => key.Seq).Distinct();
 
     /// <summary>Loads reactions to messages older than the replayed log. Their totals are already logged.</summary>
-    public void Recall(IReadOnlyList<ReactionWrite> standing)
+    public void LoadOlder(IReadOnlyList<ReactionWrite> stored)
     {
-        foreach (var write in standing)
+        foreach (var write in stored)
         {
             Put(write.Seq, write.Emoji, write.Member);
-            _told[(write.Seq, write.Emoji)] = Count((write.Seq, write.Emoji));
+            _loggedCounts[(write.Seq, write.Emoji)] = Count((write.Seq, write.Emoji));
         }
     }
 
@@ -50,7 +50,7 @@ public sealed class ReactionsState
     {
         foreach (var counter in entry.Counters ?? [])
         {
-            _told[(counter.Seq, counter.Emoji)] = counter.Count;
+            _loggedCounts[(counter.Seq, counter.Emoji)] = counter.Count;
         }
     }
 
@@ -75,15 +75,15 @@ public sealed class ReactionsState
     }
 
     public IReadOnlyCollection<string> MembersOf(long seq, string emoji) =>
-        _standing.TryGetValue((seq, emoji), out var members) ? [.. members] : [];
+        _reactors.TryGetValue((seq, emoji), out var members) ? [.. members] : [];
 
     /// <summary>The member's own reactions, limited to the latest messages.</summary>
-    public Reacted[] By(string member) =>
+    public Reacted[] GetOwnReactions(string member) =>
         _byMember.TryGetValue(member, out var own)
             ?
             [
-                .. own.OrderBy(static it => (it.Seq, Array.IndexOf(Each, it.Emoji)))
-                    .TakeLast(MaxOwnTold)
+                .. own.OrderBy(static it => (it.Seq, Array.IndexOf(AllEmoji, it.Emoji)))
+                    .TakeLast(MaxOwnReactions)
                     .Select(static it => new Reacted(it.Seq, it.Emoji)),
             ]
             : [];
@@ -105,13 +105,13 @@ public sealed class ReactionsState
         return Members(seq, emoji).Remove(member);
     }
 
-    private int Count((long Seq, string Emoji) key) => _standing.TryGetValue(key, out var members) ? members.Count : 0;
+    private int Count((long Seq, string Emoji) key) => _reactors.TryGetValue(key, out var members) ? members.Count : 0;
 
     private HashSet<string> Members(long seq, string emoji)
     {
-        if (!_standing.TryGetValue((seq, emoji), out var members))
+        if (!_reactors.TryGetValue((seq, emoji), out var members))
         {
-            members = _standing[(seq, emoji)] = [];
+            members = _reactors[(seq, emoji)] = [];
         }
 
         return members;

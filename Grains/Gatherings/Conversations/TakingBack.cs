@@ -43,7 +43,7 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
             return Refuse(TakeBackRefusals.Judged);
         }
 
-        if (message.Question && IsTakenUp(command.Seq))
+        if (message.Question && IsAnsweredOrMergedInto(command.Seq))
         {
             return Refuse(TakeBackRefusals.TakenUp);
         }
@@ -60,13 +60,13 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
             draft.Add(SqlWrite.May(statement));
         }
 
-        var entry = moderation.TakeAway(draft, command.Seq, message.Author, "", FlagsSettled.TakenBack);
+        var entry = moderation.CreateHiddenEntry(draft, command.Seq, message.Author, "", FlagsSettled.TakenBack);
         log.Write(draft, entry with { TakenBack = how });
         return Done with { Seq = entry.Seq, At = draft.At };
     }
 
     // Removing such a question would also remove its answer, or other people's questions that were merged into it.
-    private bool IsTakenUp(long question) =>
+    private bool IsAnsweredOrMergedInto(long question) =>
         log.Fold.Questions.Find(question)!.Answered
         || Array.Exists(log.Fold.Questions.All, it => it.MergedInto == question && !it.Hidden);
 

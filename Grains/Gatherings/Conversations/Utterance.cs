@@ -49,7 +49,7 @@ public readonly record struct Utterance(
 }
 
 /// <summary>The client ids used in a log, each with its entry, so that a retry creates no duplicate.</summary>
-public sealed class TakenIds
+public sealed class UsedClientIds
 {
     private readonly Dictionary<(string Author, string ClientId), (long Seq, int? Hash)> _taken = [];
 
@@ -72,7 +72,7 @@ public sealed class TakenIds
     }
 
     /// <summary>Returns the answer to a repeated command, or null if the id is new.</summary>
-    public RoomAnswer? Answer(Actor actor, string clientId, Utterance said, Draft draft) =>
+    public RoomAnswer? AnswerIfRepeat(Actor actor, string clientId, Utterance said, Draft draft) =>
         Find(actor.Member, clientId, said) is var (seq, repeat)
             ? new RoomAnswer(null, seq, draft.At, clientId) { Repeat = repeat }
             : null;

@@ -8,7 +8,7 @@ internal sealed class FeedNodes
 {
     private readonly Dictionary<string, (IFeedObserver Observer, FeedAudience Audience, DateTimeOffset Until)> _nodes =
     [];
-    private OpenFeeds? _told;
+    private OpenFeeds? _lastPushed;
 
     public int Viewers => Audiences.Sum(static it => it.Viewers);
 
@@ -34,7 +34,7 @@ internal sealed class FeedNodes
     {
         foreach (var (node, (observer, _, until)) in _nodes)
         {
-            if (feeds != _told)
+            if (feeds != _lastPushed)
             {
                 observer.Changed(feeds).Ignore();
             }
@@ -45,10 +45,10 @@ internal sealed class FeedNodes
             }
         }
 
-        _told = feeds;
+        _lastPushed = feeds;
     }
 
-    public void Pass(byte[] frame)
+    public void Forward(byte[] frame)
     {
         foreach (var (observer, _, _) in _nodes.Values)
         {

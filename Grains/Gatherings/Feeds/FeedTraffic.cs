@@ -20,7 +20,7 @@ internal sealed class FeedTraffic(
 
     private readonly FeedNodes _nodes = new();
 
-    public void Report(Room room) => _nodes.Notify(room.Feeds.Book.State, now());
+    public void Report(Room room) => _nodes.Notify(room.Feeds.State.Snapshot, now());
 
     public OpenFeeds? Watch(string node, IFeedObserver observer, FeedAudience audience)
     {
@@ -30,16 +30,16 @@ internal sealed class FeedTraffic(
         }
 
         _nodes.Renew(node, observer, audience, now());
-        room.Feeds.Book.Screen?.Postpone(audience.Backlog, now());
+        room.Feeds.State.Screen?.Postpone(audience.Backlog, now());
         foreach (var feed in audience.WantedKeys)
         {
-            room.Feeds.Book.Find(feed)?.WantKey();
+            room.Feeds.State.Find(feed)?.WantKey();
         }
 
-        return room.Feeds.Book.State;
+        return room.Feeds.State.Snapshot;
     }
 
-    public FeedCrowd? Crowd()
+    public FeedCrowd? GetCrowd()
     {
         if (state() is not { IsOpen: true } room)
         {
@@ -55,9 +55,9 @@ internal sealed class FeedTraffic(
         return new FeedCrowd(viewers.Length, seated.DefaultIfEmpty().Max() + viewers.Count(static it => !it.Connected));
     }
 
-    public async Task<FeedAnswer> Show(string member, int feed, byte[] frame)
+    public async Task<FeedAnswer> SendFrame(string member, int feed, byte[] frame)
     {
-        if (state() is not { } room || room.Feeds.Book.Find(feed) is not { } held || held.Owner.Member != member)
+        if (state() is not { } room || room.Feeds.State.Find(feed) is not { } held || held.Owner.Member != member)
         {
             return new FeedAnswer(FeedRefusals.Closed);
         }
@@ -65,7 +65,7 @@ internal sealed class FeedTraffic(
         if (Take(room, held, frame) is { } refusal)
         {
             // The gathering's log records the close at the next tick.
-            room.Feeds.Book.Close(held);
+            room.Feeds.State.Close(held);
             Report(room);
             return new FeedAnswer(refusal);
         }
@@ -75,13 +75,13 @@ internal sealed class FeedTraffic(
             held.KeepKeysClose(now());
         }
 
-        await Hold(held, isIdle: frame.Length == 0);
-        return state() is { } after && after.Feeds.Book.Find(feed) == held
+        await DelayAnswer(held, isIdle: frame.Length == 0);
+        return state() is { } after && after.Feeds.State.Find(feed) == held
             ? new FeedAnswer(null, StatusOf(after, held))
             : new FeedAnswer(FeedRefusals.Closed);
     }
 
-    private Refusal? Take(Room room, HeldFeed held, byte[] frame)
+    private Refusal? Take(Room room, PacedFeed held, byte[] frame)
     {
         var (at, kind) = (now(), held.Shown.Kind);
         if (frame.Length > (kind == FeedKind.Screen ? FeedLimits.MaxFrameBytes : FeedLimits.MaxCameraFrameBytes))
@@ -89,7 +89,7 @@ internal sealed class FeedTraffic(
             return FeedRefusals.TooLarge;
         }
 
-        if (!held.TryHear(frame.Length, at))
+        if (!held.TryCountCall(frame.Length, at))
         {
             return FeedRefusals.TooFast;
         }
@@ -103,8 +103,8 @@ internal sealed class FeedTraffic(
         var rate = _nodes.RateOf(kind) is > 0 and var allowed ? allowed : int.MaxValue;
         if (held.TryTake(header, rate, IntervalOf(kind), at))
         {
-            var stamped = header.Before(frame.AsSpan(FrameHeader.Bytes));
-            _nodes.Pass(stamped);
+            var stamped = header.WithPayload(frame.AsSpan(FrameHeader.Bytes));
+            _nodes.Forward(stamped);
             if (
                 kind == FeedKind.Screen
                 && room.Recording.IsRecording
@@ -118,7 +118,7 @@ internal sealed class FeedTraffic(
         return null;
     }
 
-    private async Task Hold(HeldFeed held, bool isIdle)
+    private async Task DelayAnswer(PacedFeed held, bool isIdle)
     {
         var untilDue = (isIdle ? held.DueAt : held.AnswerAt) - now();
         var hasNothingToDo = IsPaused(held) || (isIdle && !held.WantsKey && untilDue <= TimeSpan.Zero);
@@ -126,29 +126,29 @@ internal sealed class FeedTraffic(
         if (wait > TimeSpan.Zero)
         {
             // Timers round down, and the answer must not come before its time.
-            var timed = held.Stirred.WaitAsync(wait + TimeSpan.FromMilliseconds(1), clock);
+            var timed = held.Signalled.WaitAsync(wait + TimeSpan.FromMilliseconds(1), clock);
             await timed.ConfigureAwait(
                 ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext
             );
         }
     }
 
-    private bool IsPaused(HeldFeed held) => _nodes.RateOf(held.Shown.Kind) == 0;
+    private bool IsPaused(PacedFeed held) => _nodes.RateOf(held.Shown.Kind) == 0;
 
     private TimeSpan IntervalOf(FeedKind kind) =>
         kind == FeedKind.Camera ? TimeSpan.FromSeconds(1.0 / 15)
         : _nodes.Viewers <= FewViewers ? TimeSpan.FromSeconds(1.0 / 12)
         : TimeSpan.FromSeconds(1.0 / 6);
 
-    private FeedStatus StatusOf(Room room, HeldFeed held) =>
+    private FeedStatus StatusOf(Room room, PacedFeed held) =>
         new(
             Ready: !IsPaused(held) && held.DueAt - now() < IntervalOf(held.Shown.Kind) / 4,
             held.WantsKey,
             _nodes.Viewers,
-            (int)held.Spread.TotalMilliseconds,
+            (int)held.DeliveryTime.TotalMilliseconds,
             held.IsSlowed,
             Paused: held.Shown.Kind == FeedKind.Camera && _nodes.AnyPausesCameras,
-            held.Shown.Kind == FeedKind.Screen ? room.Stage.Microphones.Book.ScreenNumber : null
+            held.Shown.Kind == FeedKind.Screen ? room.Stage.Microphones.State.ScreenNumber : null
         )
         {
             Rate = _nodes.RateOf(held.Shown.Kind) is < int.MaxValue and var rate ? rate : null,

@@ -12,7 +12,7 @@ public sealed class Feeds(Room room)
     private DateTimeOffset? _awaitedSince;
     private bool _wasRecording;
 
-    public FeedsState Book
+    public FeedsState State
     {
         get => field ??= new FeedsState(room.Log.Fence);
         private set;
@@ -21,29 +21,29 @@ public sealed class Feeds(Room room)
     private IMicrophoneHost Voice => room.Stage;
 
     /// <summary>Keeps the feeds open when the room's state is reloaded from the database.</summary>
-    public void TakeOver(Feeds discarded) => (Book, _wasRecording) = (discarded.Book, discarded._wasRecording);
+    public void TakeOver(Feeds discarded) => (State, _wasRecording) = (discarded.State, discarded._wasRecording);
 
     public RoomAnswer DecideOpen(OpenFeed open, Draft draft)
     {
-        var own = Book.Find(open.Actor.Member, open.Kind);
+        var own = State.Find(open.Actor.Member, open.Kind);
         if (own?.Tap == open.Tap)
         {
             return Done with { Seq = own.Shown.Number, At = draft.At };
         }
 
         // A page that has only lost its network opens its feed as if it were new.
-        open = Book.HasLapsed(open) ? open with { Resume = false } : open;
-        var refusal = AuthorizeSeen(open.Actor, open.Kind)
+        open = State.HasLapsed(open) ? open with { Resume = false } : open;
+        var refusal = AuthorizeFeed(open.Actor, open.Kind)
             ?? (
                 !RequestId.IsValid(open.Tap) ? PostRefusals.ClientId
-                : open.Resume && !Book.MayResume(open) ? FeedRefusals.Closed
+                : open.Resume && !State.MayResume(open) ? FeedRefusals.Closed
                 : open.Kind == FeedKind.Screen ? OpenScreen(open, draft)
                 : OpenCamera(open, own, draft)
             );
         return refusal is null
             ? Done with
             {
-                Seq = Book.Find(open.Actor.Member, open.Kind)!.Shown.Number,
+                Seq = State.Find(open.Actor.Member, open.Kind)!.Shown.Number,
                 At = draft.At,
             }
             : Refuse(refusal);
@@ -57,15 +57,15 @@ public sealed class Feeds(Room room)
         }
 
         var screen = room.Proceedings.Screen?.Feed == close.Number ? room.Proceedings.Screen : null;
-        var owner = screen?.By ?? Book.Find(close.Number)?.Owner.Member ?? close.Actor.Member;
+        var owner = screen?.By ?? State.Find(close.Number)?.Owner.Member ?? close.Actor.Member;
         var keepsOrder = room.IsOfficer(close.Actor) || (screen is not null && room.Stage.Leads(close.Actor));
         if (owner != close.Actor.Member && !keepsOrder)
         {
             return Refuse(RightRefusals.OfficerOnly);
         }
 
-        Book.Close(Book.Find(close.Number));
-        Book.ForgetLapses(it =>
+        State.Close(State.Find(close.Number));
+        State.ForgetLapses(it =>
             it.Shown.Number == close.Number && (keepsOrder || it.Owner.Member == close.Actor.Member)
         );
         if (screen is not null)
@@ -95,18 +95,18 @@ public sealed class Feeds(Room room)
 
     public void EndScreen(Draft draft)
     {
-        Book.ForgetLapses(static it => it.Shown.Kind == FeedKind.Screen);
-        Book.Close(Book.Screen);
+        State.ForgetLapses(static it => it.Shown.Kind == FeedKind.Screen);
+        State.Close(State.Screen);
         if (room.Proceedings.Screen is not null)
         {
-            room.Proceed(draft, room.Proceedings with { Screen = null });
+            room.SetProceedings(draft, room.Proceedings with { Screen = null });
         }
     }
 
     public void EndAll(Draft draft)
     {
-        Array.ForEach(Book.All, Book.Close);
-        Book.ForgetLapses(static _ => true);
+        Array.ForEach(State.All, State.Close);
+        State.ForgetLapses(static _ => true);
         EndScreen(draft);
         PublishCameras(draft);
     }
@@ -117,25 +117,25 @@ public sealed class Feeds(Room room)
     /// </summary>
     public void Check(Draft draft)
     {
-        foreach (var held in Book.All)
+        foreach (var held in State.All)
         {
-            if (AuthorizeSeen(held.Owner, held.Shown.Kind) is not null)
+            if (AuthorizeFeed(held.Owner, held.Shown.Kind) is not null)
             {
                 Close(held, draft);
             }
-            else if (draft.At - held.HeardAt >= FeedLimits.MaxSilence)
+            else if (draft.At - held.LastCallAt >= FeedLimits.MaxSilence)
             {
                 Close(held, draft);
-                Book.NoteLapse(held);
+                State.NoteLapse(held);
             }
         }
 
         ForgetOldLapses(draft.At);
 
-        if (Book.Screen is { } screen && screen.Shown.Number != room.Proceedings.Screen?.Feed)
+        if (State.Screen is { } screen && screen.Shown.Number != room.Proceedings.Screen?.Feed)
         {
             // The turn that opened it failed.
-            Book.Close(screen);
+            State.Close(screen);
         }
 
         if (room.IsOpen)
@@ -146,17 +146,17 @@ public sealed class Feeds(Room room)
 
         if (room.Recording.IsRecording && !_wasRecording)
         {
-            Book.Screen?.WantKey();
+            State.Screen?.WantKey();
         }
 
         _wasRecording = room.Recording.IsRecording;
-        var sounding = Book.Screen is { WithSound: true } && room.Proceedings.Voice is not null ? Book.Screen : null;
-        room.Stage.Microphones.Book.FollowScreen(sounding?.Owner);
+        var sounding = State.Screen is { WithSound: true } && room.Proceedings.Voice is not null ? State.Screen : null;
+        room.Stage.Microphones.State.FollowScreen(sounding?.Owner);
     }
 
-    private void Close(HeldFeed held, Draft draft)
+    private void Close(PacedFeed held, Draft draft)
     {
-        Book.Close(held);
+        State.Close(held);
         if (held.Shown.Kind == FeedKind.Screen && room.IsOpen)
         {
             EndScreen(draft);
@@ -168,14 +168,14 @@ public sealed class Feeds(Room room)
     /// feed they must tap again.
     /// </summary>
     private void ForgetOldLapses(DateTimeOffset now) =>
-        Book.ForgetLapses(it =>
-            now - it.HeardAt >= FeedLimits.MaxSilence + FeedLimits.MaxLapse
-            || (room.IsInside(it.Owner.Member) && AuthorizeSeen(it.Owner, it.Shown.Kind) is not null)
+        State.ForgetLapses(it =>
+            now - it.LastCallAt >= FeedLimits.MaxSilence + FeedLimits.MaxLapse
+            || (room.IsInside(it.Owner.Member) && AuthorizeFeed(it.Owner, it.Shown.Kind) is not null)
         );
 
     private void AwaitScreen(Draft draft)
     {
-        _awaitedSince = room.Proceedings.Screen is not null && Book.Screen is null ? _awaitedSince ?? draft.At : null;
+        _awaitedSince = room.Proceedings.Screen is not null && State.Screen is null ? _awaitedSince ?? draft.At : null;
         if (draft.At - _awaitedSince >= FeedLimits.MaxSilence)
         {
             EndScreen(draft);
@@ -184,19 +184,19 @@ public sealed class Feeds(Room room)
 
     private void PublishCameras(Draft draft)
     {
-        bool? any = Book.Cameras.Count > 0 ? true : null;
+        bool? any = State.Cameras.Count > 0 ? true : null;
         if (any != room.Proceedings.Cameras)
         {
-            room.Proceed(draft, room.Proceedings with { Cameras = any });
+            room.SetProceedings(draft, room.Proceedings with { Cameras = any });
         }
     }
 
-    private Refusal? AuthorizeSeen(Actor actor, FeedKind kind) =>
+    private Refusal? AuthorizeFeed(Actor actor, FeedKind kind) =>
         !room.Knows(actor) ? CommonRefusals.NotFound
         : !room.IsOpen ? GatheringRefusals.NotOpen
         : !room.IsInside(actor.Member) ? GatheringRefusals.NotInside
         : room.Proceedings.Split is not null ? GroupRefusals.Out
-        : kind == FeedKind.Camera ? Voice.AuthorizeHeard(actor)
+        : kind == FeedKind.Camera ? Voice.AuthorizeSpeaking(actor)
         : room.Stage.AuthorizePresent(actor);
 
     private Refusal? OpenScreen(OpenFeed open, Draft draft)
@@ -204,12 +204,12 @@ public sealed class Feeds(Room room)
         var current = room.Proceedings.Screen;
         if (open.Resume)
         {
-            if (current?.By != open.Actor.Member || Book.Screen is not null)
+            if (current?.By != open.Actor.Member || State.Screen is not null)
             {
                 return FeedRefusals.Closed;
             }
 
-            Book.Open(open, current.Feed, draft.At);
+            State.Open(open, current.Feed, draft.At);
             return null;
         }
 
@@ -218,24 +218,24 @@ public sealed class Feeds(Room room)
             return taken;
         }
 
-        var number = Book.NextNumber(current?.Feed);
-        Book.Close(Book.Screen);
-        Book.Open(open, number, draft.At);
+        var number = State.NextNumber(current?.Feed);
+        State.Close(State.Screen);
+        State.Open(open, number, draft.At);
         var screen = new SharedScreen(number, open.Actor.Member, open.Actor.Name, draft.At.ToUnixTimeMilliseconds());
-        room.Proceed(draft, room.Proceedings with { Screen = screen, Film = room.FilmShow.Music });
+        room.SetProceedings(draft, room.Proceedings with { Screen = screen, Film = room.FilmShow.Music });
         draft.Audit(open.Actor.Member, StageActions.Screen, room.Id);
         return null;
     }
 
-    private Refusal? OpenCamera(OpenFeed open, HeldFeed? own, Draft draft)
+    private Refusal? OpenCamera(OpenFeed open, PacedFeed? own, Draft draft)
     {
         if (!open.Resume && Voice.AuthorizeNew(open.Actor) is { } refusal)
         {
             return refusal;
         }
 
-        Book.Close(own);
-        if (Book.Cameras is { Count: >= FeedLimits.MaxCameras } cameras)
+        State.Close(own);
+        if (State.Cameras is { Count: >= FeedLimits.MaxCameras } cameras)
         {
             var last = cameras.MinBy(it => Voice.PrecedenceOf(it.Owner))!;
             if (
@@ -246,10 +246,10 @@ public sealed class Feeds(Room room)
                 return FeedRefusals.AllCamerasInUse;
             }
 
-            Book.Close(last);
+            State.Close(last);
         }
 
-        Book.Open(open, Book.NextNumber(room.Proceedings.Screen?.Feed), draft.At);
+        State.Open(open, State.NextNumber(room.Proceedings.Screen?.Feed), draft.At);
         return null;
     }
 }

@@ -11,7 +11,7 @@ public sealed class FeedsState(long fence)
 {
     private const int NumbersPerFence = 4_099;
 
-    private readonly List<HeldFeed> _open = [];
+    private readonly List<PacedFeed> _open = [];
 
     /// <summary>
     /// For each member who has had a feed: the id of the tap with which it may be resumed, or null after a deliberate
@@ -20,29 +20,29 @@ public sealed class FeedsState(long fence)
     private readonly Dictionary<(string Member, FeedKind Kind), string?> _resumable = [];
 
     /// <summary>Feeds that were closed only because their page stopped sending.</summary>
-    private readonly List<HeldFeed> _lapsed = [];
+    private readonly List<PacedFeed> _lapsed = [];
     private long _lastNumber = fence * NumbersPerFence;
 
-    public OpenFeeds State { get; private set; } = new(fence << 32, []);
+    public OpenFeeds Snapshot { get; private set; } = new(fence << 32, []);
 
-    public HeldFeed[] All => [.. _open];
+    public PacedFeed[] All => [.. _open];
 
-    public HeldFeed? Screen => _open.Find(static it => it.Shown.Kind == FeedKind.Screen);
+    public PacedFeed? Screen => _open.Find(static it => it.Shown.Kind == FeedKind.Screen);
 
-    public List<HeldFeed> Cameras => _open.FindAll(static it => it.Shown.Kind == FeedKind.Camera);
+    public List<PacedFeed> Cameras => _open.FindAll(static it => it.Shown.Kind == FeedKind.Camera);
 
-    public HeldFeed? Find(int number) => _open.Find(it => it.Shown.Number == number);
+    public PacedFeed? Find(int number) => _open.Find(it => it.Shown.Number == number);
 
-    public HeldFeed? Find(string member, FeedKind kind) =>
+    public PacedFeed? Find(string member, FeedKind kind) =>
         _open.Find(it => it.Owner.Member == member && it.Shown.Kind == kind);
 
     /// <summary>After a restart nothing is known about any member, so their page's claim is accepted.</summary>
     public bool MayResume(OpenFeed open) =>
         _resumable.GetValueOrDefault((open.Actor.Member, open.Kind), open.Tap) == open.Tap;
 
-    public void NoteLapse(HeldFeed held) => _lapsed.Add(held);
+    public void NoteLapse(PacedFeed held) => _lapsed.Add(held);
 
-    public void ForgetLapses(Predicate<HeldFeed> which) => _lapsed.RemoveAll(which);
+    public void ForgetLapses(Predicate<PacedFeed> which) => _lapsed.RemoveAll(which);
 
     public bool HasLapsed(OpenFeed open) =>
         _lapsed.Exists(it => (it.Owner.Member, it.Shown.Kind, it.Tap) == (open.Actor.Member, open.Kind, open.Tap));
@@ -69,7 +69,7 @@ public sealed class FeedsState(long fence)
 
     public void Open(OpenFeed open, int number, DateTimeOffset now)
     {
-        _open.Add(new HeldFeed(new Feed(number, open.Kind, open.Actor.Member, open.Actor.Name), open, now));
+        _open.Add(new PacedFeed(new Feed(number, open.Kind, open.Actor.Member, open.Actor.Name), open, now));
         _resumable[(open.Actor.Member, open.Kind)] = open.Tap;
         ForgetLapses(it =>
             it.Shown.Kind == open.Kind && (open.Kind == FeedKind.Screen || it.Owner.Member == open.Actor.Member)
@@ -78,15 +78,16 @@ public sealed class FeedsState(long fence)
     }
 
     /// <summary>Closes a feed. It cannot be resumed: the member must tap again.</summary>
-    public void Close(HeldFeed? held)
+    public void Close(PacedFeed? held)
     {
         if (held is not null && _open.Remove(held))
         {
             _resumable[(held.Owner.Member, held.Shown.Kind)] = null;
-            held.Stir();
+            held.Signal();
             NoteChange();
         }
     }
 
-    private void NoteChange() => State = new OpenFeeds(State.Version + 1, [.. _open.Select(static it => it.Shown)]);
+    private void NoteChange() =>
+        Snapshot = new OpenFeeds(Snapshot.Version + 1, [.. _open.Select(static it => it.Shown)]);
 }

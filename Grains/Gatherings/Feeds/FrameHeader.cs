@@ -49,7 +49,7 @@ public readonly record struct FrameHeader(
             : null;
 
     /// <summary>Builds a whole frame from this header and the payload.</summary>
-    public byte[] Before(ReadOnlySpan<byte> payload)
+    public byte[] WithPayload(ReadOnlySpan<byte> payload)
     {
         var frame = new byte[Bytes + payload.Length];
         (this with { Length = payload.Length }).WriteTo(frame);

@@ -16,7 +16,7 @@ public interface IFeedGrain : IGrainWithStringKey
     /// An empty frame means that the sender has nothing new, and is waiting to be asked for a key frame.
     /// </param>
     [Alias("show"), AlwaysInterleave]
-    Task<FeedAnswer> Show(string member, int feed, byte[] frame);
+    Task<FeedAnswer> SendFrame(string member, int feed, byte[] frame);
 
     /// <summary>Takes or renews a node's lease on the frames. Null where the gathering is not open.</summary>
     [Alias("watch"), AlwaysInterleave]
@@ -24,7 +24,7 @@ public interface IFeedGrain : IGrainWithStringKey
 
     /// <summary>Counts the viewers. Null if the gathering is not open.</summary>
     [Alias("crowd"), AlwaysInterleave]
-    Task<FeedCrowd?> Crowd();
+    Task<FeedCrowd?> GetCrowd();
 }
 
 /// <summary>How many would receive a screen or a film: everybody in the room who is not on site.</summary>

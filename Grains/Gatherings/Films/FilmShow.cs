@@ -37,7 +37,7 @@ public sealed class FilmShow(Room room)
 
         if (next != current)
         {
-            room.Proceed(draft, room.Proceedings with { Film = next });
+            room.SetProceedings(draft, room.Proceedings with { Film = next });
         }
 
         if (next is not null && staying is null)
@@ -62,7 +62,7 @@ public sealed class FilmShow(Room room)
         if (room.Proceedings.Film is { Playing: true } film)
         {
             var paused = Cued(film with { Playing = false }, film, null, MomentOf(draft));
-            room.Proceed(draft, room.Proceedings with { Film = paused });
+            room.SetProceedings(draft, room.Proceedings with { Film = paused });
         }
     }
 
@@ -78,7 +78,7 @@ public sealed class FilmShow(Room room)
     {
         if (room.Proceedings.Film is not null)
         {
-            room.Proceed(draft, room.Proceedings with { Film = null });
+            room.SetProceedings(draft, room.Proceedings with { Film = null });
         }
     }
 

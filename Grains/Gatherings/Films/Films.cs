@@ -44,7 +44,7 @@ public sealed record Film(
 
     /// <summary>Why it will never be ready; null if it is, or may yet be.</summary>
     public Refusal? Failure(DateTimeOffset now) =>
-        Fault is not null ? FilmRefusals.OfRule(Fault)
+        Fault is not null ? FilmRefusals.FromCode(Fault)
         : Media is null && now - At > FilmLimits.Abandoned ? FilmRefusals.Interrupted
         : null;
 }

@@ -23,7 +23,8 @@ public sealed class Chairing(Room room)
     public bool MayChair(Actor actor) => RosterScope.MayChair(room.Info, actor);
 
     /// <summary>A meeting that votes has one chair at a time. Any officer can lead the other kinds.</summary>
-    public bool IsChair(Actor actor) => MayChair(actor) && (!room.Info.Type.Votes() || actor.Member == Chair.Member);
+    public bool IsChair(Actor actor) =>
+        MayChair(actor) && (!room.Info.Type.HoldsVotes() || actor.Member == Chair.Member);
 
     public Refusal? AuthorizeChair(Actor actor) =>
         IsChair(actor) ? null
@@ -51,7 +52,7 @@ public sealed class Chairing(Room room)
             ? room.Proceedings.FormerChairs
             : room.Proceedings.FormerChairs.Append(Chair);
         IsVacant = false;
-        room.Proceed(
+        room.SetProceedings(
             draft,
             room.Proceedings with
             {
@@ -72,7 +73,7 @@ public sealed class Chairing(Room room)
 
         if (name.Recorder != room.Proceedings.Recorder)
         {
-            room.Proceed(draft, room.Proceedings with { Recorder = name.Recorder });
+            room.SetProceedings(draft, room.Proceedings with { Recorder = name.Recorder });
             draft.Audit(name.Actor.Member, RoomActions.Recorder, room.Id, name.Recorder?.Member ?? "");
         }
 
@@ -91,11 +92,11 @@ public sealed class Chairing(Room room)
     }
 
     /// <summary>A chair who marks people as on site has attended, even without entering the room.</summary>
-    public void NoteRollCall(Actor actor, Draft draft)
+    public void MarkChairedByRollCall(Actor actor, Draft draft)
     {
         if (room.IsOpen && !room.Terms.Chaired && MayChair(actor))
         {
-            room.Change(draft, room.Terms with { Chaired = true });
+            room.SetTerms(draft, room.Terms with { Chaired = true });
         }
     }
 
@@ -109,7 +110,7 @@ public sealed class Chairing(Room room)
             && (command is IOrder || room.Attendance.Find(command.Actor.Member) is { SitsIn: false })
         )
         {
-            room.Change(draft, room.Terms with { Chaired = true });
+            room.SetTerms(draft, room.Terms with { Chaired = true });
         }
     }
 
@@ -119,7 +120,7 @@ public sealed class Chairing(Room room)
         if (!room.Proceedings.Observers.Any(it => it.Member == observer.Member))
         {
             room.Attendance.SitIn(NamedPerson.From(observer));
-            room.Proceed(
+            room.SetProceedings(
                 draft,
                 room.Proceedings with
                 {

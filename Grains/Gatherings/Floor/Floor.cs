@@ -9,7 +9,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed class Floor(Room room)
 {
-    private readonly FloorTimes _floor = new();
+    private readonly FloorTimes _speakingTimes = new();
 
     public RoomAnswer DecideRaise(RaiseHand raise, Draft draft)
     {
@@ -36,7 +36,14 @@ public sealed class Floor(Room room)
         }
 
         var kind = raise.Order ? EntryKind.OrderRaised : EntryKind.HandRaised;
-        var entry = new Entry(draft.NextSeq, kind, draft.At, member, raise.Actor.Name, Value: _floor.SpokenBy(member));
+        var entry = new Entry(
+            draft.NextSeq,
+            kind,
+            draft.At,
+            member,
+            raise.Actor.Name,
+            Value: _speakingTimes.SpokenBy(member)
+        );
         room.Log.Write(draft, entry);
         return Done with { Seq = entry.Seq, At = entry.At };
     }
@@ -46,7 +53,7 @@ public sealed class Floor(Room room)
         var own = lower.Member.Length == 0 || lower.Member == lower.Actor.Member;
         if (own ? !room.Knows(lower.Actor) : !room.IsOfficer(lower.Actor))
         {
-            return room.RefuseOrder(lower.Actor);
+            return room.RefuseNonOfficer(lower.Actor);
         }
 
         var member = own ? lower.Actor.Member : lower.Member;
@@ -58,7 +65,7 @@ public sealed class Floor(Room room)
         var entry = new Entry(draft.NextSeq, EntryKind.HandLowered, draft.At, lower.Actor.Member, Subject: member);
         if (!own)
         {
-            return room.Log.Order(draft, entry, FloorActions.Skip);
+            return room.Log.WriteAudited(draft, entry, FloorActions.Skip);
         }
 
         room.Log.Write(draft, entry);
@@ -102,7 +109,7 @@ public sealed class Floor(Room room)
             room.Log.Fold.Floor.Seconds > 0
                 ? (draft.At + room.Terms.ClockSet).AddSeconds(room.Log.Fold.Floor.Seconds).ToUnixTimeMilliseconds()
                 : null;
-        return room.Log.Order(
+        return room.Log.WriteAudited(
             draft,
             new Entry(
                 draft.NextSeq,
@@ -121,7 +128,7 @@ public sealed class Floor(Room room)
     {
         foreach (var hand in room.Log.Fold.Floor.Hands)
         {
-            room.Log.Order(
+            room.Log.WriteAudited(
                 draft,
                 new Entry(draft.NextSeq, EntryKind.HandLowered, draft.At, clear.Actor.Member, Subject: hand.Member),
                 FloorActions.Skip
@@ -138,15 +145,15 @@ public sealed class Floor(Room room)
     {
         if (room.Log.Fold.Floor.Speaker is not { } speaker)
         {
-            return room.IsOfficer(end.Actor) ? Done with { At = draft.At } : room.RefuseOrder(end.Actor);
+            return room.IsOfficer(end.Actor) ? Done with { At = draft.At } : room.RefuseNonOfficer(end.Actor);
         }
 
         var entry = new Entry(draft.NextSeq, EntryKind.FloorEnded, draft.At, end.Actor.Member, Subject: speaker.Member);
         if (speaker.Member != end.Actor.Member)
         {
             return room.IsOfficer(end.Actor)
-                ? room.Log.Order(draft, entry, FloorActions.End)
-                : room.RefuseOrder(end.Actor);
+                ? room.Log.WriteAudited(draft, entry, FloorActions.End)
+                : room.RefuseNonOfficer(end.Actor);
         }
 
         room.Log.Write(draft, entry);
@@ -169,7 +176,7 @@ public sealed class Floor(Room room)
         var entry = pause.On
             ? new Entry(draft.NextSeq, EntryKind.FloorPaused, draft.At, pause.Actor.Member, Value: speaker.EndsAt - now)
             : new Entry(draft.NextSeq, EntryKind.FloorResumed, draft.At, pause.Actor.Member, Value: speaker.Left + now);
-        return room.Log.Order(draft, entry, pause.On ? FloorActions.Pause : FloorActions.Resume);
+        return room.Log.WriteAudited(draft, entry, pause.On ? FloorActions.Pause : FloorActions.Resume);
     }
 
     public RoomAnswer DecideFloorRules(SetFloorRules rules, Draft draft)
@@ -184,7 +191,7 @@ public sealed class Floor(Room room)
             return Done with { At = draft.At };
         }
 
-        return room.Log.Order(
+        return room.Log.WriteAudited(
             draft,
             new Entry(
                 draft.NextSeq,
@@ -215,5 +222,5 @@ public sealed class Floor(Room room)
         }
     }
 
-    public void Apply(Entry entry) => _floor.Apply(entry);
+    public void Apply(Entry entry) => _speakingTimes.Apply(entry);
 }

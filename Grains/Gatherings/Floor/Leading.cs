@@ -10,13 +10,13 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed class Leading(Room room)
 {
-    private DateTimeOffset _lastAgain = DateTimeOffset.MinValue;
+    private DateTimeOffset _lastSummonedAgainAt = DateTimeOffset.MinValue;
 
     public void Apply(Entry entry)
     {
         if (entry.Kind == EntryKind.SummonedAgain)
         {
-            _lastAgain = entry.At;
+            _lastSummonedAgainAt = entry.At;
             room.Attendance.Remind(member: null, entry.At);
         }
     }
@@ -55,7 +55,7 @@ public sealed class Leading(Room room)
         room.Conversation.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
         && Rights.AuthorizeSuperior(decide.Actor, room.Info.NodePath) is not null
             ? Refuse(ModerationRefusals.AppealAbove)
-            : room.Conversation.Moderation.Decide(decide, draft);
+            : room.Conversation.Moderation.JudgeAppeal(decide, draft);
 
     public RoomAnswer DecideDecision(Decide decide, Draft draft)
     {
@@ -66,7 +66,9 @@ public sealed class Leading(Room room)
 
         var text = PlainText.Clean(decide.Text, lines: true);
         var said = new Utterance(EntryKind.Decision, text);
-        if (room.Conversation.Posting.Taken.Answer(decide.Actor, decide.ClientId, said, draft) is { } repeated)
+        if (
+            room.Conversation.Posting.UsedIds.AnswerIfRepeat(decide.Actor, decide.ClientId, said, draft) is { } repeated
+        )
         {
             return repeated;
         }
@@ -77,7 +79,7 @@ public sealed class Leading(Room room)
         }
 
         long? item = room.Proceedings.Current > 0 ? room.Proceedings.Current : null;
-        return room.Log.Order(
+        return room.Log.WriteAudited(
             draft,
             new Entry(
                 draft.NextSeq,
@@ -93,20 +95,23 @@ public sealed class Leading(Room room)
         );
     }
 
-    public RoomAnswer DecideAgain(SummonAgain again, Draft draft)
+    public RoomAnswer DecideSummonAgain(SummonAgain again, Draft draft)
     {
         // Skip members who were reminded individually a moment ago.
         var absent = room
             .Attendance.People.Where(static who => who is { Expected: true, Presence: Presence.Absent })
             .ToLookup(who => IsReminded(who, draft.At), static who => who.Member);
-        if (draft.At - _lastAgain < RoomLimits.SummonAgainEvery || (absent[true].Any() && !absent[false].Any()))
+        if (
+            draft.At - _lastSummonedAgainAt < RoomLimits.SummonAgainEvery
+            || (absent[true].Any() && !absent[false].Any())
+        )
         {
             return Refuse(GatheringRefusals.AgainTooSoon);
         }
 
         draft.Add(new Call(draft.At));
         draft.News.Add(("again", [.. absent[false]]));
-        return room.Log.Order(
+        return room.Log.WriteAudited(
             draft,
             new Entry(draft.NextSeq, EntryKind.SummonedAgain, draft.At, again.Actor.Member),
             RoomActions.SummonAgain
@@ -126,13 +131,13 @@ public sealed class Leading(Room room)
             return Done with { At = draft.At };
         }
 
-        if (draft.At - _lastAgain < RoomLimits.SummonAgainEvery || IsReminded(who, draft.At))
+        if (draft.At - _lastSummonedAgainAt < RoomLimits.SummonAgainEvery || IsReminded(who, draft.At))
         {
             return Refuse(GatheringRefusals.AgainTooSoon);
         }
 
         room.Attendance.Remind(who.Member, draft.At);
-        room.Attendance.Touch(who.Member);
+        room.Attendance.MarkChanged(who.Member);
         draft.Add(new Call(draft.At, who.Member));
         draft.Add(new Reminder(who.Member, draft.At));
         draft.News.Add(("again", [who.Member]));

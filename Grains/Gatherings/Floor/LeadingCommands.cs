@@ -46,7 +46,7 @@ public sealed record Decide(Actor Actor, [property: Id(0)] string ClientId, [pro
 [GenerateSerializer, Immutable, Alias("summon-again")]
 public sealed record SummonAgain(Actor Actor) : RoomCommand(Actor), IOrder
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideAgain(this, draft);
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideSummonAgain(this, draft);
 }
 
 /// <summary>Privately reminds one absent member, at most once a minute. It is audited.</summary>

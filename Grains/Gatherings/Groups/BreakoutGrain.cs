@@ -12,9 +12,9 @@ namespace Grains.Gatherings;
 [Alias("breakout")]
 public interface IBreakoutGrain : IRoomGrain
 {
-    /// <inheritdoc cref="IGatheringGrain.Sound"/>
+    /// <inheritdoc cref="IGatheringGrain.PlaySound"/>
     [Alias("sound"), AlwaysInterleave]
-    Task Sound(string member, byte[] packets);
+    Task PlaySound(string member, byte[] packets);
 
     /// <summary>
     /// Reloads what the gathering's grain has stored about the group: its members, who is muted or on site, and whether
@@ -28,7 +28,7 @@ public interface IBreakoutGrain : IRoomGrain
     /// visit for a visitor. Null if they may read nothing.
     /// </summary>
     [Alias("from"), ReadOnly]
-    Task<long?> From(string member);
+    Task<long?> GetReadableFrom(string member);
 }
 
 /// <summary>
@@ -50,22 +50,22 @@ internal sealed class BreakoutGrain(
 
     private readonly RelaySet _relays = new();
     private readonly DeviceSet _devices = new();
-    private OpenMicrophones? _toldMicrophones;
+    private OpenMicrophones? _pushedMicrophones;
     private DateTimeOffset _refreshedAt;
 
     /// <summary>The row as it was loaded, kept until a turn has applied it to the room.</summary>
-    private BreakoutRow? _unfollowed;
+    private BreakoutRow? _unappliedRow;
 
     private string Id => this.GetPrimaryKeyString();
     private RoomTurn<GroupRoom, Draft> Turn => field ??= new(this, journal, log);
-    private RoomTimer Beats => field ??= new(this, OnTick);
+    private RoomTimer Ticks => field ??= new(this, OnTick);
     private GroupRoom? OpenRoom => Turn.State is { IsOpen: true } room ? room : null;
 
-    public override Task OnActivateAsync(CancellationToken cancellationToken) => Find(cancellationToken);
+    public override Task OnActivateAsync(CancellationToken cancellationToken) => EnsureLoaded(cancellationToken);
 
     public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id)
     {
-        await Find();
+        await EnsureLoaded();
         // A latecomer may arrive before the gathering's grain has told this grain to refresh.
         if (OpenRoom is { } room && Array.Exists(commands, it => MayComeFirst(it) && !room.IsSeated(it.Actor.Member)))
         {
@@ -77,14 +77,14 @@ internal sealed class BreakoutGrain(
 
     public async Task<RoomSnapshot?> Subscribe(string node, IRelayObserver relay)
     {
-        await Find();
+        await EnsureLoaded();
         if (OpenRoom is not { } room)
         {
             return null;
         }
 
         _relays.Renew(node, relay, clock.Now());
-        Beats.Start();
+        Ticks.Start();
         return room.Log.ToSnapshot(room.Info);
     }
 
@@ -100,9 +100,9 @@ internal sealed class BreakoutGrain(
         return Task.CompletedTask;
     }
 
-    public Task Sound(string member, byte[] packets)
+    public Task PlaySound(string member, byte[] packets)
     {
-        if (OpenRoom?.Microphones.Book.Admit(member, packets, clock.Now()) is { } run)
+        if (OpenRoom?.Microphones.State.Admit(member, packets, clock.Now()) is { } run)
         {
             _relays.Play(run);
         }
@@ -115,17 +115,17 @@ internal sealed class BreakoutGrain(
         if (OpenRoom is { } room)
         {
             await LocateSpeakers(room, []);
-            await Follow(await breakouts.Read(Id));
+            await ApplyRow(await breakouts.Read(Id));
         }
     }
 
-    public Task<long?> From(string member) => Task.FromResult(OpenRoom?.From(member));
+    public Task<long?> GetReadableFrom(string member) => Task.FromResult(OpenRoom?.GetReadableFrom(member));
 
     public async Task<GroupRoom?> Load(GroupRoom? discarded, bool takesFence, CancellationToken cancellation)
     {
         if (
-            await (takesFence ? breakouts.Take(Id, cancellation) : breakouts.Running(Id)) is not { } row
-            || await gatherings.One(row.Gathering, cancellation) is not { Info: var hall }
+            await (takesFence ? breakouts.TakeOwnership(Id, cancellation) : breakouts.Running(Id)) is not { } row
+            || await gatherings.Find(row.Gathering, cancellation) is not { Info: var hall }
         )
         {
             return null;
@@ -143,7 +143,7 @@ internal sealed class BreakoutGrain(
             room.TakeOver(discarded);
         }
 
-        _unfollowed = row;
+        _unappliedRow = row;
         return room;
     }
 
@@ -152,15 +152,15 @@ internal sealed class BreakoutGrain(
     public WriteBatch? Seal(GroupRoom state, Draft draft)
     {
         state.Microphones.Check(draft.At);
-        return draft.IsEmpty ? null : draft.ToFacts();
+        return draft.IsEmpty ? null : draft.ToWrites();
     }
 
     public ValueTask Publish(GroupRoom state, Draft draft)
     {
-        if (draft.IsTick || draft.Entries.Count > 0 || state.Microphones.Book.State != _toldMicrophones)
+        if (draft.IsTick || draft.Entries.Count > 0 || state.Microphones.State.Snapshot != _pushedMicrophones)
         {
-            _toldMicrophones = state.Microphones.Book.State;
-            _relays.Publish(state.Log.ToFrame(draft) with { Microphones = _toldMicrophones, Gone = state.MovedOut });
+            _pushedMicrophones = state.Microphones.State.Snapshot;
+            _relays.Publish(state.Log.ToFrame(draft) with { Microphones = _pushedMicrophones, Gone = state.MovedOut });
         }
 
         return ValueTask.CompletedTask;
@@ -172,18 +172,18 @@ internal sealed class BreakoutGrain(
     /// <summary>
     /// Loads the room. A group can be called before it exists, so an activation that found no row tries again.
     /// </summary>
-    private async Task Find(CancellationToken cancellation = default)
+    private async Task EnsureLoaded(CancellationToken cancellation = default)
     {
-        if (await Turn.Load(cancellation) is { IsOpen: true } && _unfollowed is { } row)
+        if (await Turn.Load(cancellation) is { IsOpen: true } && _unappliedRow is { } row)
         {
-            await Follow(row);
+            await ApplyRow(row);
         }
     }
 
-    private async Task Follow(BreakoutRow? row)
+    private async Task ApplyRow(BreakoutRow? row)
     {
-        (_refreshedAt, _unfollowed) = (clock.Now(), null);
-        await Turn.Change((room, draft) => room.Follow(row, draft));
+        (_refreshedAt, _unappliedRow) = (clock.Now(), null);
+        await Turn.Change((room, draft) => room.ApplyRow(row, draft));
     }
 
     private async ValueTask<Func<RoomCommand, Draft, RoomAnswer>> Prepare(GroupRoom room, RoomCommand[] commands)
@@ -198,7 +198,7 @@ internal sealed class BreakoutGrain(
 
     private async Task LocateSpeakers(GroupRoom room, IEnumerable<string> newcomers)
     {
-        string[] speakers = [.. room.Microphones.Book.Owners, .. newcomers];
+        string[] speakers = [.. room.Microphones.State.Owners, .. newcomers];
         if (speakers.Length > 0 && journal.IsUp)
         {
             room.SpeakersOnSite = await breakouts.OnSite(Id, speakers);
@@ -221,7 +221,7 @@ internal sealed class BreakoutGrain(
 
         if (OpenRoom is null || _relays.IsEmpty)
         {
-            Beats.Stop();
+            Ticks.Stop();
             return;
         }
 

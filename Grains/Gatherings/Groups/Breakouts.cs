@@ -88,7 +88,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
     }
 
     /// <summary>The group's gathering; null unless the group has ended.</summary>
-    public Task<string?> HallIfBack(string id) =>
+    public Task<string?> FindHallOfEnded(string id) =>
         database.First<string>($"select gathering from breakout where id = {id} and ended = 1");
 
     public async Task<bool> IsOfLifeMeeting(string id) =>
@@ -96,7 +96,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
             await database.First<GatheringType?>(
                 $"select g.type from breakout b join gathering g on g.id = b.gathering where b.id = {id}"
             )
-        )?.IsLife() == true;
+        )?.IsLifeMeeting() == true;
 
     internal Task<BreakoutRow?> Read(string id) =>
         database.First<BreakoutRow>($"select {Columns} from breakout where id = {id}");
@@ -122,7 +122,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
     /// Takes ownership of a running group by raising its fence number, so that no older activation of its grain can
     /// write.
     /// </summary>
-    internal Task<BreakoutRow?> Take(string id, CancellationToken cancellation) =>
+    internal Task<BreakoutRow?> TakeOwnership(string id, CancellationToken cancellation) =>
         database.WriteAsync(
             async (_, transaction) =>
                 await transaction.Query<BreakoutRow>(
@@ -139,7 +139,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
     /// counts for the host branch.
     /// </summary>
     /// <param name="only">Null for everybody.</param>
-    internal async Task<Dictionary<string, SplitUnit>> Units(GatheringInfo info, SplitBy by, string[]? only = null)
+    internal async Task<Dictionary<string, SplitUnit>> Units(GatheringInfo info, SplitBy splitBy, string[]? only = null)
     {
         Sql some = only is null ? $"" : Among(only);
         var rows = await database.Query<(string Member, string Id, string Name)>(
@@ -147,7 +147,8 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
             select s.member, u.id, u.name from roster_line r
             join membership s on s.member = r.member and s.until is null and s.kind in ('Card', 'Home')
             join node n on n.id = s.node
-            join node u on u.id = case when {by == SplitBy.Branch} = 1 and n.kind = 'Group' then n.parent else n.id end
+            join node u on u.id = case when {splitBy
+                == SplitBy.Branch} = 1 and n.kind = 'Group' then n.parent else n.id end
             where r.gathering = {info.Id} {some}
             order by case when substr(n.path, 1, length({info.NodePath})) = {info.NodePath} then 0 else 1 end, s.kind
             """

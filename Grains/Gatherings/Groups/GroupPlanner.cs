@@ -66,7 +66,7 @@ internal static class GroupPlanner
 
     private static IEnumerable<PlannedGroup> GroupsOf(SplitUnit unit, GroupSeat[] people)
     {
-        var parts = Deal(people, Breakout.MaxPeople);
+        var parts = Deal(people, BreakoutLimits.MaxPeople);
         return parts.Select(
             (seats, nth) => new PlannedGroup(parts.Length > 1 ? $"{unit.Name}（{nth + 1}）" : unit.Name, unit.Id, seats)
         );

@@ -109,8 +109,8 @@ public static class GroupRefusals
 
     public static readonly Refusal SummaryLength = new(
         "summary.length",
-        $"小结不能为空，也不能超过 {Breakout.SummaryCodePoints} 个字。",
-        $"A summary has 1 to {Breakout.SummaryCodePoints} characters.",
+        $"小结不能为空，也不能超过 {BreakoutLimits.SummaryCodePoints} 个字。",
+        $"A summary has 1 to {BreakoutLimits.SummaryCodePoints} characters.",
         400
     );
 

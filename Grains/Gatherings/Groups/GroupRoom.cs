@@ -64,7 +64,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     public bool IsSeated(string member) => SeatOf(member) is not null;
 
     /// <summary>The sequence number after which the member may read the log; null if they may read nothing.</summary>
-    public long? From(string member) =>
+    public long? GetReadableFrom(string member) =>
         IsSeated(member) ? 0
         : _visits.TryGetValue(member, out var from) ? from
         : null;
@@ -91,7 +91,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     }
 
     /// <summary>Applies what the hall has stored: who belongs here, and whether the group has ended.</summary>
-    public void Follow(BreakoutRow? row, Draft draft)
+    public void ApplyRow(BreakoutRow? row, Draft draft)
     {
         if (row is not { Ended: false })
         {
@@ -105,7 +105,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         if (!People.SequenceEqual(before) || !People.SequenceEqual(Proceedings.Group!.People))
         {
             var visitors = Array.FindAll(Proceedings.Observers, visitor => !IsSeated(visitor.Member));
-            Proceed(
+            SetProceedings(
                 draft,
                 Proceedings with
                 {
@@ -143,7 +143,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
             _ => Refuse(command, GroupRefusals.NotHere),
         };
 
-    public void Proceed(Draft draft, Proceedings next) =>
+    public void SetProceedings(Draft draft, Proceedings next) =>
         Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Proceedings, draft.At) { Proceedings = next });
 
     public bool Knows(Actor actor) => IsSeated(actor.Member) || (_visits.ContainsKey(actor.Member) && MayVisit(actor));
@@ -157,7 +157,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 
     bool IMicrophoneHost.IsOnSite(string member) => SpeakersOnSite.Contains(member);
 
-    Refusal? IMicrophoneHost.AuthorizeHeard(Actor actor) =>
+    Refusal? IMicrophoneHost.AuthorizeSpeaking(Actor actor) =>
         !IsOpen ? GroupRefusals.NotOut
         : _movedOut.ContainsKey(actor.Member) ? CommonRefusals.NotFound
         : IsMuted(actor.Member) ? PostRefusals.Muted
@@ -188,7 +188,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         if (Proceedings.Group is { } group && on != group.CalledAt.HasValue)
         {
             long? at = on ? draft.At.ToUnixTimeMilliseconds() : null;
-            Proceed(draft, Proceedings with { Group = group with { CalledAt = at } });
+            SetProceedings(draft, Proceedings with { Group = group with { CalledAt = at } });
             draft.Add(SqlWrite.Must($"update breakout set called_at = {at ?? 0} where id = {Log.Id}"));
         }
 
@@ -221,7 +221,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         {
             Officer = false,
             MaySpeak = !IsMuted(member),
-            From = From(member)!.Value,
+            From = GetReadableFrom(member)!.Value,
         };
         return Done with { At = draft.At, Entrance = entrance };
     }
@@ -240,7 +240,13 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 
         if (!IsAnnounced(visitor.Member))
         {
-            Proceed(draft, Proceedings with { Observers = [.. Proceedings.Observers, NamedPerson.From(visitor)] });
+            SetProceedings(
+                draft,
+                Proceedings with
+                {
+                    Observers = [.. Proceedings.Observers, NamedPerson.From(visitor)],
+                }
+            );
         }
     }
 
@@ -262,7 +268,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         if (_visits.Remove(member))
         {
             var others = Array.FindAll(Proceedings.Observers, visitor => visitor.Member != member);
-            Proceed(draft, Proceedings with { Observers = others });
+            SetProceedings(draft, Proceedings with { Observers = others });
         }
 
         return Done;

@@ -17,7 +17,7 @@ internal sealed class GroupSummary(GroupRoom room)
         var refusal =
             !room.IsInside(write.Actor.Member) ? GatheringRefusals.NotInside
             : isOthers && (group.IsWriting || write.Text is not null) ? GroupRefusals.OtherWriter
-            : PlainText.CodePoints(text) > Breakout.SummaryCodePoints ? GroupRefusals.SummaryLength
+            : PlainText.CodePoints(text) > BreakoutLimits.SummaryCodePoints ? GroupRefusals.SummaryLength
             : write.Step == SummaryStep.HandIn && text.Length == 0 ? GroupRefusals.SummaryLength
             : null;
         if (refusal is not null)
@@ -35,7 +35,7 @@ internal sealed class GroupSummary(GroupRoom room)
         };
         if (next != group)
         {
-            room.Proceed(draft, room.Proceedings with { Group = next });
+            room.SetProceedings(draft, room.Proceedings with { Group = next });
             draft.Add(
                 SqlWrite.Must(
                     $"update breakout set summary = {text}, handed_in = {next.HandedIn} where id = {room.Log.Id}"
@@ -54,7 +54,7 @@ internal sealed class GroupSummary(GroupRoom room)
     {
         if (room.Proceedings.Group is { IsWriting: true, Writer: { } writer } group && !room.IsSeated(writer.Member))
         {
-            room.Proceed(draft, room.Proceedings with { Group = group with { IsWriting = false } });
+            room.SetProceedings(draft, room.Proceedings with { Group = group with { IsWriting = false } });
         }
     }
 
@@ -65,10 +65,10 @@ internal sealed class GroupSummary(GroupRoom room)
     {
         if (
             room.Proceedings.Group is { IsWriting: true } group
-            && draft.At - (_writtenAt ??= draft.At) >= Breakout.WriterIdle
+            && draft.At - (_writtenAt ??= draft.At) >= BreakoutLimits.WriterIdle
         )
         {
-            room.Proceed(draft, room.Proceedings with { Group = group with { IsWriting = false } });
+            room.SetProceedings(draft, room.Proceedings with { Group = group with { IsWriting = false } });
         }
     }
 }

@@ -36,7 +36,10 @@ public sealed class GroupsState
         var unit = UnitsOfLatecomers.GetValueOrDefault(member)?.Id;
         return _groups
             .MinBy(group =>
-                (group.Value.Unit != unit || group.Value.Seats.Length >= Breakout.MaxPeople, group.Value.Seats.Length)
+                (
+                    group.Value.Unit != unit || group.Value.Seats.Length >= BreakoutLimits.MaxPeople,
+                    group.Value.Seats.Length
+                )
             )
             .Key;
     }

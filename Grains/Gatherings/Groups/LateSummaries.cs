@@ -38,7 +38,7 @@ public sealed class LateSummaries(Room room)
         var refusal =
             room.Log.Fold.IsMuted(member) ? PostRefusals.Muted
             : write is { Text: null, Step: not SummaryStep.HandIn } ? null
-            : PlainText.CodePoints(text) is 0 or > Breakout.SummaryCodePoints ? GroupRefusals.SummaryLength
+            : PlainText.CodePoints(text) is 0 or > BreakoutLimits.SummaryCodePoints ? GroupRefusals.SummaryLength
             : isStale && text != row.Summary ? GroupRefusals.SummaryChanged
             : null;
         if (refusal is not null)

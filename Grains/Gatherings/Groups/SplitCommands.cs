@@ -76,7 +76,7 @@ public sealed record AnnounceToGroups(Actor Actor, [property: Id(0)] string Clie
     : RoomCommand(Actor),
         IOrder
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.DecideTellGroups(this, draft);
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.DecideAnnouncement(this, draft);
 }
 
 /// <summary>Audit action names. They are stored: never rename one.</summary>

@@ -18,7 +18,7 @@ public sealed class Splitting(Room room)
         !room.IsOpen ? GatheringRefusals.NotOpen
         : room.Chairing.AuthorizeChair(actor) is { } refusal ? refusal
         : request.By is not { } how || !Enum.IsDefined(how) ? CommonRefusals.Invalid
-        : how == SplitBy.Random && request.Size is not (>= 2 and <= Breakout.MaxPeople) ? GroupRefusals.Size
+        : how == SplitBy.Random && request.Size is not (>= 2 and <= BreakoutLimits.MaxPeople) ? GroupRefusals.Size
         : null;
 
     /// <summary>
@@ -44,7 +44,7 @@ public sealed class Splitting(Room room)
             request.By == SplitBy.Random
                 ? GroupPlanner.AtRandom(people, request.Size!.Value, Random.Shared)
                 : GroupPlanner.ByUnit(people, units);
-        return groups.Length > Breakout.MaxGroups ? (GroupRefusals.TooMany, []) : (null, groups);
+        return groups.Length > BreakoutLimits.MaxGroups ? (GroupRefusals.TooMany, []) : (null, groups);
     }
 
     public Refusal? Split(Actor actor, SplitRequest request, PlannedGroup[] groups, Draft draft)
@@ -86,10 +86,10 @@ public sealed class Splitting(Room room)
             );
         }
 
-        room.Stage.Microphones.Book.CloseAll();
+        room.Stage.Microphones.State.CloseAll();
         room.Feeds.EndAll(draft);
         room.FilmShow.Pause(draft);
-        room.Proceed(
+        room.SetProceedings(
             draft,
             room.Proceedings with
             {
@@ -145,7 +145,7 @@ public sealed class Splitting(Room room)
             Groups.SizeOf(move.Group) is not { } size ? GroupRefusals.NoSuchGroup
             : who is null || (from is null && !GoesToAGroup(who, room.Proceedings.Split!.Leader))
                 ? GroupRefusals.NotMovable
-            : size >= Breakout.MaxPeople ? GroupRefusals.Full
+            : size >= BreakoutLimits.MaxPeople ? GroupRefusals.Full
             : null;
         if (refusal is not null)
         {
@@ -187,7 +187,7 @@ public sealed class Splitting(Room room)
                 return Refuse(tooLong);
             }
 
-            room.Proceed(draft, room.Proceedings with { Split = split with { EndsAt = at } });
+            room.SetProceedings(draft, room.Proceedings with { Split = split with { EndsAt = at } });
         }
 
         return Done with
@@ -196,17 +196,20 @@ public sealed class Splitting(Room room)
         };
     }
 
-    public RoomAnswer DecideTellGroups(AnnounceToGroups tell, Draft draft)
+    public RoomAnswer DecideAnnouncement(AnnounceToGroups announcement, Draft draft)
     {
         if (room.Proceedings.Split is not { } split)
         {
             return Refuse(GroupRefusals.NotOut);
         }
 
-        var posted = room.Conversation.Post(new Post(tell.Actor, tell.ClientId, tell.Text, null, null), draft);
+        var posted = room.Conversation.Post(
+            new Post(announcement.Actor, announcement.ClientId, announcement.Text, null, null),
+            draft
+        );
         if (posted.Refusal is null && posted.Seq > (split.Notice ?? split.Round))
         {
-            room.Proceed(draft, room.Proceedings with { Split = split with { Notice = posted.Seq } });
+            room.SetProceedings(draft, room.Proceedings with { Split = split with { Notice = posted.Seq } });
         }
 
         return posted;
@@ -227,7 +230,7 @@ public sealed class Splitting(Room room)
             draft.Add(SqlWrite.May($"update breakout set ended = 1 where gathering = {room.Id} and ended = 0"));
             (draft.ChangedGroups ??= []).UnionWith(Groups.Ids);
             Groups = null;
-            room.Proceed(draft, room.Proceedings with { Split = null, HadGroups = true });
+            room.SetProceedings(draft, room.Proceedings with { Split = null, HadGroups = true });
         }
     }
 
@@ -260,7 +263,7 @@ public sealed class Splitting(Room room)
     }
 
     private Refusal? ValidateGroupsEnd(long endsAt, Draft draft) =>
-        endsAt - WallTime(draft) is <= 0 or > Breakout.MaxMinutes * 60_000L ? GroupRefusals.Minutes
+        endsAt - WallTime(draft) is <= 0 or > BreakoutLimits.MaxMinutes * 60_000L ? GroupRefusals.Minutes
         : endsAt > room.Terms.ClosesAt.ToUnixTimeMilliseconds() ? GroupRefusals.PastTheEnd
         : null;
 

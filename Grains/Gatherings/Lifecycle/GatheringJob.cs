@@ -13,7 +13,7 @@ public sealed class GatheringJob(IGatheringStore store) : IFeature, IJob
     {
         foreach (var gathering in await store.Pending(now, cancellation))
         {
-            await JobTurn.Beside(grains.GetGrain<IGatheringGrain>(gathering).Tick);
+            await JobTurn.RunInBackground(grains.GetGrain<IGatheringGrain>(gathering).Tick);
         }
     }
 }

@@ -21,7 +21,7 @@ public sealed class Lifecycle(Room room)
     public void Open(Draft draft)
     {
         var (end, length) = (room.Terms.ClosesAt, room.Terms.ClosesAt - room.Info.OpensAt);
-        room.Change(
+        room.SetTerms(
             draft,
             room.Terms with
             {
@@ -31,7 +31,7 @@ public sealed class Lifecycle(Room room)
             }
         );
         room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Opened, draft.At));
-        room.Conversation.Rules.Notify(draft);
+        room.Conversation.Rules.LogCurrentRules(draft);
         room.Agenda.ShowMaterial(draft);
         // Notify nobody if the planned end has already passed.
         if (draft.At < end)
@@ -68,7 +68,7 @@ public sealed class Lifecycle(Room room)
         {
             // The system clock was set. The meeting keeps its length, so announce its end by the new system time.
             var until = room.EndsAt + clockSet;
-            room.Change(draft, room.Terms with { ClockSet = clockSet });
+            room.SetTerms(draft, room.Terms with { ClockSet = clockSet });
             room.Log.Write(
                 draft,
                 new Entry(draft.NextSeq, EntryKind.Extended, draft.At, Value: until.ToUnixTimeMilliseconds())
@@ -114,14 +114,14 @@ public sealed class Lifecycle(Room room)
     {
         // If the meeting is already past its end, the extension counts from now.
         var from = draft.At > room.EndsAt ? draft.At + room.Terms.ClockSet : room.Terms.ClosesAt;
-        var longest = room.Overtime.RunningElection is null ? room.Info.Type.LongestLength() : RoomLimits.WholeDay;
+        var longest = room.Overtime.RunningElection is null ? room.Info.Type.MaxLength() : RoomLimits.WholeDay;
         var until = from + TimeSpan.FromMinutes(Math.Clamp(extend.Minutes, 0, 60));
         if (extend.Minutes is < 1 or > 60 || until - room.Terms.ClockSet > room.Terms.OpenedAt + longest)
         {
             return Refuse(GatheringRefusals.ExtendTooLong);
         }
 
-        return room.Log.Order(
+        return room.Log.WriteAudited(
             draft,
             new Entry(
                 draft.NextSeq,
@@ -137,7 +137,7 @@ public sealed class Lifecycle(Room room)
     public RoomAnswer DecideClose(Close close, Draft draft)
     {
         // Closing prevents all further votes, so an officer who only observes must not overrule the chair.
-        if (room.Info.Type.Votes() && !room.Chairing.MayChair(close.Actor) && !room.Chairing.ChairIsGone(draft.At))
+        if (room.Info.Type.HoldsVotes() && !room.Chairing.MayChair(close.Actor) && !room.Chairing.ChairIsGone(draft.At))
         {
             return Refuse(AgendaRefusals.ChairOnly);
         }
@@ -154,7 +154,7 @@ public sealed class Lifecycle(Room room)
     }
 
     /// <summary>Stores a signed version of the minutes. The first one sets the state to Signed.</summary>
-    public void Sign(Draft draft, MinutesVersion signed)
+    public void SignMinutes(Draft draft, MinutesVersion signed)
     {
         draft.Add(Minutes = signed);
         if (signed.Body.Record?.Served is { } served)
@@ -166,7 +166,7 @@ public sealed class Lifecycle(Room room)
         draft.Add(new GatheringTouched());
         if (room.Terms.State == GatheringState.Closed)
         {
-            room.Change(draft, room.Terms with { State = GatheringState.Signed });
+            room.SetTerms(draft, room.Terms with { State = GatheringState.Signed });
         }
 
         draft.Audit(
@@ -217,7 +217,7 @@ public sealed class Lifecycle(Room room)
             return;
         }
 
-        room.Change(draft, room.Terms with { State = GatheringState.Closed, ClosedAt = ended ?? draft.At });
+        room.SetTerms(draft, room.Terms with { State = GatheringState.Closed, ClosedAt = ended ?? draft.At });
         draft.Add(Minutes = MinutesDraft.Write(room));
         draft.Add(new NotJoined());
         LapsedPlaces.Mark(room.Info, draft);
@@ -238,7 +238,7 @@ public sealed class Lifecycle(Room room)
     private void EndTrial(Draft draft)
     {
         Array.ForEach(Trials.Forget(room.Id), write => draft.Add(write));
-        room.Change(draft, room.Terms with { Proceedings = Proceedings.None });
+        room.SetTerms(draft, room.Terms with { Proceedings = Proceedings.None });
         room.Planning.CallOff(draft, GatheringState.NotHeld, reason: null);
     }
 }

@@ -17,7 +17,7 @@ public sealed class Outage(Room room)
     public bool LostTheMeeting { get; private set; }
 
     /// <summary>Marks a planned meeting as not held, because its whole time passed before it could open.</summary>
-    public void Miss(Draft draft)
+    public void MarkMissed(Draft draft)
     {
         room.Planning.CallOff(draft, GatheringState.NotHeld, reason: null);
         draft.Audit("hub", PlanActions.NotHeld, room.Id);

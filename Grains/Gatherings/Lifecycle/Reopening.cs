@@ -27,7 +27,7 @@ public sealed class Reopening(Room room)
     {
         var closesAt =
             room.Terms.ClosesAt > draft.At + MinRemainingTime ? room.Terms.ClosesAt : draft.At + MinRemainingTime;
-        room.Change(
+        room.SetTerms(
             draft,
             room.Terms with
             {

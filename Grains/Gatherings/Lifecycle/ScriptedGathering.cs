@@ -27,20 +27,20 @@ public sealed class ScriptedGathering
             Proceedings = plan ?? Proceedings.None,
         };
         await store.Create(info, terms, Guid.NewGuid().ToString("N")[..8], default);
-        return new ScriptedGathering(journal, new Room((await store.Take(info.Id, default))!, new RoomOptions()));
+        return new ScriptedGathering(journal, new Room((await store.TakeFence(info.Id, default))!, new RoomOptions()));
     }
 
     /// <summary>Opens the gathering at its planned time, and returns its roster.</summary>
     public async Task<IReadOnlyList<RosterLine>> OpenAsync(IGatheringStore store)
     {
-        var roster = await store.Freeze(_room.Info, default);
+        var roster = await store.FreezeRoster(_room.Info, default);
         _room.Attendance.Load(roster);
         await WriteAsync(_room.Info.OpensAt, _room.Lifecycle.Open);
         return roster;
     }
 
     /// <summary>Runs the commands as of the given time, and returns the last sequence number of the log.</summary>
-    public async Task<long> TellAsync(DateTimeOffset at, params IEnumerable<RoomCommand> commands)
+    public async Task<long> SubmitAsync(DateTimeOffset at, params IEnumerable<RoomCommand> commands)
     {
         await WriteAsync(at, draft =>
         {
@@ -60,13 +60,13 @@ public sealed class ScriptedGathering
         WriteAsync(at, draft => Array.ForEach(gists, draft.Add));
 
     public Task SignAsync(DateTimeOffset at, Actor actor) =>
-        WriteAsync(at, draft => _room.Lifecycle.Sign(draft, _room.Lifecycle.Minutes!.SignedAs(actor, at)));
+        WriteAsync(at, draft => _room.Lifecycle.SignMinutes(draft, _room.Lifecycle.Minutes!.SignedAs(actor, at)));
 
     private async Task WriteAsync(DateTimeOffset at, Action<Draft> decide)
     {
         var draft = _room.Begin(at);
         decide(draft);
-        if (!draft.IsEmpty && await _journal.AppendAsync(draft.ToFacts()) is not Commit.Done and var outcome)
+        if (!draft.IsEmpty && await _journal.AppendAsync(draft.ToWrites()) is not Commit.Done and var outcome)
         {
             throw new InvalidOperationException($"The gathering could not be written: {outcome}.");
         }

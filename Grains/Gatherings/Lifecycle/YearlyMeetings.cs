@@ -15,7 +15,7 @@ public static class YearlyMeetings
     /// debrief or the evaluation of members (民主评议).
     /// </summary>
     public static bool IsYearly(GatheringType type, string topic, IEnumerable<AgendaItem> agenda) =>
-        type.IsLife()
+        type.IsLifeMeeting()
         || (
             type is not (GatheringType.Flash or GatheringType.BranchCommittee or GatheringType.GroupMeeting)
             && agenda

@@ -98,7 +98,7 @@ public sealed record Entry(
     public bool Calls(string? member) => Called is not null && Array.IndexOf(Called, member) >= 0;
 
     /// <summary>Whether only the muted or unmuted member and the officers may see the entry.</summary>
-    public bool IsDiscreet => Kind is EntryKind.Muted or EntryKind.Unmuted;
+    public bool IsPrivate => Kind is EntryKind.Muted or EntryKind.Unmuted;
 
     /// <summary>
     /// The name to show. For entries about muting or giving the floor, that is the subject's name, which is stored in
@@ -109,7 +109,7 @@ public sealed record Entry(
     /// <summary>The text to show beside the name, or null if the text is the name.</summary>
     public string? Said => IsTextAName ? null : Text;
 
-    private bool IsTextAName => IsDiscreet || Kind == EntryKind.FloorGiven;
+    private bool IsTextAName => IsPrivate || Kind == EntryKind.FloorGiven;
 
     /// <summary>Whether it is a chat's notice (公告): a message that stays pinned until a date.</summary>
     public bool IsNotice => Kind == EntryKind.Message && Value is not null;
@@ -130,7 +130,7 @@ public sealed record Entry(
     /// not repeat the text of those messages.
     /// </param>
     public Entry For(string? reader, bool officer, long from = 0) =>
-        (IsDiscreet && !officer && reader != Subject) || (Seq <= from && !IsNotice)
+        (IsPrivate && !officer && reader != Subject) || (Seq <= from && !IsNotice)
             ? new Entry(Seq, EntryKind.Reactions, At)
         : Repeats == 0 || Repeats > from ? this
         : Kind == EntryKind.Message ? this with { Quote = null }

@@ -81,7 +81,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             """;
 
     /// <summary>Returns the entry, or null if there is none.</summary>
-    public async Task<Entry?> One(string gathering, long seq, CancellationToken cancellation = default) =>
+    public async Task<Entry?> FindEntry(string gathering, long seq, CancellationToken cancellation = default) =>
         (
             await database.First<EntryRow>(
                 $"{EntryRow.Select} where gathering = {gathering} and seq = {seq}",
@@ -90,7 +90,11 @@ public sealed class LogQueries(HubDatabase database) : IFeature
         )?.Entry;
 
     /// <summary>Returns these entries, followed by the entries that hid, restored or edited them.</summary>
-    public async Task<Entry[]> Whole(string gathering, long[] seqs, CancellationToken cancellation = default) =>
+    public async Task<Entry[]> ReadWithHistory(
+        string gathering,
+        long[] seqs,
+        CancellationToken cancellation = default
+    ) =>
         [
             .. await Entries($"gathering = {gathering} and seq in {seqs} order by seq", cancellation),
             .. await GetAlterations(gathering, seqs, cancellation),
@@ -104,14 +108,19 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             seqs.Length == 0
                 ? []
                 : await Entries($"gathering = {gathering} and seq in {seqs} and kind in {kinds} order by seq", default);
-        return [.. messages.Select((await About(gathering, messages)).Told).Where(static it => it.Text is not null)];
+        return
+        [
+            .. messages
+                .Select((await LoadRetractions(gathering, messages)).ApplyTo)
+                .Where(static it => it.Text is not null),
+        ];
     }
 
     /// <summary>
     /// Reads which messages of a page were later hidden or edited. Call it after reading the page, so that no change
     /// between the two reads is missed.
     /// </summary>
-    public async Task<Retractions> About(
+    public async Task<Retractions> LoadRetractions(
         string gathering,
         IReadOnlyList<Entry> page,
         CancellationToken cancellation = default

@@ -3,7 +3,7 @@ namespace Grains.Gatherings;
 /// <summary>
 /// Tracks which messages of a room's append-only log were later hidden or edited, so that their old text is not sent
 /// again. That covers a hidden message with its edits and quotes, and text that an edit replaced. Code that sends old
-/// entries, from a buffer or from the database, must pass each through <see cref="Told"/>. It is not thread-safe.
+/// entries, from a buffer or from the database, must pass each through <see cref="ApplyTo"/>. It is not thread-safe.
 /// </summary>
 public sealed class Retractions
 {
@@ -39,7 +39,7 @@ public sealed class Retractions
     }
 
     /// <summary>Returns the entry as it may be sent now: without hidden content, and with its latest text.</summary>
-    public Entry Told(Entry entry) =>
+    public Entry ApplyTo(Entry entry) =>
         entry.Kind switch
         {
             EntryKind.Message when IsHidden(entry.Seq) => WithoutHiddenQuote(entry) with

@@ -12,7 +12,7 @@ public interface IMeetingDuties
     Task<DutyProof> Get(Actor actor, GatheringInfo info);
 
     /// <summary>What an open meeting would lack if it ended now; null if nothing.</summary>
-    Task<DutyShortfall?> IfEnded(string gathering, DateTimeOffset now);
+    Task<DutyShortfall?> GetShortfallIfEnded(string gathering, DateTimeOffset now);
 
     /// <summary>Checks the kind, the duties and the year that the signer of the minutes chose.</summary>
     Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(

@@ -65,7 +65,7 @@ public static partial class RecordKeys
     /// </param>
     public static Refusal? ValidateTyped(RecordField field, int agenda, bool isLate)
     {
-        var ofItem = OfItem().Match(field.Key);
+        var ofItem = ItemKeyPattern().Match(field.Key);
         var isKnown =
             field.Key is Place or Recorder or Remarks
             || (field.Key is Chair or Lecturer && isLate)
@@ -85,5 +85,5 @@ public static partial class RecordKeys
         @"^((title|text)/(?<item>[1-9][0-9]?|a-[\w-]{1,40})|(speaker|speech)/(?<item>[1-9]?[0-9]|a-[\w-]{1,40})/[\w-]{1,40})\z",
         RegexOptions.ExplicitCapture
     )]
-    private static partial Regex OfItem();
+    private static partial Regex ItemKeyPattern();
 }

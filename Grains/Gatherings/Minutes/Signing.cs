@@ -35,7 +35,7 @@ public sealed class Signing(Room room, Draft draft)
         }
 
         var signed = latest.SignedAs(actor, draft.At, note, why.Length > 0 ? why : null, record);
-        room.Lifecycle.Sign(draft, signed);
+        room.Lifecycle.SignMinutes(draft, signed);
         return new SignAnswer(null, signed);
     }
 

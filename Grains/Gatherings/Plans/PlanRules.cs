@@ -49,7 +49,7 @@ public static class PlanRules
         RosterScope.IsOfficer(info, actor)
         && (info.Summoner == actor.Member || RosterScope.KeepsAttendance(info, actor))
         && (
-            !info.Type.Votes()
+            !info.Type.HoldsVotes()
             || RosterScope.MayChair(info, actor)
             || Rights.AuthorizePersonnel(
                 actor with

@@ -10,17 +10,17 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed class Planning(Room room)
 {
-    public RoomAnswer DecideReschedule(Reschedule to, Draft draft)
+    public RoomAnswer DecideReschedule(Reschedule reschedule, Draft draft)
     {
         var sent = new
         {
-            OpensAt = to.OpensAt.Ms(),
-            Place = to.Place ?? room.Info.Place,
-            Topic = to.Topic ?? room.Info.Topic,
-            ForYear = to.ForYear ?? room.Info.ForYear,
+            OpensAt = reschedule.OpensAt.Ms(),
+            Place = reschedule.Place ?? room.Info.Place,
+            Topic = reschedule.Topic ?? room.Info.Topic,
+            ForYear = reschedule.ForYear ?? room.Info.ForYear,
         };
         var clash = Edits.Merge(
-            to.Was,
+            reschedule.Was,
             sent,
             new
             {
@@ -32,7 +32,7 @@ public sealed class Planning(Room room)
             out var edit
         );
         var (opensAt, place) = (DateTimeOffset.FromUnixTimeMilliseconds(edit.OpensAt), PlainText.Clean(edit.Place));
-        if ((AuthorizeChange(to.Actor, draft.At) ?? clash ?? ValidateNewTime(opensAt, draft.At)) is { } refusal)
+        if ((AuthorizeChange(reschedule.Actor, draft.At) ?? clash ?? ValidateNewTime(opensAt, draft.At)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -60,7 +60,7 @@ public sealed class Planning(Room room)
 
         if (opensAt != room.Info.OpensAt)
         {
-            room.Change(draft, room.Terms with { ClosesAt = opensAt + (room.Terms.ClosesAt - room.Info.OpensAt) });
+            room.SetTerms(draft, room.Terms with { ClosesAt = opensAt + (room.Terms.ClosesAt - room.Info.OpensAt) });
             ForgetReplies(draft);
         }
 
@@ -75,13 +75,13 @@ public sealed class Planning(Room room)
                 """
             )
         );
-        TouchItsYear(draft);
+        QueueDutyRecalculation(draft);
         if (isMoved)
         {
-            NotifyInvited(draft, Urgency.Meeting, room.Id, to.Actor);
+            NotifyInvited(draft, Urgency.Meeting, room.Id, reschedule.Actor);
         }
 
-        draft.Audit(to.Actor.Member, RoomActions.Reschedule, room.Id, $"{opensAt.ToUnixTimeMilliseconds()}");
+        draft.Audit(reschedule.Actor.Member, RoomActions.Reschedule, room.Id, $"{opensAt.ToUnixTimeMilliseconds()}");
         draft.News.Add(("planned", null));
         return Done with { At = draft.At };
     }
@@ -94,7 +94,7 @@ public sealed class Planning(Room room)
     /// <summary>Moves the opening to now. The meeting keeps its length, and the members' replies stay valid.</summary>
     public void BringForward(Actor actor, Draft draft)
     {
-        room.Change(draft, room.Terms with { ClosesAt = draft.At + (room.Terms.ClosesAt - room.Info.OpensAt) });
+        room.SetTerms(draft, room.Terms with { ClosesAt = draft.At + (room.Terms.ClosesAt - room.Info.OpensAt) });
         room.Info = room.Info with { OpensAt = draft.At };
         draft.Add(
             SqlWrite.May($"update gathering set opens_at = {draft.At}, revision = revision + 1 where id = {room.Id}")
@@ -152,7 +152,7 @@ public sealed class Planning(Room room)
     // Clearing the opening time and the roster keeps the meeting and its absences out of all statistics.
     public void CallOff(Draft draft, GatheringState state, string? reason)
     {
-        room.Change(draft, room.Terms with { State = state, OpenedAt = null, ClosedAt = draft.At });
+        room.SetTerms(draft, room.Terms with { State = state, OpenedAt = null, ClosedAt = draft.At });
         ForgetReplies(draft);
         draft.Add(SqlWrite.May($"delete from roster_line where gathering = {room.Id}"));
         draft.Add(
@@ -160,12 +160,12 @@ public sealed class Planning(Room room)
                 $"update gathering set frozen = 0, cancel_reason = {reason}, revision = revision + 1 where id = {room.Id}"
             )
         );
-        TouchItsYear(draft);
+        QueueDutyRecalculation(draft);
         draft.News.Add(("closed", null));
     }
 
     // A meeting can be planned to fulfil last year's duty, which stays open only while it is planned. So recompute it.
-    private void TouchItsYear(Draft draft)
+    private void QueueDutyRecalculation(Draft draft)
     {
         if (room.Info.ForYear is not null)
         {

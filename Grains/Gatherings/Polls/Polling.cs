@@ -14,7 +14,7 @@ public sealed class Polling(Room room)
 
     public RoomAnswer DecidePrepare(PreparePoll prepare, Draft draft)
     {
-        if (prepare.Form.Checked() is not { } form)
+        if (prepare.Form.CleanOrNull() is not { } form)
         {
             return Refuse(PollRefusals.Form);
         }
@@ -78,7 +78,7 @@ public sealed class Polling(Room room)
 
         Put(draft, new PollDraft(form.Id, Form: null));
         var eligible = room.Attendance.People.Count(w => ValidateBallot(w, form) is null);
-        return room.Log.Order(
+        return room.Log.WriteAudited(
             draft,
             new Entry(
                 draft.NextSeq,
@@ -178,7 +178,7 @@ public sealed class Polling(Room room)
     // Answering a poll of one's own earns nothing, or one person could collect points alone.
     private void RewardAnswer(Draft draft, OpenedPoll poll, string member)
     {
-        if (room.Info.Type.EarnsPoints() && member != poll.AskedBy && room.Attendance.Find(member) is { Earns: true })
+        if (room.Info.Type.EarnsPoints() && member != poll.OpenedBy && room.Attendance.Find(member) is { Earns: true })
         {
             draft.Add(new Award(member, PointRules.Poll, room.Earnings.SourceOf(poll.Seq), draft.At));
         }
@@ -195,7 +195,7 @@ public sealed class Polling(Room room)
             EndPoll(draft, poll, actorId: null);
         }
 
-        foreach (var poll in Polls.Running.Where(static p => !p.IsTold))
+        foreach (var poll in Polls.Running.Where(static p => !p.IsLogUpToDate))
         {
             room.Log.Write(
                 draft,
@@ -213,7 +213,7 @@ public sealed class Polling(Room room)
 
     public void EndPoll(Draft draft, OpenedPoll poll, string? actorId)
     {
-        var tally = Polls.MayTell(poll) ? poll.Counts : null;
+        var tally = Polls.MayPublishTally(poll) ? poll.Counts : null;
         room.Log.Write(
             draft,
             new Entry(

@@ -78,7 +78,7 @@ public sealed record PollForm(
     public bool Revisable => !Anonymous;
 
     /// <summary>Returns the form with cleaned texts, or null if it is invalid.</summary>
-    public PollForm? Checked()
+    public PollForm? CleanOrNull()
     {
         var form = this with
         {
@@ -124,12 +124,12 @@ public sealed record PollState(
             EntryKind.PollOpened => [.. polls, new PollState(entry, 0, null, Closed: false)],
             EntryKind.PollTally or EntryKind.PollClosed =>
             [
-                .. polls.Select(poll => poll.Opened.Seq == entry.Target ? poll.Told(entry) : poll),
+                .. polls.Select(poll => poll.Opened.Seq == entry.Target ? poll.WithTally(entry) : poll),
             ],
             _ => polls,
         };
 
-    private PollState Told(Entry entry) =>
+    private PollState WithTally(Entry entry) =>
         this with
         {
             Ballots = (int)(entry.Value ?? 0),
@@ -184,16 +184,16 @@ public sealed class PollsState
     /// Whether a closing poll's tally may be published. An anonymous poll needs enough ballots, and must not differ by
     /// only a few voters from a published poll of the same title, since comparing the two would expose their choices.
     /// </summary>
-    public bool MayTell(OpenedPoll poll) =>
+    public bool MayPublishTally(OpenedPoll poll) =>
         !poll.Form.Anonymous
         || (
             !poll.Lost
             && poll.Turnout >= RoomLimits.MinBallots
             && _opened
                 .Values.Where(other =>
-                    other != poll && other is { Form.Anonymous: true, HasResult: true } && other.AsksLike(poll)
+                    other != poll && other is { Form.Anonymous: true, HasResult: true } && other.HasSameTitle(poll)
                 )
-                .All(poll.GivesNobodyAwayBeside)
+                .All(poll.IsSafeToCompareWith)
         );
 
     public IEnumerable<OpenedPoll> Running => _opened.Values.Where(static p => !p.Closed).OrderBy(static p => p.Seq);
@@ -219,14 +219,14 @@ public sealed class PollsState
     {
         if (entry is { Kind: EntryKind.PollOpened, Poll: { } form })
         {
-            _opened[form.Id] = new OpenedPoll(entry.Seq, form) { AskedBy = entry.Author, At = entry.At };
+            _opened[form.Id] = new OpenedPoll(entry.Seq, form) { OpenedBy = entry.Author, At = entry.At };
         }
         else if (
             entry.Kind is EntryKind.PollTally or EntryKind.PollClosed
             && _opened.Values.FirstOrDefault(p => p.Seq == entry.Target) is { } poll
         )
         {
-            poll.Told = (entry.Value ?? 0, entry.Tally);
+            poll.Logged = (entry.Value ?? 0, entry.Tally);
             poll.Closed |= entry.Kind == EntryKind.PollClosed;
             poll.HasResult = poll.Closed && entry.Tally is not null;
         }
@@ -263,7 +263,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
 
     /// <summary>The ballots, if it is anonymous.</summary>
     public SecretTally Secret { get; } = new(form.Id, form.Options.Length);
-    public string? AskedBy { get; init; }
+    public string? OpenedBy { get; init; }
     public DateTimeOffset At { get; init; }
     public bool Closed { get; set; }
 
@@ -274,12 +274,12 @@ public sealed class OpenedPoll(long seq, PollForm form)
     public bool Lost { get; private set; }
 
     /// <summary>The turnout and tally that were last written to the log.</summary>
-    public (long Turnout, int[]? Tally) Told { get; set; } = (0, new int[form.Options.Length]);
-    public bool IsTold =>
-        Told.Turnout == Turnout && (Tally is not { } tally || tally.AsSpan().SequenceEqual(Told.Tally));
+    public (long Turnout, int[]? Tally) Logged { get; set; } = (0, new int[form.Options.Length]);
+    public bool IsLogUpToDate =>
+        Logged.Turnout == Turnout && (Tally is not { } tally || tally.AsSpan().SequenceEqual(Logged.Tally));
 
     /// <summary>The number of ballots. Once an anonymous poll's counts are deleted, only the log has it.</summary>
-    public int Turnout => form.Anonymous ? Math.Max(Secret.Ballots, (int)Told.Turnout) : _ballots.Count;
+    public int Turnout => form.Anonymous ? Math.Max(Secret.Ballots, (int)Logged.Turnout) : _ballots.Count;
     public int[] Counts => [.. form.Anonymous ? Secret.Counts : _counts];
 
     /// <summary>The counts as the room may know them now.</summary>
@@ -334,19 +334,19 @@ public sealed class OpenedPoll(long seq, PollForm form)
     }
 
     /// <summary>Whether both polls have the same title, ignoring case, spaces and punctuation.</summary>
-    public bool AsksLike(OpenedPoll other) =>
-        string.Equals(Words(form.Title), Words(other.Form.Title), StringComparison.OrdinalIgnoreCase);
+    public bool HasSameTitle(OpenedPoll other) =>
+        string.Equals(NormalizeTitle(form.Title), NormalizeTitle(other.Form.Title), StringComparison.OrdinalIgnoreCase);
 
     /// <summary>
     /// Whether comparing the two results exposes nobody: the voters are the same, or enough of them differ. After a
     /// restart only the earlier poll's turnout is known.
     /// </summary>
-    public bool GivesNobodyAwayBeside(OpenedPoll earlier) =>
+    public bool IsSafeToCompareWith(OpenedPoll earlier) =>
         earlier.Secret.Ballots > 0
             ? Secret.VotersApart(earlier.Secret) is 0 or >= RoomLimits.MinBallots
             : Math.Abs(Turnout - earlier.Turnout) >= RoomLimits.MinBallots;
 
-    private static string Words(string title) => string.Concat(title.Where(char.IsLetterOrDigit));
+    private static string NormalizeTitle(string title) => string.Concat(title.Where(char.IsLetterOrDigit));
 }
 
 /// <summary>Action names for the audit trail. They are stored: never rename one.</summary>

@@ -18,7 +18,7 @@ public sealed class QuestionTime(Room room)
 
         var text = PlainText.Clean(ask.Text);
         var said = new Utterance(EntryKind.Question, text);
-        if (room.Conversation.Posting.Taken.Answer(ask.Actor, ask.ClientId, said, draft) is { } repeated)
+        if (room.Conversation.Posting.UsedIds.AnswerIfRepeat(ask.Actor, ask.ClientId, said, draft) is { } repeated)
         {
             return repeated;
         }
@@ -30,7 +30,7 @@ public sealed class QuestionTime(Room room)
             : PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints ? FloorRefusals.QuestionText
             : room.Log.Fold.Questions.Open >= RoomLimits.MaxQuestions ? FloorRefusals.QuestionTooMany
             : room.Steering.AuthorizeWrite(ask.Actor)
-                ?? room.Conversation.Posting.Spend(
+                ?? room.Conversation.Posting.SpendRateLimit(
                     ask.Actor.Member,
                     room.Log.Fold.SlowSeconds,
                     room.IsOfficer(ask.Actor),
@@ -57,8 +57,8 @@ public sealed class QuestionTime(Room room)
     public RoomAnswer DecideMerge(MergeQuestion merge, Draft draft)
     {
         if (
-            Question(merge.Seq) is not { MergedInto: null, Answered: false }
-            || Question(merge.Into) is not { MergedInto: null }
+            FindVisible(merge.Seq) is not { MergedInto: null, Answered: false }
+            || FindVisible(merge.Into) is not { MergedInto: null }
             || merge.Seq == merge.Into
         )
         {
@@ -73,8 +73,8 @@ public sealed class QuestionTime(Room room)
             }
         }
 
-        NotifyAuthors(FlowEvent.Merged, merge.Actor, [Question(merge.Seq)!], draft);
-        return room.Log.Order(
+        NotifyAuthors(FlowEvent.Merged, merge.Actor, [FindVisible(merge.Seq)!], draft);
+        return room.Log.WriteAudited(
             draft,
             new Entry(
                 draft.NextSeq,
@@ -91,7 +91,7 @@ public sealed class QuestionTime(Room room)
     public RoomAnswer DecideAnswer(AnswerQuestion answer, Draft draft)
     {
         var text = PlainText.Clean(answer.Text, lines: true);
-        if (Question(answer.Seq) is not { MergedInto: null })
+        if (FindVisible(answer.Seq) is not { MergedInto: null })
         {
             return Refuse(FloorRefusals.QuestionTarget);
         }
@@ -105,7 +105,7 @@ public sealed class QuestionTime(Room room)
             it.Entry.Seq == answer.Seq || it.MergedInto == answer.Seq
         );
         NotifyAuthors(FlowEvent.Answered, answer.Actor, answered, draft);
-        return room.Log.Order(
+        return room.Log.WriteAudited(
             draft,
             new Entry(
                 draft.NextSeq,
@@ -132,6 +132,6 @@ public sealed class QuestionTime(Room room)
     }
 
     /// <summary>Returns the question unless it is missing or hidden.</summary>
-    private QuestionState? Question(long seq) =>
+    private QuestionState? FindVisible(long seq) =>
         room.Log.Fold.Questions.Find(seq) is { Hidden: false } question ? question : null;
 }

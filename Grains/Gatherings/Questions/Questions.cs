@@ -61,7 +61,7 @@ public sealed record QuestionState(
     public bool Stands => !Hidden && MergedInto is null;
 
     /// <summary>Returns the state after a log entry that targets this question.</summary>
-    public QuestionState After(Entry entry) =>
+    public QuestionState Apply(Entry entry) =>
         entry.Kind switch
         {
             EntryKind.Hidden => this with { Hidden = true, Recalled = entry.TakenBack is not null, Why = entry.Text },

@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 public sealed class QuestionsState
 {
     private readonly List<QuestionState> _questions = [];
-    private readonly Dictionary<long, int> _places = [];
+    private readonly Dictionary<long, int> _indexBySeq = [];
     private QuestionState[]? _all;
 
     public QuestionsState(IEnumerable<QuestionState> questions)
@@ -37,14 +37,14 @@ public sealed class QuestionsState
 
         var standing = Array.FindAll(all, static it => it.Stands);
         var newest = standing.TakeLast(RoomLimits.SnapshotQuestions / 4).ToArray();
-        var wanted = MostWanted(standing[..^newest.Length], RoomLimits.SnapshotQuestions - newest.Length);
+        var wanted = MostUpVoted(standing[..^newest.Length], RoomLimits.SnapshotQuestions - newest.Length);
         return [.. wanted.OrderBy(static it => it.Entry.Seq), .. newest];
     }
 
-    public static IEnumerable<QuestionState> MostWanted(QuestionState[] all, int count) =>
+    public static IEnumerable<QuestionState> MostUpVoted(QuestionState[] all, int count) =>
         all.Where(static it => it.Stands).OrderByDescending(static it => it.Votes).Take(count);
 
-    public QuestionState? Find(long seq) => _places.TryGetValue(seq, out var place) ? _questions[place] : null;
+    public QuestionState? Find(long seq) => _indexBySeq.TryGetValue(seq, out var place) ? _questions[place] : null;
 
     public void Apply(Entry entry)
     {
@@ -54,19 +54,19 @@ public sealed class QuestionsState
         }
         else if (entry.Target is { } target && Find(target) is { } question)
         {
-            Put(question.After(entry));
+            Put(question.Apply(entry));
         }
 
         foreach (var counter in entry.Counters ?? [])
         {
             if (counter.Emoji == QuestionState.UpVote)
             {
-                Count(counter.Seq, counter.Count);
+                SetVotes(counter.Seq, counter.Count);
             }
         }
     }
 
-    public void Count(long seq, int votes)
+    public void SetVotes(long seq, int votes)
     {
         if (Find(seq) is { } question)
         {
@@ -78,14 +78,14 @@ public sealed class QuestionsState
 
     private void Add(QuestionState question)
     {
-        _places[question.Entry.Seq] = _questions.Count;
+        _indexBySeq[question.Entry.Seq] = _questions.Count;
         _questions.Add(question);
         (Open, _all) = (Open + OpenCount(question), null);
     }
 
     private void Put(QuestionState changed)
     {
-        var place = _places[changed.Entry.Seq];
+        var place = _indexBySeq[changed.Entry.Seq];
         Open += OpenCount(changed) - OpenCount(_questions[place]);
         (_questions[place], _all) = (changed, null);
     }

@@ -49,7 +49,7 @@ public sealed class RecordingRules(Room room)
         {
             // A speaker must be warned of the recording first. The warning is shown when a microphone opens, so all are
             // closed.
-            room.Stage.Microphones.Book.CloseAll();
+            room.Stage.Microphones.State.CloseAll();
         }
 
         // A presenter is looking at what they share, and would not notice that it is now recorded.
@@ -58,7 +58,7 @@ public sealed class RecordingRules(Room room)
             room.Feeds.EndScreen(draft);
         }
 
-        room.Proceed(
+        room.SetProceedings(
             draft,
             room.Proceedings with
             {
@@ -93,7 +93,7 @@ public sealed class RecordingRules(Room room)
     }
 
     private Refusal? ValidateRecording() =>
-        room.Info.Type.IsLife() ? RecordingRefusals.LifeMeeting
+        room.Info.Type.IsLifeMeeting() ? RecordingRefusals.LifeMeeting
         : IsAboutPeople ? RecordingRefusals.Personal
         : room.Proceedings.Split is not null ? GroupRefusals.Out
         : room.Proceedings.Voice is null ? RecordingRefusals.NoVoice
@@ -104,7 +104,7 @@ public sealed class RecordingRules(Room room)
     {
         if (room.Proceedings is { Recording: RecordingState.On } or { RecordingPaused: true })
         {
-            room.Proceed(draft, room.Proceedings with { Recording = why, RecordingPaused = null });
+            room.SetProceedings(draft, room.Proceedings with { Recording = why, RecordingPaused = null });
         }
     }
 }

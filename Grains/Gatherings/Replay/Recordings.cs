@@ -38,7 +38,7 @@ public sealed class Recordings(HubDatabase database, MediaStore media, CommandRu
         await database.First<string>($"select id from media where {SoundOf(gathering)} limit 1") is not null;
 
     /// <summary>Those of the gatherings that have a recording.</summary>
-    public Task<IReadOnlyList<string>> Among(string[] gatherings) =>
+    public Task<IReadOnlyList<string>> WhichAreRecorded(string[] gatherings) =>
         database.Query<string>(
             $"select distinct gathering from media where gathering in {gatherings} and purpose = {MediaPurpose.Sound}"
         );

@@ -23,19 +23,19 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
     /// </summary>
     private const long MaxSilence = 10_000;
 
-    private Tape? _tape;
-    private ScreenTape? _screen;
+    private SoundBuffer? _sound;
+    private ScreenBuffer? _screen;
     private Task _saving = Task.CompletedTask;
     private DateTimeOffset _savedAt;
 
     public void Add(string member, TakeSource source, byte[] packets, DateTimeOffset now) =>
-        (_tape ??= new Tape()).Add(member, packets, now, source);
+        (_sound ??= new SoundBuffer()).Add(member, packets, now, source);
 
     /// <summary>False if a key frame has to come first.</summary>
-    public bool AddScreen(string member, byte[] frame) => (_screen ??= new ScreenTape()).TryAdd(member, frame);
+    public bool AddScreen(string member, byte[] frame) => (_screen ??= new ScreenBuffer()).TryAdd(member, frame);
 
     /// <summary>If one of the commands would start a recording, reads the conditions that may forbid it.</summary>
-    public async ValueTask ReadBars(Room room, RoomCommand[] commands)
+    public async ValueTask ReadRestrictions(Room room, RoomCommand[] commands)
     {
         if (Array.Exists(commands, static it => it is SetRecording { On: true }) && room.IsOpen)
         {
@@ -47,14 +47,14 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
     public async Task OnTick(Room room, DateTimeOffset now)
     {
         var isOn = room.Proceedings.Recording == RecordingState.On;
-        if ((!isOn && _tape is null && _screen is null) || now - _savedAt < SaveEvery)
+        if ((!isOn && _sound is null && _screen is null) || now - _savedAt < SaveEvery)
         {
             return;
         }
 
-        _saving = Save(_saving, room, [.. _tape?.Cut() ?? [], .. FilmSinceSaved(room, now)], _screen?.Cut() ?? []);
+        _saving = Save(_saving, room, [.. _sound?.Cut() ?? [], .. FilmSinceSaved(room, now)], _screen?.Cut() ?? []);
         _savedAt = now;
-        (_tape, _screen) = isOn ? (_tape, _screen) : (null, null);
+        (_sound, _screen) = isOn ? (_sound, _screen) : (null, null);
         try
         {
             room.Recording.CannotStoreSound |= isOn && IsDiskFull();
@@ -68,8 +68,8 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
 
     public Task SaveRest(Room room)
     {
-        var (tape, screen) = room.Info.Trial ? (null, null) : (_tape, _screen);
-        (_tape, _screen) = (null, null);
+        var (tape, screen) = room.Info.Trial ? (null, null) : (_sound, _screen);
+        (_sound, _screen) = (null, null);
         return _saving = Save(_saving, room, tape?.Cut() ?? [], screen?.Cut() ?? []);
     }
 

@@ -13,7 +13,7 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
     internal static Sql MayLapse => $"(r.invited = 0 and (g.state = 'Open' or r.lapsed = 1))";
 
     /// <summary>Returns those of the gatherings in which the actor has lost their place.</summary>
-    public async Task<HashSet<string>> Among(Actor actor, string[] gatherings, CancellationToken cancellation)
+    public async Task<HashSet<string>> FindLapsed(Actor actor, string[] gatherings, CancellationToken cancellation)
     {
         var lines = await database.Query<Line>(
             $"""

@@ -30,11 +30,11 @@ public static class RosterScope
         var home = info.Subtree
             ? actor.Path.StartsWith(info.NodePath, StringComparison.Ordinal)
             : actor.Node == info.Node;
-        var beside = actor.Memberships.Where(m =>
+        var memberships = actor.Memberships.Where(m =>
             m.Node == info.Node || (info.Subtree && m.Path.StartsWith(info.NodePath, StringComparison.Ordinal))
         );
         var welcome = IsSentIn(info, actor);
-        foreach (var membership in beside)
+        foreach (var membership in memberships)
         {
             welcome |=
                 membership.Kind == MembershipKind.Life
@@ -83,7 +83,7 @@ public static class RosterScope
     /// Keeps a reset account out of a life meeting (生活会, confidential self-criticism), whatever its post.
     /// </summary>
     public static Refusal? CheckOwner(GatheringInfo info, Actor actor) =>
-        info.Type.IsLife() ? actor.CheckOwner() : null;
+        info.Type.IsLifeMeeting() ? actor.CheckOwner() : null;
 
     public static bool IsOfficer(GatheringType type, string path, string summoner, Actor actor)
     {
@@ -97,32 +97,32 @@ public static class RosterScope
                 }
                 : actor;
         return Rights.AuthorizeOfficer(holder, path) is null
-            || (called && !type.Votes() && !type.IsLife() && Rights.Convenes(actor, path))
-            || (type.Votes() && Rights.Chairs(actor, path))
+            || (called && !type.HoldsVotes() && !type.IsLifeMeeting() && Rights.Convenes(actor, path))
+            || (type.HoldsVotes() && Rights.Chairs(actor, path))
             || (called && type.SpansUnits() && Rights.LeadsCentreOf(actor, path))
             || (called && OutsideTree.IsOutside(path) && Rights.Belongs(actor, path));
     }
 
-    public static Refusal? AuthorizeCall(GatheringInfo info, Actor actor) =>
+    public static Refusal? AuthorizeSummoner(GatheringInfo info, Actor actor) =>
         info.Type switch
         {
-            var type when type.Votes() => Rights.Chairs(actor, info.NodePath) || Prepares(info, actor)
+            var type when type.HoldsVotes() => Rights.Chairs(actor, info.NodePath) || Prepares(info, actor)
                 ? null
                 : AgendaRefusals.ChairNamed,
             var type when type.SpansUnits() && Rights.LeadsCentreOf(actor, info.NodePath) => null,
-            var type when type.IsLife() => Rights.AuthorizeOfficer(actor, info.NodePath),
+            var type when type.IsLifeMeeting() => Rights.AuthorizeOfficer(actor, info.NodePath),
             _ => Rights.AuthorizeSummon(actor, info.NodePath),
         };
 
     /// <summary>The organisation's own Party clerk (党务干事) prepares its meetings, except life meetings.</summary>
     public static bool Prepares(GatheringInfo info, Actor actor) =>
-        !info.Type.IsLife() && actor.Offices.Any(o => o.Role == Role.Clerk && o.Path == info.NodePath);
+        !info.Type.IsLifeMeeting() && actor.Offices.Any(o => o.Role == Role.Clerk && o.Path == info.NodePath);
 
     public static bool MayChair(GatheringInfo info, Actor actor) =>
-        info.Type.Votes() ? Rights.Chairs(actor, info.NodePath) : IsOfficer(info, actor);
+        info.Type.HoldsVotes() ? Rights.Chairs(actor, info.NodePath) : IsOfficer(info, actor);
 
     /// <summary>Whether the actor may read and write the notes on agenda items before the minutes are signed.</summary>
-    public static bool Records(GatheringInfo info, Proceedings proceedings, Actor actor) =>
+    public static bool MayTakeNotes(GatheringInfo info, Proceedings proceedings, Actor actor) =>
         (actor.Member == proceedings.Recorder?.Member && CheckOwner(info, actor) is null)
         || IsOfficer(info, actor)
         || (Prepares(info, actor) && !info.Type.IsCommittee());
@@ -151,7 +151,7 @@ public static class RosterScope
     /// </summary>
     public static bool KeepsAttendance(GatheringInfo info, Actor actor) =>
         (info.Summoner == actor.Member && !OutsideTree.IsOutside(info.NodePath))
-        || (info.Type.Votes() && Rights.Chairs(actor, info.NodePath))
+        || (info.Type.HoldsVotes() && Rights.Chairs(actor, info.NodePath))
         || actor.Offices.Any(o => o.Path == info.NodePath && Rights.ModeratorRoles.Contains(o.Role));
 
     /// <summary>People in one meeting see each other as members of one branch do, wherever they are registered.</summary>

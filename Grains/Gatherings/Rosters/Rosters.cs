@@ -21,11 +21,11 @@ public static class Rosters
     /// The roster as it would be frozen now, one line a person: member, name, unit, category, relation, expected, eligible, granted.
     /// A person who belongs in several ways gets the line with the lowest <c>tie</c>.
     /// </summary>
-    public static Sql Lines(GatheringInfo info) => OneEach(Ties(info));
+    public static Sql Lines(GatheringInfo info) => OneLinePerMember(Ties(info));
 
     /// <summary>The <see cref="Lines"/> as they were when a past meeting began.</summary>
     public static Sql PastLines(GatheringInfo info) =>
-        OneEach(
+        OneLinePerMember(
             info.Type switch
             {
                 var type when type.IsCommittee() => PastCommittee(info),
@@ -38,7 +38,7 @@ public static class Rosters
     /// The fallback for a past meeting whose group, committee or delegates are unknown for that day: today's roster,
     /// limited to those who were then Party members in the same branch.
     /// </summary>
-    public static Sql LinesOfThoseThere(GatheringInfo info)
+    public static Sql FallbackPastLines(GatheringInfo info)
     {
         Sql listed = $"select member from today";
         Sql lines = $"""
@@ -137,7 +137,7 @@ public static class Rosters
         return first;
     }
 
-    private static Sql OneEach(Sql ties) =>
+    private static Sql OneLinePerMember(Sql ties) =>
         $"""
             select member, name, unit, category, relation, expected, case when granted = 1 then 1
                 else eligible end as eligible, granted

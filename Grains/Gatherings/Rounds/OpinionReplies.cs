@@ -67,7 +67,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
         (await Read($"r.gathering = {gathering}")).ToDictionary(static it => it.Opinion, static it => it.Reply);
 
     /// <summary>The reply that created this suggestion case, unless a newer reply has replaced it.</summary>
-    public async Task<ReplyRow?> OfCase(string file) => (await Read($"r.file = {file}")).SingleOrDefault();
+    public async Task<ReplyRow?> FindByCase(string file) => (await Read($"r.file = {file}")).SingleOrDefault();
 
     public Task<IReadOnlyList<ReplyRow>> OpenPromises(string gathering) =>
         Read($"r.gathering = {gathering} and {IsOpenPromise}");
@@ -99,7 +99,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
     /// Stores the outcome of a promise and notifies those who attended. Correcting only its wording notifies nobody
     /// again.
     /// </summary>
-    public async Task<Changes> Settle(ReplyRow promise, PromiseResult result)
+    public async Task<Changes> StoreOutcome(ReplyRow promise, PromiseResult result)
     {
         var (gathering, opinion) = (promise.Gathering, promise.Opinion);
         var attended = await database.Query<string>(PromiseNotices.Attended(gathering));

@@ -17,9 +17,10 @@ public sealed record OpinionResult(string Id, int Joined, int Seen, int Standing
     /// Ranks a round's opinions. The order is decided here, because counts that are too small to be stored must still
     /// affect it.
     /// </summary>
-    public static IEnumerable<OpinionResult> GetAll(RoundBox box)
+    public static IEnumerable<OpinionResult> GetAll(RoundSecrets box)
     {
-        var isOrdered = box.Players.Count(static it => it.HasJoined || !it.Seen.IsEmpty) >= RoundLimits.Crowd;
+        var isOrdered =
+            box.Players.Count(static it => it.HasJoined || !it.Seen.IsEmpty) >= RoundLimits.MinAnonymousGroup;
         var ranks = box
             .Cards.Where(static it => it.Text is not null)
             .GroupBy(static it => (Wilson.Lower(it.Support, it.Voices), Wilson.Upper(it.Support, it.Voices)))
@@ -27,15 +28,15 @@ public sealed record OpinionResult(string Id, int Joined, int Seen, int Standing
             .Index();
         return from rank in ranks
             from card in rank.Item
-            let isTold = card.Voices >= RoundLimits.Crowd
+            let showsCounts = card.Voices >= RoundLimits.MinAnonymousGroup
             orderby card.Key
             select new OpinionResult(
                 card.Id,
                 card.Joined,
                 card.Seen,
                 isOrdered ? rank.Index + 1 : 0,
-                isTold ? card.Voices : null,
-                isTold ? card.Support : null
+                showsCounts ? card.Voices : null,
+                showsCounts ? card.Support : null
             );
     }
 }

@@ -61,7 +61,7 @@ public sealed class OpinionRounds(Room room)
         }
     }
 
-    public void Follow(RoundChanges changes)
+    public void ApplyChanges(RoundChanges changes)
     {
         Revision = changes.Revision;
         foreach (var card in _play?.Box.Cards ?? [])
@@ -102,9 +102,9 @@ public sealed class OpinionRounds(Room room)
         );
         _rounds.Add(round);
         draft.Add(round);
-        _play = new RoundPlay(room.Id, round.Number, new RoundBox(), Random.Shared);
+        _play = new RoundPlay(room.Id, round.Number, new RoundSecrets(), Random.Shared);
         _play.Seal(draft);
-        return Ordered(open, RoundActions.Open, draft) with { Seq = round.Seq };
+        return PublishAndAudit(open, RoundActions.Open, draft) with { Seq = round.Seq };
     }
 
     public RoomAnswer Extend(ExtendRound extend, Draft draft)
@@ -131,7 +131,7 @@ public sealed class OpinionRounds(Room room)
         }
 
         Prolong(draft, round, more);
-        return Ordered(extend, RoundActions.Time, draft);
+        return PublishAndAudit(extend, RoundActions.Time, draft);
     }
 
     public RoomAnswer Advance(AdvanceRound advance, Draft draft)
@@ -155,13 +155,13 @@ public sealed class OpinionRounds(Room room)
         {
             case RoundStage.Judging:
                 EndWriting(draft, round);
-                return Ordered(advance, RoundActions.Time, draft);
+                return PublishAndAudit(advance, RoundActions.Time, draft);
             case RoundStage.Closed:
                 Close(draft, round);
-                return Ordered(advance, RoundActions.Close, draft);
+                return PublishAndAudit(advance, RoundActions.Close, draft);
             case RoundStage.Published when !round.IsRunning:
                 PublishAll(draft);
-                return Ordered(advance, RoundActions.Publish, draft);
+                return PublishAndAudit(advance, RoundActions.Publish, draft);
             default:
                 return Refuse(advance.To == RoundStage.Published ? RoundRefusals.Running : CommonRefusals.Invalid);
         }
@@ -238,7 +238,7 @@ public sealed class OpinionRounds(Room room)
 
     private Refusal? CheckOpening(OpenRound open, string question) =>
         !RequestId.IsValid(open.ClientId) ? PostRefusals.ClientId
-        : room.Info.Type.IsLife() ? RoundRefusals.Private
+        : room.Info.Type.IsLifeMeeting() ? RoundRefusals.Private
         : PlainText.CodePoints(question) is 0 or > RoundLimits.MaxQuestionLength ? RoundRefusals.Question
         : open.Minutes is < 1 or > RoundLimits.MaxMinutes ? RoundRefusals.Minutes
         : Running is not null ? RoundRefusals.Running
@@ -294,19 +294,19 @@ public sealed class OpinionRounds(Room room)
     /// Awards a study point for taking part. The ledger of points names who earned one. Where that would reveal how
     /// they judged or what they wrote, everybody who could have taken part earns it, as in an anonymous poll.
     /// </summary>
-    private void Reward(Draft draft, RoundRow round, RoundBox box)
+    private void Reward(Draft draft, RoundRow round, RoundSecrets box)
     {
         if (!room.Info.Type.EarnsPoints() || box.People == 0)
         {
             return;
         }
 
-        var wouldTell =
-            box.People < RoundLimits.Crowd
+        var wouldReveal =
+            box.People < RoundLimits.MinAnonymousGroup
             || box.Cards.Any(it => Math.Max(it.Support, it.Voices - it.Support) >= box.People - 1);
         foreach (var who in room.Attendance.People.Where(who => who.Earns && who.Member != round.AskedBy))
         {
-            if ((wouldTell && CouldTakePart(who, round)) || box.PlayerOf(who.Member) is { TookPart: true })
+            if ((wouldReveal && CouldTakePart(who, round)) || box.FindParticipant(who.Member) is { TookPart: true })
             {
                 draft.Add(new Award(who.Member, PointRules.Poll, room.Earnings.SourceOf(round.Seq), draft.At));
             }
@@ -323,7 +323,7 @@ public sealed class OpinionRounds(Room room)
 
     private void Put(Draft draft, RoundRow round) => draft.Add(_rounds[round.Number - 1] = round);
 
-    private RoomAnswer Ordered(RoomCommand order, string action, Draft draft)
+    private RoomAnswer PublishAndAudit(RoomCommand order, string action, Draft draft)
     {
         Publish(draft);
         draft.Audit(order.Actor.Member, action, room.Id, $"{_rounds.Count}");
@@ -341,16 +341,16 @@ public sealed class OpinionRounds(Room room)
             last.Number,
             last.Question,
             last.Stage,
-            OnTheWall(last.OpenedAt),
-            OnTheWall(last.WritingEndsAt),
-            OnTheWall(last.EndsAt),
+            ToWallClock(last.OpenedAt),
+            ToWallClock(last.WritingEndsAt),
+            ToWallClock(last.EndsAt),
             Revision
         );
         if (notice != room.Proceedings.Round)
         {
-            room.Proceed(draft, room.Proceedings with { Round = notice });
+            room.SetProceedings(draft, room.Proceedings with { Round = notice });
         }
 
-        long OnTheWall(DateTimeOffset time) => (time + room.Terms.ClockSet).ToUnixTimeMilliseconds();
+        long ToWallClock(DateTimeOffset time) => (time + room.Terms.ClockSet).ToUnixTimeMilliseconds();
     }
 }

@@ -57,7 +57,7 @@ public sealed class OpinionRows(string gathering, int round)
     /// </summary>
     public string SealName => $"round.{round}";
 
-    private Sql OfRound => $"gathering = {gathering} and round = {round}";
+    private Sql InRound => $"gathering = {gathering} and round = {round}";
 
     /// <summary>
     /// Derives an opinion's id from the random key of its author's device. The hash omits the member, or anyone with
@@ -93,7 +93,7 @@ public sealed class OpinionRows(string gathering, int round)
         );
 
     /// <summary>Marks all opinions as unranked, for a round whose judgments were lost.</summary>
-    public SqlWrite WithoutOrder() => SqlWrite.May($"update opinion set standing = 0 where {OfRound}");
+    public SqlWrite WithoutOrder() => SqlWrite.May($"update opinion set standing = 0 where {InRound}");
 
     /// <summary>
     /// Afterwards nothing stored says which opinions came in together, or in which order the room's people accepted the posting
@@ -105,11 +105,11 @@ public sealed class OpinionRows(string gathering, int round)
             at >= {HubCalendar.Usual.FirstMoment(openedAt, daysAgo: 0)}
                 and member in (select member from roster_line where gathering = {gathering})
             """;
-        draft.Add(SqlWrite.May($"update opinion set batch = 1 where {OfRound}"));
+        draft.Add(SqlWrite.May($"update opinion set batch = 1 where {InRound}"));
         draft.Rewrites =
         [
             .. draft.Rewrites,
-            (UnorderedTable.Opinions, OfRound),
+            (UnorderedTable.Opinions, InRound),
             (UnorderedTable.PostingConsents, consents),
         ];
     }

@@ -126,7 +126,7 @@ public sealed class OpinionService(
     {
         var id = RequestId.IsValid(request.Opinion) ? request.Opinion! : "";
         if (
-            await results.SheetWith(gathering, id) is not { } sheet
+            await results.FindRankingWith(gathering, id) is not { } sheet
             || $"{new OpinionRows(gathering, sheet.Round.Number).KeyOf(request.Key ?? ""):x16}" != id
         )
         {
@@ -153,7 +153,7 @@ public sealed class OpinionService(
                     where gathering = {gathering} and id = {id} and hidden_by is not null and upheld_why is null
                     """
                 )
-                .May(Raise(gathering, sheet.Round.Number))
+                .May(IncrementVersion(gathering, sheet.Round.Number))
         );
     }
 
@@ -167,23 +167,23 @@ public sealed class OpinionService(
         string id,
         string? request,
         string what,
-        Func<RoundSheet, OpinionRow, DateTimeOffset, Task<Changes>> decide
+        Func<RoundRanking, OpinionRow, DateTimeOffset, Task<Changes>> decide
     ) => commands.Run(actor.Member, request, $"opinion {gathering} {id} {what}", async now =>
         {
-            if (await results.SheetWith(gathering, id) is not { Round: var round } sheet)
+            if (await results.FindRankingWith(gathering, id) is not { Round: var round } sheet)
             {
                 return CommonRefusals.NotFound;
             }
 
             return new Changes()
-                .Must($"{Raise(gathering, round.Number)} and version = {round.Version}")
+                .Must($"{IncrementVersion(gathering, round.Number)} and version = {round.Version}")
                 .Then(await decide(sheet, sheet.Find(id)!, now))
                 // An open room would notice at its next tick, but a hidden opinion should not be dealt for even a
                 // second longer.
-                .AfterCommit(grains => grains.Known<IGatheringGrain>(gathering).Tick().Ignore());
+                .AfterCommit(grains => grains.GetCachedGrain<IGatheringGrain>(gathering).Tick().Ignore());
         });
 
-    public static Refusal? CheckStands(RoundSheet sheet, string id) =>
+    public static Refusal? CheckStands(RoundRanking sheet, string id) =>
         sheet.Round.IsRunning ? RoundRefusals.Running
         : sheet.Stands(id) ? null
         : RoundRefusals.Gone;
@@ -194,10 +194,10 @@ public sealed class OpinionService(
         string id,
         string? request,
         string what,
-        Func<RoundSheet, OpinionRow, Changes> decide
+        Func<RoundRanking, OpinionRow, Changes> decide
     ) => Change(actor, gathering, id, request, what, (sheet, opinion, _) => Task.FromResult(decide(sheet, opinion)));
 
-    private static Refusal? CheckMerge(RoundSheet sheet, string into, string[] ids) =>
+    private static Refusal? CheckMerge(RoundRanking sheet, string into, string[] ids) =>
         CheckStands(sheet, into)
         ?? (
             !ids.All(sheet.Stands) ? RoundRefusals.Gone
@@ -211,6 +211,6 @@ public sealed class OpinionService(
             .Must($"update opinion set {values} where gathering = {gathering} and id = {id}")
             .Audit(action, gathering, id);
 
-    private static Sql Raise(string gathering, int round) =>
+    private static Sql IncrementVersion(string gathering, int round) =>
         $"update opinion_round set version = version + 1 where gathering = {gathering} and number = {round}";
 }

@@ -32,7 +32,7 @@ public static class RoundLimits
     /// <summary>
     /// Each member is asked for this many judgments, and each opinion gets this many before any gets more.
     /// </summary>
-    public const int Hand = 10;
+    public const int TargetJudgments = 10;
 
     /// <summary>The meeting's record always includes this many leading opinions.</summary>
     public const int Leading = 10;
@@ -41,7 +41,7 @@ public static class RoundLimits
     /// The smallest group that hides a person. Fewer judgments show no counts, fewer judges give no order, and unsigned
     /// opinions are released at least this many at a time.
     /// </summary>
-    public const int Crowd = RoomLimits.MinBallots;
+    public const int MinAnonymousGroup = RoomLimits.MinBallots;
 
     /// <summary>
     /// After subtracting those who signed, this many members must remain as possible authors of an unsigned opinion.

@@ -4,17 +4,17 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The rules of writing, joining and judging opinions in one running round. It changes the round's secret state in
-/// <see cref="RoundBox"/> and adds the database writes to the turn's <see cref="Draft"/>. The caller has checked that
+/// <see cref="RoundSecrets"/> and adds the database writes to the turn's <see cref="Draft"/>. The caller has checked that
 /// the member may take part.
 /// </summary>
-internal sealed class RoundPlay(string gathering, int round, RoundBox box, Random random)
+internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, Random random)
 {
     private const int AlikeShown = 3;
 
-    private readonly Dealer _dealer = new(box.Cards, random);
+    private readonly OpinionDealer _dealer = new(box.Cards, random);
     private readonly OpinionRows _rows = new(gathering, round);
 
-    public RoundBox Box => box;
+    public RoundSecrets Box => box;
     public bool IsWriting { get; set; }
 
     /// <summary>Half of each person's judgments are kept for opinions that are not written yet.</summary>
@@ -27,7 +27,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
     /// <param name="cannotWrite">The refusal to give if the member tries to write, such as for a muted member.</param>
     public RoomAnswer Decide(RoundMove move, Draft draft, Refusal? cannotWrite = null)
     {
-        var player = box.PlayerOf(move.Actor.Member) ?? new RoundPlayer();
+        var player = box.FindParticipant(move.Actor.Member) ?? new RoundParticipant();
         var (tookPart, before) = (player.TookPart, StateOf(player));
         var refusal = move switch
         {
@@ -45,12 +45,12 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
 
         if (StateOf(player) != before)
         {
-            box.Seat(move.Actor.Member, player);
+            box.SetParticipant(move.Actor.Member, player);
             box.People += (player.TookPart ? 1 : 0) - (tookPart ? 1 : 0);
             Seal(draft);
         }
 
-        var alike = move is ViewRound { Typed.Length: > 0 } look ? Alike(look.Typed) : null;
+        var alike = move is ViewRound { Typed.Length: > 0 } look ? FindSimilar(look.Typed) : null;
         return Done with { At = draft.At, Hand = HandOf(player) with { Alike = alike } };
     }
 
@@ -61,9 +61,9 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
     /// Unsigned opinions are released in batches, so that somebody who sees a neighbour submit one does not learn which
     /// it was. Signed ones hide nobody, and so do not count towards the batch.
     /// </summary>
-    private void ReleaseCrowd(Draft draft)
+    private void ReleaseFullBatch(Draft draft)
     {
-        if (box.Cards.Count(static it => it is { IsWaiting: true, Author: null }) >= RoundLimits.Crowd)
+        if (box.Cards.Count(static it => it is { IsWaiting: true, Author: null }) >= RoundLimits.MinAnonymousGroup)
         {
             ReleaseAll(draft);
         }
@@ -87,7 +87,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         Seal(draft);
     }
 
-    private static (OpinionCard?, OpinionCard?, OpinionCard?, Stance) StateOf(RoundPlayer player) =>
+    private static (OpinionCard?, OpinionCard?, OpinionCard?, Stance) StateOf(RoundParticipant player) =>
         (player.Own, player.Dealt, player.Last, player.LastStance);
 
     private void Release(OpinionCard card, Draft draft)
@@ -96,7 +96,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         draft.Add(_rows.Insert(card, batch: box.Cards.Count));
     }
 
-    private Refusal? Give(RoundPlayer player, GiveOpinion give, Refusal? cannotWrite, Draft draft)
+    private Refusal? Give(RoundParticipant player, GiveOpinion give, Refusal? cannotWrite, Draft draft)
     {
         if (!RequestId.IsValid(give.Key) || give.Key.Length < RoundLimits.MinKeyLength)
         {
@@ -125,7 +125,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         player.Writes++;
         if (equal is not null)
         {
-            Back(player, equal);
+            JoinAndAgree(player, equal);
             return null;
         }
 
@@ -133,7 +133,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         player.Adopt(card);
         if (!give.Named)
         {
-            ReleaseCrowd(draft);
+            ReleaseFullBatch(draft);
         }
         else if (Writers - box.Cards.Count(static it => it.Author is not null) >= RoundLimits.MinPossibleAuthors)
         {
@@ -143,7 +143,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         return null;
     }
 
-    private Refusal? CheckWriting(RoundPlayer player, string text) =>
+    private Refusal? CheckWriting(RoundParticipant player, string text) =>
         !IsWriting ? RoundRefusals.WritingOver
         : PlainText.CodePoints(text) is 0 or > RoundLimits.MaxOpinionLength ? RoundRefusals.Text
         : player.Own?.Text is not null ? RoundRefusals.OnlyOne
@@ -151,7 +151,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         : box.Cards.Count >= RoundLimits.MaxOpinions ? RoundRefusals.Full
         : null;
 
-    private Refusal? Join(RoundPlayer player, JoinOpinion join)
+    private Refusal? Join(RoundParticipant player, JoinOpinion join)
     {
         var card = box.Find(join.Opinion);
         if (card is not null && card == player.Own)
@@ -166,14 +166,14 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
             : null;
         if (refusal is null)
         {
-            Back(player, card!);
+            JoinAndAgree(player, card!);
         }
 
         return refusal;
     }
 
     /// <summary>Joining is agreement. It replaces the person's judgment of that opinion, if that can still be changed.</summary>
-    private static void Back(RoundPlayer player, OpinionCard card)
+    private static void JoinAndAgree(RoundParticipant player, OpinionCard card)
     {
         player.Adopt(card, joins: true);
         player.Hold(player.Dealt == card ? null : player.Dealt);
@@ -184,13 +184,13 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         }
     }
 
-    private static void ChangeLast(RoundPlayer player, Stance stance)
+    private static void ChangeLast(RoundParticipant player, Stance stance)
     {
         player.Last!.Counts[(int)player.LastStance]--;
         player.Last.Counts[(int)(player.LastStance = stance)]++;
     }
 
-    private Refusal? Withdraw(RoundPlayer player, WithdrawOpinion withdraw, Draft draft)
+    private Refusal? Withdraw(RoundParticipant player, WithdrawOpinion withdraw, Draft draft)
     {
         if (player.Own is not { } card || card.Id != withdraw.Opinion)
         {
@@ -214,7 +214,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         return null;
     }
 
-    private Refusal? Judge(RoundPlayer player, JudgeOpinion judge, DateTimeOffset now)
+    private Refusal? Judge(RoundParticipant player, JudgeOpinion judge, DateTimeOffset now)
     {
         if (!Enum.IsDefined(judge.Stance) || box.Find(judge.Opinion) is not { } card)
         {
@@ -240,7 +240,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         return Deal(player, judge.More, now);
     }
 
-    private Refusal? Deal(RoundPlayer player, bool more, DateTimeOffset now)
+    private Refusal? Deal(RoundParticipant player, bool more, DateTimeOffset now)
     {
         if (player.Dealt is { IsInPlay: true })
         {
@@ -248,17 +248,17 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         }
 
         var judged = more ? 0 : player.Seen.Length;
-        var saves = IsWriting && SavesJudgments && judged >= RoundLimits.Hand / 2;
+        var saves = IsWriting && SavesJudgments && judged >= RoundLimits.TargetJudgments / 2;
         player.Hold(
-            judged >= RoundLimits.Hand
+            judged >= RoundLimits.TargetJudgments
                 ? null
-                : _dealer.Unread(player, now) ?? (saves ? null : _dealer.Promising(player))
+                : _dealer.PickUnread(player, now) ?? (saves ? null : _dealer.PickPromising(player))
         );
         player.Dealt?.DealtAt = now;
         return null;
     }
 
-    private OpinionText[] Alike(string typed)
+    private OpinionText[] FindSimilar(string typed)
     {
         var pairs = PairSet.Create(typed);
         return
@@ -271,7 +271,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         ];
     }
 
-    private RoundHand HandOf(RoundPlayer player)
+    private RoundHand HandOf(RoundParticipant player)
     {
         var (opinions, unread, left) = (0, 0, 0);
         for (var i = 0; i < box.Cards.Count; i++)
@@ -281,7 +281,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
             if (player.MayJudge(card))
             {
                 left++;
-                unread += Dealer.IsUnread(card) ? 1 : 0;
+                unread += OpinionDealer.IsUnread(card) ? 1 : 0;
             }
         }
 
@@ -297,7 +297,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundBox box, Rando
         );
     }
 
-    private static OwnOpinion? OwnOf(RoundPlayer player) =>
+    private static OwnOpinion? OwnOf(RoundParticipant player) =>
         player.Own is { } own
             ? new OwnOpinion(
                 own.Id,

@@ -4,7 +4,7 @@ using Platform.Storage;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Reads the stored results of a gathering's rounds of opinions, as ranked lists (<see cref="RoundSheet"/>). The caller
+/// Reads the stored results of a gathering's rounds of opinions, as ranked lists (<see cref="RoundRanking"/>). The caller
 /// has checked that the reader may see the gathering.
 /// </summary>
 public sealed class RoundResults(HubDatabase database, OpinionReplies replies) : IFeature, IDisposable
@@ -16,7 +16,7 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
     /// How long a result is cached, because a whole room requests it within seconds. The round's version is part of the
     /// cache key, so only members' names can be this stale.
     /// </summary>
-    private static readonly TimeSpan Kept = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan CacheLifetime = TimeSpan.FromSeconds(10);
 
     private readonly MemoryCache _sheets = new(new MemoryCacheOptions());
     private readonly Lock _reading = new();
@@ -28,29 +28,29 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
         int after,
         bool isOfficer,
         int count = PageSize
-    ) => (await Sheet(gathering, round))?.Page(list, after, count, isOfficer);
+    ) => (await GetRanking(gathering, round))?.Page(list, after, count, isOfficer);
 
     /// <summary>
     /// Each round with the opinions that go into the meeting's record. A round whose result the reader may not see yet
     /// comes without opinions.
     /// </summary>
     public async Task<RoundView[]> Recorded(string gathering, bool isOfficer) =>
-        Array.ConvertAll(await Sheets(gathering), sheet =>
+        Array.ConvertAll(await GetRankings(gathering), sheet =>
             sheet.IsShownTo(isOfficer) && !sheet.Round.IsRunning
                 ? sheet.Recorded()
                 : sheet.Page(OpinionList.Leading, 0, 0, isOfficer: false)
         );
 
     /// <summary>Each round that has ended, with every opinion that is not hidden.</summary>
-    public async Task<RoundView[]> Whole(string gathering) =>
+    public async Task<RoundView[]> GetAllOpinions(string gathering) =>
         [
-            .. (await Sheets(gathering))
+            .. (await GetRankings(gathering))
                 .Where(static it => !it.Round.IsRunning)
                 .Select(static it => it.Page(OpinionList.Leading, 0, RoundLimits.MaxOpinions, isOfficer: true)),
         ];
 
     public async Task<FoundOpinion?> Find(string gathering, string opinion, bool isOfficer) =>
-        await SheetWith(gathering, opinion) is { } sheet ? sheet.Found(sheet.Find(opinion)!, isOfficer) : null;
+        await FindRankingWith(gathering, opinion) is { } sheet ? sheet.Found(sheet.Find(opinion)!, isOfficer) : null;
 
     /// <summary>
     /// Similar opinions that the chair could merge, for one page of the leading list. Opinions without any are left
@@ -59,7 +59,7 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
     /// <param name="only">Search for this one opinion instead, and return as many as can be merged at once.</param>
     public async Task<AlikeOpinions[]?> Alike(string gathering, int round, int after, string? only)
     {
-        if (await Sheet(gathering, round) is not { } sheet)
+        if (await GetRanking(gathering, round) is not { } sheet)
         {
             return null;
         }
@@ -71,7 +71,7 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
         [
             .. from opinion in opinions
             where !sheet.Round.IsRunning
-            let alike = sheet.AlikeBehind(opinion.Id)
+            let alike = sheet.FindSimilarBelow(opinion.Id)
             where alike.Length > 0
             select new AlikeOpinions(
                 opinion.Id,
@@ -95,41 +95,41 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
     /// The result of the round that has this opinion. Null if there is no such opinion, or it has not been released
     /// yet.
     /// </summary>
-    internal async Task<RoundSheet?> SheetWith(string gathering, string opinion) =>
+    internal async Task<RoundRanking?> FindRankingWith(string gathering, string opinion) =>
         await database.First<int?>($"select round from opinion where gathering = {gathering} and id = {opinion}")
             is { } round
-        && await Sheet(gathering, round) is { } sheet
+        && await GetRanking(gathering, round) is { } sheet
         && sheet.Find(opinion) is not null
             ? sheet
             : null;
 
-    internal async Task<RoundSheet?> Sheet(string gathering, int round) =>
+    internal async Task<RoundRanking?> GetRanking(string gathering, int round) =>
         (await database.Query<RoundRow>(RoundRow.Get(gathering))).FirstOrDefault(it => it.Number == round) is { } row
-            ? await Sheet(gathering, row)
+            ? await GetRanking(gathering, row)
             : null;
 
-    private async Task<RoundSheet[]> Sheets(string gathering)
+    private async Task<RoundRanking[]> GetRankings(string gathering)
     {
-        var sheets = new List<RoundSheet>();
+        var sheets = new List<RoundRanking>();
         foreach (var round in await database.Query<RoundRow>(RoundRow.Get(gathering)))
         {
             if (round.Stage != RoundStage.Empty)
             {
-                sheets.Add(await Sheet(gathering, round));
+                sheets.Add(await GetRanking(gathering, round));
             }
         }
 
         return [.. sheets];
     }
 
-    private async Task<RoundSheet> Sheet(string gathering, RoundRow round)
+    private async Task<RoundRanking> GetRanking(string gathering, RoundRow round)
     {
         if (round.IsRunning)
         {
             return await Read(gathering, round);
         }
 
-        Task<RoundSheet>? sheet;
+        Task<RoundRanking>? sheet;
         lock (_reading)
         {
             if (
@@ -139,14 +139,14 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
             {
                 // The read runs on another thread, because SQLite completes synchronously and would do so inside the
                 // lock.
-                sheet = _sheets.Set((gathering, round), Task.Run(() => Read(gathering, round)), Kept);
+                sheet = _sheets.Set((gathering, round), Task.Run(() => Read(gathering, round)), CacheLifetime);
             }
         }
 
         return await sheet;
     }
 
-    private async Task<RoundSheet> Read(string gathering, RoundRow round)
+    private async Task<RoundRanking> Read(string gathering, RoundRow round)
     {
         var opinions = await database.Query<OpinionRow>(
             $"""
@@ -158,6 +158,6 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
             where o.gathering = {gathering} and o.round = {round.Number} and o.batch > 0
             """
         );
-        return new RoundSheet(round, opinions, await replies.Latest(gathering));
+        return new RoundRanking(round, opinions, await replies.Latest(gathering));
     }
 }

@@ -8,7 +8,7 @@ namespace Grains.Gatherings;
 /// Opinions whose rows were committed although the encrypted state was not kept. Their authors never got an
 /// acknowledgement, so they are deleted.
 /// </param>
-public sealed record StoredRounds(IReadOnlyList<RoundRow> Rounds, RoundBox? Box, string[] Unanswered);
+public sealed record StoredRounds(IReadOnlyList<RoundRow> Rounds, RoundSecrets? Box, string[] Unanswered);
 
 /// <summary>
 /// The current revision of the rounds, and the opinions that officers have hidden through the HTTP API.
@@ -30,7 +30,7 @@ internal sealed class RoundStore(HubDatabase database)
 
         var seals = await PollSeals.From(database).Read(gathering, cancellation);
         var seal = seals.GetValueOrDefault(new OpinionRows(gathering, running.Number).SealName);
-        if (seal is null || RoundBox.Open(seal) is not { } box)
+        if (seal is null || RoundSecrets.Open(seal) is not { } box)
         {
             return new StoredRounds(rounds, null, []);
         }

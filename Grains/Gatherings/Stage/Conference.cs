@@ -26,7 +26,7 @@ public sealed partial class Conference(Room room)
         {
             draft.Add(SqlWrite.Must($"update gathering set conference = {link} where id = {room.Id}"));
             var at = Math.Max(draft.At.ToUnixTimeMilliseconds(), (room.Proceedings.ConferenceAt ?? 0) + 1);
-            room.Proceed(draft, room.Proceedings with { ConferenceAt = link is null ? null : at });
+            room.SetProceedings(draft, room.Proceedings with { ConferenceAt = link is null ? null : at });
             draft.Audit(set.Actor.Member, StageActions.Conference, room.Id);
         }
 
@@ -70,7 +70,7 @@ public sealed partial class Conference(Room room)
         {
             draft.Add(SqlWrite.May($"update gathering set conference = null where id = {room.Id}"));
             draft.Add(SqlWrite.May($"update roster_line set conference_at = null where gathering = {room.Id}"));
-            room.Proceed(draft, room.Proceedings with { ConferenceAt = null });
+            room.SetProceedings(draft, room.Proceedings with { ConferenceAt = null });
         }
     }
 

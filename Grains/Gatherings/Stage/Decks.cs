@@ -27,7 +27,7 @@ public sealed record Deck(
 
     /// <summary>Why it will never be ready; null if it is, or may yet be.</summary>
     public Refusal? Failure(DateTimeOffset now) =>
-        Fault is not null ? StageRefusals.OfRule(Fault)
+        Fault is not null ? StageRefusals.FromCode(Fault)
         : !IsReady && now - At > StageLimits.Abandoned ? StageRefusals.Interrupted
         : null;
 }

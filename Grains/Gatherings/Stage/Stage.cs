@@ -31,7 +31,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
             return Refuse(VoiceRefusals.TooFullForFreeTalk);
         }
 
-        room.Proceed(draft, room.Proceedings with { Voice = voice });
+        room.SetProceedings(draft, room.Proceedings with { Voice = voice });
         draft.Audit(set.Actor.Member, VoiceActions.Mode, room.Id, $"{set.Mode}");
         return Done with { At = draft.At };
     }
@@ -56,7 +56,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
 
         if (lecturer != room.Proceedings.Lecturer)
         {
-            room.Proceed(draft, room.Proceedings with { Lecturer = lecturer });
+            room.SetProceedings(draft, room.Proceedings with { Lecturer = lecturer });
             draft.Audit(naming.Actor.Member, VoiceActions.Lecturer, room.Id, naming.Member ?? "");
         }
 
@@ -103,7 +103,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
             : null;
         if (next != current)
         {
-            room.Proceed(draft, room.Proceedings with { Stage = next });
+            room.SetProceedings(draft, room.Proceedings with { Stage = next });
             NoteShown(next, staying, draft);
         }
 
@@ -154,7 +154,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
     private bool LecturesOrHasFloor(string member) =>
         member == room.Proceedings.Lecturer?.Member || member == room.Log.Fold.Floor.Speaker?.Member;
 
-    Refusal? IMicrophoneHost.AuthorizeHeard(Actor actor) =>
+    Refusal? IMicrophoneHost.AuthorizeSpeaking(Actor actor) =>
         !room.IsOpen ? GatheringRefusals.NotOpen
         : room.Proceedings.Voice is null ? VoiceRefusals.TextOnly
         : room.Log.Fold.IsMuted(actor.Member) ? PostRefusals.Muted

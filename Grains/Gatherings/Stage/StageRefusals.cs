@@ -124,7 +124,7 @@ public static class StageRefusals
     );
 
     /// <summary>The refusal for the code that is stored with a failed deck.</summary>
-    public static Refusal OfRule(string rule) =>
+    public static Refusal FromCode(string rule) =>
         Array.Find([Format, SaveAsPdf, Empty, TooManyPages, Locked, Damaged, TooHeavy, Busy, MediaRefusals.Heic], it =>
             it.Rule == rule
         ) ?? Interrupted;

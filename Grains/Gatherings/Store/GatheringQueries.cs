@@ -47,13 +47,13 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
 {
     private const int ManyMeetings = 200;
 
-    public async Task<GatheringSummary?> One(string id, CancellationToken cancellation = default) =>
+    public async Task<GatheringSummary?> Find(string id, CancellationToken cancellation = default) =>
         await Read($"g.id = {id}", cancellation) is [var one] ? one : null;
 
-    public Task<IReadOnlyList<GatheringSummary>> Some(string[] ids, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<GatheringSummary>> FindMany(string[] ids, CancellationToken cancellation) =>
         Read($"g.id in {ids} order by g.opens_at desc, g.id", cancellation);
 
-    public Task<IReadOnlyList<GatheringSummary>> OfMember(
+    public Task<IReadOnlyList<GatheringSummary>> ListForMember(
         string member,
         GatheringScope scope,
         int? count = null,
@@ -101,7 +101,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
     }
 
     /// <summary>Returns the gatherings of the organisation at <paramref name="path"/> and of all below it.</summary>
-    public Task<IReadOnlyList<GatheringSummary>> OfSubtree(
+    public Task<IReadOnlyList<GatheringSummary>> ListInSubtree(
         string path,
         GatheringScope scope,
         int? count = null,

@@ -81,7 +81,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
     private static Sql RaiseFence(string gathering) =>
         $"update gathering set fence = fence + 1 where id = {gathering} returning {Columns(gathering)}";
 
-    public async Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) =>
+    public async Task<GatheringRow?> TakeFence(string gathering, CancellationToken cancellation) =>
         ToRow(await database.Returning<GatheringData>(RaiseFence(gathering), cancellation));
 
     public async Task<GatheringRow?> Read(string gathering, CancellationToken cancellation) =>
@@ -97,7 +97,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             ? new GatheringRow(row.Info, row.Terms, row.Epoch, row.Head, row.Fence, row.AliveAt, row.IsEnteredLate)
             : null;
 
-    public async Task<IReadOnlyList<RosterLine>> Freeze(GatheringInfo info, CancellationToken cancellation)
+    public async Task<IReadOnlyList<RosterLine>> FreezeRoster(GatheringInfo info, CancellationToken cancellation)
     {
         await database.WriteAsync(
             async (_, transaction) =>
@@ -246,7 +246,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         );
 
     // The points that a message earned are either in its author's ledger or still in award_due.
-    public Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<long>> GetRewardedSeqs(string gathering, CancellationToken cancellation) =>
         database.Query<long>(
             $"""
             select m.seq from message m
@@ -287,7 +287,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             ).Select(static row => row.Entry),
         ];
 
-    public Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation) =>
+    public Task<IReadOnlyList<Award>> GetDueAwards(string gathering, int count, CancellationToken cancellation) =>
         database.Query<Award>(
             $"""
             select member, rule, source, at, reverses

@@ -121,7 +121,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
     public IReadOnlyList<BallotCount> BallotCounts { get; init; } = [];
 
     /// <summary>The infrequent writes, such as terms, excuses, minutes, flags and posting rules.</summary>
-    public IReadOnlyList<IRoomWrite> Facts { get; init; } = [];
+    public IReadOnlyList<IRoomWrite> OtherWrites { get; init; } = [];
 
     /// <summary>What a vote changes outside the room.</summary>
     public IReadOnlyList<RelationWrites> Relations { get; init; } = [];
@@ -135,7 +135,8 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
     public override int Callers => Math.Max(1, Marks.Count);
 
     private bool AreFewArrivals =>
-        Marks.Count is > 0 and < FewArrivals && Entries.Count + Reactions.Count + Ballots.Count + Facts.Count == 0;
+        Marks.Count is > 0 and < FewArrivals
+        && Entries.Count + Reactions.Count + Ballots.Count + OtherWrites.Count == 0;
 
     public override int Growth => Entries.Count;
 
@@ -196,7 +197,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
             PollSeals.From(writer.Database).Write(writer, Gathering, count);
         }
 
-        foreach (var write in Facts)
+        foreach (var write in OtherWrites)
         {
             writer.Write(write.Row(Gathering));
         }

@@ -15,13 +15,13 @@ public interface IGatheringStore
     /// Raises the gathering's fencing token and returns its row, or null if there is none. From then on, no activation
     /// that loaded the gathering earlier can commit.
     /// </summary>
-    Task<GatheringRow?> Take(string gathering, CancellationToken cancellation);
+    Task<GatheringRow?> TakeFence(string gathering, CancellationToken cancellation);
 
     /// <summary>Reads the row without raising the token. It is called only while the disk is full.</summary>
-    Task<GatheringRow?> Read(string gathering, CancellationToken cancellation) => Take(gathering, cancellation);
+    Task<GatheringRow?> Read(string gathering, CancellationToken cancellation) => TakeFence(gathering, cancellation);
 
     /// <summary>Returns the roster. The first call stores it from the current memberships, for good.</summary>
-    Task<IReadOnlyList<RosterLine>> Freeze(GatheringInfo info, CancellationToken cancellation);
+    Task<IReadOnlyList<RosterLine>> FreezeRoster(GatheringInfo info, CancellationToken cancellation);
 
     /// <summary>
     /// Builds roster lines for those of the members who are invited, for a gathering that lists people as they arrive,
@@ -49,7 +49,7 @@ public interface IGatheringStore
     Task<FlagRows> Flags(string gathering, CancellationToken cancellation);
 
     /// <summary>Returns the sequence numbers of the messages that earned points, even if later reversed.</summary>
-    Task<IReadOnlyList<long>> Spoke(string gathering, CancellationToken cancellation);
+    Task<IReadOnlyList<long>> GetRewardedSeqs(string gathering, CancellationToken cancellation);
     Task<MinutesVersion?> LatestMinutes(string gathering, CancellationToken cancellation);
 
     /// <summary>
@@ -59,7 +59,7 @@ public interface IGatheringStore
     Task<IReadOnlyList<Entry>> Entries(string gathering, long after, int count, CancellationToken cancellation);
 
     /// <summary>Returns the gathering's awards that are not yet in the members' ledgers.</summary>
-    Task<IReadOnlyList<Award>> Due(string gathering, int count, CancellationToken cancellation);
+    Task<IReadOnlyList<Award>> GetDueAwards(string gathering, int count, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the ids of the gatherings that need a tick: those that are due to open, are open, or have had unpaid

@@ -30,7 +30,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
 
         var polls = await store.Polls(room.Id, cancellation);
         room.Polling.Polls.Load(polls);
-        if (room.Info.Type.Votes())
+        if (room.Info.Type.HoldsVotes())
         {
             room.Votes.Load(await VoteStore.Load(room.Id), polls);
             await ReadVoters(room);
@@ -59,14 +59,15 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     /// </summary>
     public async ValueTask<bool> HadLapsedByTheEnd(Room room, Actor actor) =>
         room.HasLapsed(actor)
-        && (await services.GetRequiredService<LapsedPlaces>().Among(actor, [room.Id], CancellationToken.None)).Count
-            > 0;
+        && (
+            await services.GetRequiredService<LapsedPlaces>().FindLapsed(actor, [room.Id], CancellationToken.None)
+        ).Count > 0;
 
     /// <summary>Freezes the roster, and reads what may have changed since the meeting was planned.</summary>
     public async Task ReadForOpening(Room room, DateTimeOffset now)
     {
         room.Attendance.Grace = (await VoteStore.Policy(now)).Grace;
-        room.Attendance.Load(await store.Freeze(room.Info, CancellationToken.None));
+        room.Attendance.Load(await store.FreezeRoster(room.Info, CancellationToken.None));
         await LoadExcusesAndRules(room, CancellationToken.None);
     }
 
@@ -87,8 +88,8 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         return await ReadNewcomers(room, commands);
     }
 
-    public async Task<Dictionary<string, SplitUnit>> Units(Room room, SplitBy by) =>
-        by == SplitBy.Random ? [] : await Breakouts.Units(room.Info, by);
+    public async Task<Dictionary<string, SplitUnit>> Units(Room room, SplitBy splitBy) =>
+        splitBy == SplitBy.Random ? [] : await Breakouts.Units(room.Info, splitBy);
 
     /// <summary>Reads the voting policy, and who on the roster has lost the right to vote.</summary>
     public async Task ReadVoters(Room room)
@@ -129,7 +130,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         {
             if (room.Rounds.HasAny && await Rounds.Changes(room.Id, room.Rounds.Revision) is { } changes)
             {
-                room.Rounds.Follow(changes);
+                room.Rounds.ApplyChanges(changes);
             }
         }
         catch (DbException)
@@ -140,7 +141,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
 
     private async Task LoadHistory(Room room, long head, CancellationToken cancellation)
     {
-        room.Attendance.Load(room.Terms.HasRoster() ? await store.Freeze(room.Info, cancellation) : []);
+        room.Attendance.Load(room.Terms.HasRoster() ? await store.FreezeRoster(room.Info, cancellation) : []);
         await store.Replay(room.Id, 0, head, Apply, cancellation);
         foreach (var mark in await store.Marks(room.Id, cancellation))
         {
@@ -152,14 +153,14 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
             room.Attendance.Remind(member, at);
         }
 
-        room.Earnings.LoadEarned(await store.Spoke(room.Id, cancellation));
+        room.Earnings.LoadEarned(await store.GetRewardedSeqs(room.Id, cancellation));
         room.Conversation.Reactions.Load(await store.Reactions(room.Id, cancellation));
         room.Lifecycle.Minutes = await store.LatestMinutes(room.Id, cancellation);
 
         void Apply(Entry entry)
         {
             room.Log.Load(entry);
-            room.Earnings.Recall(entry);
+            room.Earnings.LoadMessage(entry);
         }
     }
 
@@ -193,7 +194,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     {
         var named = room.Chairing.Chair.Member;
         room.Chairing.IsVacant =
-            room.Info.Type.Votes()
+            room.Info.Type.HoldsVotes()
             && commands.Any(it => it is PassChair or Close && it.Actor.Member != named)
             && await services.GetRequiredService<IOrganisationStore>().Actor(named, default) is { } chair
             && !room.Chairing.MayChair(chair);
@@ -201,7 +202,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
 
     private async ValueTask ReadUnitsOfLatecomers(Room room, RoomCommand[] commands)
     {
-        if (room is not { Splitting.Groups: { } groups, Proceedings.Split.By: not SplitBy.Random and var by })
+        if (room is not { Splitting.Groups: { } groups, Proceedings.Split.By: not SplitBy.Random and var splitBy })
         {
             return;
         }
@@ -213,13 +214,13 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
                 .Select(static it => it.Actor.Member)
                 .Where(it => groups.GroupOf(it) is null),
         ];
-        groups.UnitsOfLatecomers = latecomers.Length == 0 ? [] : await Breakouts.Units(room.Info, by, latecomers);
+        groups.UnitsOfLatecomers = latecomers.Length == 0 ? [] : await Breakouts.Units(room.Info, splitBy, latecomers);
     }
 
     /// <summary>Reads the hidden messages that the commands would restore after an appeal.</summary>
     private async Task ReadAppealedMessages(Room room, RoomCommand[] commands)
     {
-        room.Conversation.Moderation.Withheld.Clear();
+        room.Conversation.Moderation.HiddenMessages.Clear();
         foreach (
             var decide in commands
                 .OfType<DecideAppeal>()
@@ -229,7 +230,9 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
             if (await One(decide.Seq) is { } message)
             {
                 var edit = room.Conversation.Posting.EditOf(decide.Seq) is { } seq ? await One(seq) : null;
-                room.Conversation.Moderation.Withheld[message.Seq] = edit is null ? message : message.ChangedBy(edit);
+                room.Conversation.Moderation.HiddenMessages[message.Seq] = edit is null
+                    ? message
+                    : message.ChangedBy(edit);
             }
         }
 

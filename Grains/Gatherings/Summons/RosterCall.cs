@@ -23,7 +23,7 @@ public sealed record RosterCall(long Seq, string Author, DateTimeOffset At, stri
     {
         var line = $"{gathering}/{Seq}";
         Sql members = $"select member from roster_line where gathering = {gathering} and member <> {Author}";
-        Sql turn = $"case when whom.member in ({Seated(gathering)}) then null else {At} end";
-        return Sql.May(InboxLines.Add(members, line, Urgency.Soon, gathering, At, turn));
+        Sql ringAt = $"case when whom.member in ({Seated(gathering)}) then null else {At} end";
+        return Sql.May(InboxLines.Add(members, line, Urgency.Soon, gathering, At, ringAt));
     }
 }

@@ -80,7 +80,7 @@ public sealed class Summoning(
     /// <summary>Returns the node if the actor belongs to it, is its officer, or may call its meetings.</summary>
     public async Task<NodeRow?> Find(Actor actor, string id) =>
         await organisation.Node(id, default) is { } node
-        && (Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path) || Calls(actor, node.Path))
+        && (Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path) || MaySummon(actor, node.Path))
             ? node
             : null;
 
@@ -88,7 +88,7 @@ public sealed class Summoning(
     /// Ids of the nodes for which the actor may call meetings only by delegation, as stand-in or for a centre
     /// enterprise.
     /// </summary>
-    public async Task<string[]> Delegated(Actor actor)
+    public async Task<string[]> GetDelegatedNodes(Actor actor)
     {
         string[] paths =
         [
@@ -100,7 +100,7 @@ public sealed class Summoning(
         return paths.Length == 0 ? [] : [.. await database.Query<string>($"select id from node where path in {paths}")];
     }
 
-    public static bool Calls(Actor actor, string path) =>
+    public static bool MaySummon(Actor actor, string path) =>
         Rights.AuthorizeSummon(actor, path) is null || Rights.Chairs(actor, path) || Rights.LeadsCentreOf(actor, path);
 
     /// <summary>Describes a meeting that would open now, with default options.</summary>
@@ -150,7 +150,7 @@ public sealed class Summoning(
     }
 
     /// <summary>Refuses a meeting that another officer has planned already.</summary>
-    public async Task<Refusal?> ValidateTwin(GatheringInfo info) =>
+    public async Task<Refusal?> ValidateNoDuplicate(GatheringInfo info) =>
         info.OpensAt > info.SummonedAt
         && await database.First<string>(
             $"""
@@ -170,7 +170,7 @@ public sealed class Summoning(
             type,
             Validate(actor, node, type, committee.Length),
             type.OfferedAgenda(),
-            type.Votes(),
+            type.HoldsVotes(),
             type.HasScope(),
             type.TakesActivists(),
             type.TakesGuests()
@@ -237,7 +237,7 @@ public sealed class Summoning(
         await database.First<string>($"select member from ({Rosters.PastLines(info)}) past where expected = 1 limit 1")
             is not null
             ? Rosters.PastLines(info)
-            : Rosters.LinesOfThoseThere(info);
+            : Rosters.FallbackPastLines(info);
 
     public async Task<MeetingPreview> Preview(GatheringInfo info)
     {
@@ -270,7 +270,7 @@ public sealed class Summoning(
             invited,
             names,
             gaps,
-            info.Type.Votes() ? await Needs(voters) : null,
+            info.Type.HoldsVotes() ? await GetVoteNeeds(voters) : null,
             info.Type.NeededToBegin(expected)
         );
     }
@@ -287,7 +287,7 @@ public sealed class Summoning(
     }
 
     /// <summary>Appoints or withdraws a stand-in. The appointment ends when either person's post does.</summary>
-    public Task<Refusal?> Name(Actor actor, string node, NameStandIn request) =>
+    public Task<Refusal?> Appoint(Actor actor, string node, NameStandIn request) =>
         commands.Run(actor.Member, request.RequestId, $"stand-in {node} {request.Member} {request.Named}", async _ =>
         {
             if (!Rights.IsSecretary(actor, node))
@@ -316,7 +316,7 @@ public sealed class Summoning(
         });
 
     /// <summary>Sets or clears a grid's centre enterprise, whose secretary may then call the grid's meetings.</summary>
-    public Task<Refusal?> Name(Actor actor, string grid, NameCentre request) =>
+    public Task<Refusal?> Appoint(Actor actor, string grid, NameCentre request) =>
         commands.Run(actor.Member, request.RequestId, $"centre {grid} {request.Unit}", async _ =>
         {
             var node = await Find(actor, grid);
@@ -348,10 +348,10 @@ public sealed class Summoning(
         });
 
     private Refusal? Validate(Actor actor, NodeRow node, GatheringType type, int committee) =>
-        !Calls(actor, node.Path) && !type.Votes()
+        !MaySummon(actor, node.Path) && !type.HoldsVotes()
             ? Rights.AuthorizeSummon(actor, node.Path)
             : type.ValidateOffered(node.Kind, committee)
-                ?? RosterScope.AuthorizeCall(BuildInfo(actor, node, type), actor);
+                ?? RosterScope.AuthorizeSummoner(BuildInfo(actor, node, type), actor);
 
     private static Refusal? AuthorizeCentre(Actor actor, NodeRow node) =>
         Rights.AuthorizePersonnel(actor, node.Path)
@@ -382,12 +382,12 @@ public sealed class Summoning(
         return new UnitGaps(rows.Count == 0 ? 0 : rows[0].Count, [.. rows.Select(static row => row.Name)]);
     }
 
-    private async Task<VoteNeeds> Needs(int voters)
+    private async Task<VoteNeeds> GetVoteNeeds(int voters)
     {
         var policy = await policies.On(calendar.DateOf(clock.Now()));
         return new VoteNeeds(
             voters,
-            VoteThresholds.Present(VoteRule.Resolution, voters, policy.HalfIsEnough),
+            VoteThresholds.Quorum(VoteRule.Resolution, voters, policy.HalfIsEnough),
             VoteThresholds.Majority(voters)
         );
     }

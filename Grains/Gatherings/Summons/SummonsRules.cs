@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// </summary>
 internal static class SummonsRules
 {
-    private static readonly TimeSpan ShortestLength = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan MinLength = TimeSpan.FromMinutes(5);
 
     // A device's clock may be behind, so a time slightly in the past is taken to mean "now".
     private static readonly TimeSpan OpensAtSlack = TimeSpan.FromMinutes(5);
@@ -16,15 +16,18 @@ internal static class SummonsRules
     public static Refusal? Validate(string id, Actor actor, GatheringInfo request, TimeSpan length, bool isRepeat)
     {
         var now = request.SummonedAt;
-        return RosterScope.AuthorizeCall(request, actor)
+        return RosterScope.AuthorizeSummoner(request, actor)
             ?? Trials.Validate(request)
             ?? (
                 request.Id != id || !RoomId.IsWellFormed(id, RoomKind.Meeting) ? GatheringRefusals.Id
                 : PlainText.CodePoints(request.Topic) is 0 or > RoomLimits.TopicCodePoints
                     ? GatheringRefusals.TopicMissing
-                : request.Type.Votes() && !request.WasPlanned() && !isRepeat && !Rights.Chairs(actor, request.NodePath)
+                : request.Type.HoldsVotes()
+                && !request.WasPlanned()
+                && !isRepeat
+                && !Rights.Chairs(actor, request.NodePath)
                     ? AgendaRefusals.ClerkPlans
-                : length < ShortestLength || length > request.Type.LongestLength() ? GatheringRefusals.LengthOutOfRange
+                : length < MinLength || length > request.Type.MaxLength() ? GatheringRefusals.LengthOutOfRange
                 : request.OpensAt < now - OpensAtSlack && !isRepeat || request.OpensAt > now + RoomLimits.PlanAhead
                     ? GatheringRefusals.OpensAtPast
                 : null

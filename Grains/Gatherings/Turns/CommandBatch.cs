@@ -56,7 +56,7 @@ internal sealed class CommandBatch(RoomCommand[] commands)
     /// Handles an attempt that threw and stored nothing: refuses the command that caused it, or halves the next
     /// attempt.
     /// </summary>
-    public void Blame(Refusal refusal)
+    public void RefuseFaulted(Refusal refusal)
     {
         Faults++;
         if (_deciding is null && _attemptSize > 1)

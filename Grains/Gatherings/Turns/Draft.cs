@@ -43,7 +43,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
     public List<(string Kind, string[]? Only)> News { get; } = [];
 
     /// <summary>The members whose message was hidden or whose appeal was decided. They are notified.</summary>
-    public HashSet<string> Told { get; } = [];
+    public HashSet<string> MembersToNotify { get; } = [];
 
     /// <summary>The breakout groups to refresh after the commit. It is null in nearly every turn.</summary>
     public HashSet<string>? ChangedGroups { get; set; }
@@ -62,7 +62,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             + _marks.Count
             + _reactions.Count
             + _awards.Count
-            + Told.Count
+            + MembersToNotify.Count
             + _audit.Count
             + _ballots.Count
             + _counts.Count
@@ -76,7 +76,7 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
     /// Whether the officers' worklist may change: the gathering's state or minutes changed, or a flag or an appeal is
     /// new or decided.
     /// </summary>
-    public bool ChangesDesk =>
+    public bool ChangesWorklist =>
         News.Count > 0 || _writes.Exists(static it => it is FlagWrite or FlagsSettled or AppealWrite or MinutesVersion);
 
     public long NextSeq => head + _entries.Count + 1;
@@ -130,12 +130,12 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
         }
 
         // Most turns have nobody to notify, so skip the loops below.
-        if (Told.Count + _writes.Count == 0)
+        if (MembersToNotify.Count + _writes.Count == 0)
         {
             return;
         }
 
-        foreach (var member in Told)
+        foreach (var member in MembersToNotify)
         {
             grains.Notify(member, new Notice(NoticeKinds.Moderation, gathering));
         }
@@ -172,13 +172,13 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
     }
 
     /// <summary>Audits the entry that an officer's command added, and returns the answer to that command.</summary>
-    public RoomAnswer Ordered(Entry entry, string action)
+    public RoomAnswer AuditAndAnswer(Entry entry, string action)
     {
         Audit(entry.Author!, action, gathering, entry.Subject ?? $"{entry.Target ?? entry.Value ?? entry.Seq}");
         return new RoomAnswer(null, entry.Seq, entry.At, entry.ClientId);
     }
 
-    public GatheringWrites ToFacts() =>
+    public GatheringWrites ToWrites() =>
         new(gathering, fence, head, at)
         {
             Entries = _entries,
@@ -190,14 +190,15 @@ public sealed class Draft(string gathering, long fence, long head, DateTimeOffse
             Relations =
                 _changes.Count == 0
                     ? []
-                    : [.. _changes.Select(one => one.Changes.Facts(one.ActorId, command: null, at))],
+                    : [.. _changes.Select(one => one.Changes.ToWrites(one.ActorId, command: null, at))],
             // Sort by member, so that the order of the rows does not reveal the order in which people voted.
             Ballots = [.. _ballots.Values.OrderBy(static b => b.Member, StringComparer.Ordinal)],
             BallotCounts = [.. _counts.Values.Select(static seal => seal())],
-            Facts =
+            OtherWrites =
             [
                 .. _writes,
-                .. Told.Where(member => !IsTrial && !Guests.IsGuest(member) && !Bots.IsBot(member))
+                .. MembersToNotify
+                    .Where(member => !IsTrial && !Guests.IsGuest(member) && !Bots.IsBot(member))
                     .Select(member => SqlWrite.May(new Notification(member, Urgency.Soon, at).Line)),
                 .. Terms is null ? [] : new IRoomWrite[] { Terms },
             ],

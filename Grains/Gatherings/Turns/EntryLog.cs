@@ -43,10 +43,10 @@ public sealed class EntryLog(string id, string epoch, long fence, RoomState from
     }
 
     /// <summary>Writes and audits the entry of an officer's command, and returns the answer to that command.</summary>
-    public RoomAnswer Order(Draft draft, Entry entry, string action)
+    public RoomAnswer WriteAudited(Draft draft, Entry entry, string action)
     {
         Write(draft, entry);
-        return draft.Ordered(entry, action);
+        return draft.AuditAndAnswer(entry, action);
     }
 
     /// <summary>Builds the frame that sends the draft's entries to the web nodes.</summary>

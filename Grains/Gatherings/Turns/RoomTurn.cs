@@ -164,7 +164,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
             // retries.
             catch (Exception fault) when (hasBegun || batch.Faults > 0 || fault is not DbException)
             {
-                batch.Blame(await Recover(fault));
+                batch.RefuseFaulted(await Recover(fault));
             }
         }
 
@@ -244,7 +244,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         return (
             fault is DiskFullException ? CommonRefusals.DiskFull
             : fault is DbException ? CommonRefusals.Busy
-            : TurnRefusals.Fault
+            : TurnRefusals.Unexpected
         ) with
         {
             FaultId = id,

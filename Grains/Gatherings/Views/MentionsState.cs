@@ -7,26 +7,26 @@ namespace Grains.Gatherings;
 internal sealed class MentionsState(PostingState posting)
 {
     /// <summary>A page shows a higher count as 99+.</summary>
-    private const int MaxTold = 100;
+    private const int MaxReturned = 100;
 
-    private readonly Dictionary<string, List<long>> _calls = [];
+    private readonly Dictionary<string, List<long>> _mentions = [];
 
     public void Apply(Entry entry)
     {
         foreach (var member in entry.Called ?? [])
         {
-            if (!_calls.TryGetValue(member, out var calls))
+            if (!_mentions.TryGetValue(member, out var mentions))
             {
-                calls = _calls[member] = [];
+                mentions = _mentions[member] = [];
             }
 
-            calls.Add(entry.Seq);
+            mentions.Add(entry.Seq);
         }
     }
 
     /// <summary>The member's latest mentions that are not hidden, oldest first.</summary>
     public long[] GetAll(string member) =>
-        _calls.TryGetValue(member, out var calls)
-            ? [.. calls.Where(seq => !posting.IsHidden(seq)).TakeLast(MaxTold)]
+        _mentions.TryGetValue(member, out var mentions)
+            ? [.. mentions.Where(seq => !posting.IsHidden(seq)).TakeLast(MaxReturned)]
             : [];
 }

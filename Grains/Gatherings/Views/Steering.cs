@@ -15,7 +15,7 @@ public interface ISteeredRoom
 
     bool HasFloor(string member);
 
-    void Proceed(Draft draft, Proceedings next);
+    void SetProceedings(Draft draft, Proceedings next);
 }
 
 /// <summary>
@@ -62,7 +62,7 @@ public sealed class Steering(ISteeredRoom room, PostingState posting)
     {
         if ((room.Proceedings.Paused ?? false) != pause.On)
         {
-            room.Proceed(draft, room.Proceedings with { Paused = pause.On ? true : null });
+            room.SetProceedings(draft, room.Proceedings with { Paused = pause.On ? true : null });
             draft.Audit(pause.Actor.Member, pause.On ? SteeringActions.Pause : SteeringActions.Resume, room.Id);
         }
 
@@ -76,7 +76,7 @@ public sealed class Steering(ISteeredRoom room, PostingState posting)
     /// Unpins a message that is hidden, or is edited by anyone but the chair or the lecturer, who did not choose the
     /// new text.
     /// </summary>
-    public void Follow(Draft draft, Entry entry)
+    public void UnpinIfChanged(Draft draft, Entry entry)
     {
         if (
             entry is { Kind: EntryKind.Hidden or EntryKind.Edited, Target: { } target }
@@ -91,5 +91,5 @@ public sealed class Steering(ISteeredRoom room, PostingState posting)
     private long[] Without(long seq) => Array.FindAll(Pins, it => it != seq);
 
     private void SetPins(Draft draft, long[] pins) =>
-        room.Proceed(draft, room.Proceedings with { Pins = pins.Length > 0 ? pins : null });
+        room.SetProceedings(draft, room.Proceedings with { Pins = pins.Length > 0 ? pins : null });
 }

@@ -11,7 +11,7 @@ public interface IMicrophoneHost
     bool IsOnSite(string member);
 
     /// <summary>Why the person may not be heard now; null if they may.</summary>
-    Refusal? AuthorizeHeard(Actor actor);
+    Refusal? AuthorizeSpeaking(Actor actor);
 
     /// <summary>A refusal that prevents opening a microphone, but does not close one that is open.</summary>
     Refusal? AuthorizeNew(Actor actor) => null;
@@ -25,10 +25,10 @@ public interface IMicrophoneHost
 /// </summary>
 public sealed class Microphones(IMicrophoneHost host, IConversationHost people, long fence)
 {
-    public MicrophonesState Book { get; private set; } = new(fence);
+    public MicrophonesState State { get; private set; } = new(fence);
 
     /// <summary>Keeps the microphones open when the room's state is reloaded from the database.</summary>
-    public void TakeOver(Microphones discarded) => Book = discarded.Book;
+    public void TakeOver(Microphones discarded) => State = discarded.State;
 
     public RoomAnswer Open(OpenMicrophone open, Draft draft)
     {
@@ -40,15 +40,15 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
 
         var refusal =
             !RequestId.IsValid(open.Tap) ? PostRefusals.ClientId
-            : host.AuthorizeHeard(open.Actor) is { } silenced ? silenced
-            : open.Resume ? Book.ValidateResume(member, open.Tap)
+            : host.AuthorizeSpeaking(open.Actor) is { } silenced ? silenced
+            : open.Resume ? State.ValidateResume(member, open.Tap)
             : host.AuthorizeNew(open.Actor);
-        if (refusal is not null || !Book.TryMakeRoom(open.Actor, host.PrecedenceOf, draft.At))
+        if (refusal is not null || !State.TryMakeRoom(open.Actor, host.PrecedenceOf, draft.At))
         {
             return Refuse(refusal ?? VoiceRefusals.AllInUse);
         }
 
-        var number = Book.Open(open, draft.Node, host.IsOnSite(member), draft.At);
+        var number = State.Open(open, draft.Node, host.IsOnSite(member), draft.At);
         return Done with { Seq = number, At = draft.At };
     }
 
@@ -59,12 +59,12 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
             return Refuse(CommonRefusals.NotFound);
         }
 
-        if (Book.OwnerOf(close.Number) is { } owner && owner != close.Actor.Member && !people.IsOfficer(close.Actor))
+        if (State.OwnerOf(close.Number) is { } owner && owner != close.Actor.Member && !people.IsOfficer(close.Actor))
         {
             return Refuse(RightRefusals.OfficerOnly);
         }
 
-        Book.Close(close.Number);
+        State.Close(close.Number);
         return Done with { At = draft.At };
     }
 
@@ -74,10 +74,10 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
     /// </summary>
     public void Check(DateTimeOffset now)
     {
-        Book.Check(
-            held => host.AuthorizeHeard(held.Owner) is null,
+        State.Check(
+            held => host.AuthorizeSpeaking(held.Owner) is null,
             held => now - held.HeardAt < VoiceLimits.MaxSilence && host.IsAt(held.Owner.Member, held.Node, held.Device)
         );
-        Book.Locate(host.IsOnSite);
+        State.UpdateOnSite(host.IsOnSite);
     }
 }

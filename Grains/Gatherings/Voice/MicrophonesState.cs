@@ -32,7 +32,7 @@ public sealed class MicrophonesState(long fence)
     private long _lastRun = fence << 32;
 
     /// <summary>Null until the first one is opened.</summary>
-    public OpenMicrophones? State { get; private set; }
+    public OpenMicrophones? Snapshot { get; private set; }
 
     public IEnumerable<string> Owners => _open.Select(static held => held.Owner.Member);
 
@@ -98,7 +98,7 @@ public sealed class MicrophonesState(long fence)
     }
 
     /// <summary>Updates for each microphone whether its owner is physically on site.</summary>
-    public void Locate(Func<string, bool> isOnSite)
+    public void UpdateOnSite(Func<string, bool> isOnSite)
     {
         for (var i = 0; i < _open.Count; i++)
         {
@@ -133,7 +133,9 @@ public sealed class MicrophonesState(long fence)
 
         var shown = new Microphone(NextNumber(), open.Actor.Name, onSite) { Member = open.Actor.Member };
         _open.Remove(own!);
-        _open.Add(new HeldMicrophone(shown, open.Actor, node, open.Device, open.Tap) { HeardAt = now, SoundedAt = now });
+        _open.Add(
+            new HeldMicrophone(shown, open.Actor, node, open.Device, open.Tap) { HeardAt = now, SoundedAt = now }
+        );
         _yielded.Remove(open.Actor.Member);
         _resumable[open.Actor.Member] = open.Tap;
         NoteChange();
@@ -221,8 +223,8 @@ public sealed class MicrophonesState(long fence)
     }
 
     private void NoteChange() =>
-        State = new OpenMicrophones(
-            (State?.Version ?? 0) + 1,
+        Snapshot = new OpenMicrophones(
+            (Snapshot?.Version ?? 0) + 1,
             [.. _open.Append(_screen).OfType<HeldMicrophone>().Select(static held => held.Shown)]
         );
 }

@@ -44,7 +44,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     public const string Prefix = "vote.";
 
     private const int Choices = 3;
-    private static readonly TimeSpan MarksKept = TimeSpan.FromHours(24);
+    private static readonly TimeSpan VoterMarksLifetime = TimeSpan.FromHours(24);
 
     private readonly List<Ballot> _named = [];
 
@@ -176,7 +176,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         // such opinions are therefore added only if they could decide the vote, whatever they say.
         var unopened =
             paper is not null
-            && written.Total < VoteThresholds.FewestOnPhones
+            && written.Total < VoteThresholds.MinVotersOnPhones
             && (lines[0].Ayes >= needed || lines[0].Ayes + written.Total < needed);
         var motion =
             Vote.Candidates.Length == 0 ? lines[0].Plus(hands).Plus(unopened ? Marks.None : written) : Marks.None;
@@ -205,7 +205,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     }
 
     public IRoomWrite Row(DateTimeOffset now) =>
-        new VoteRow(Vote, VoteText.Write(Rolls), now, IsSealed && !IsOpen ? now + MarksKept : null);
+        new VoteRow(Vote, VoteJson.Write(Rolls), now, IsSealed && !IsOpen ? now + VoterMarksLifetime : null);
 
     private IEnumerable<VoteLine> WrittenIn(PaperCount? paper) =>
         (
@@ -244,7 +244,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
                 $"""
                 insert into vote (gathering, id, seq, topic, subject, state, opened_at, forget_at, body, rolls)
                 values ({gathering}, {Vote.Id}, {Vote.Version}, {Vote.Topic}, {Vote.Subject}, {Vote.State}, {At},
-                    {ForgetAt}, {VoteText.Write(Vote)}, {Rolls})
+                    {ForgetAt}, {VoteJson.Write(Vote)}, {Rolls})
                 on conflict (gathering, id) do update set state = excluded.state, forget_at = excluded.forget_at,
                     body = excluded.body, rolls = excluded.rolls
                 """

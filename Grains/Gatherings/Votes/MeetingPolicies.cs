@@ -80,7 +80,7 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
             $"select body from meeting_policy where since <= {day} order by version desc limit 1"
         )
             is { } body
-            ? VoteText.Read<MeetingPolicy>(body)
+            ? VoteJson.Read<MeetingPolicy>(body)
             : new MeetingPolicy();
 
     /// <summary>Newest first. The newest may not apply yet.</summary>
@@ -92,7 +92,7 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
                 )
             ).Select(static row => new MeetingPolicyVersion(
                 row.Version,
-                VoteText.Read<MeetingPolicy>(row.Body),
+                VoteJson.Read<MeetingPolicy>(row.Body),
                 row.Reason,
                 row.Source,
                 row.Since
@@ -150,7 +150,7 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
                     .Must(
                         $"""
                         insert into meeting_policy (version, body, reason, source, since)
-                        values ({request.Version + 1}, {VoteText.Write(policy)}, {reason}, {source}, {request.Since})
+                        values ({request.Version + 1}, {VoteJson.Write(policy)}, {reason}, {source}, {request.Since})
                         """
                     )
                     .Audit(VoteActions.Policy, "meeting-policy", $"version {request.Version + 1}");

@@ -13,7 +13,7 @@ public sealed class ScrutineerAccounts(HubDatabase database) : IFeature
     /// Returns a refusal that names those who have never signed in, or who need a new code before they can again.
     /// </summary>
     public async Task<Refusal?> Check(IEnumerable<string> scrutineers) =>
-        (await WithoutWayIn(scrutineers)).Select(static it => it.Name).ToArray() is [_, ..] names
+        (await FindUnableToSignIn(scrutineers)).Select(static it => it.Name).ToArray() is [_, ..] names
             ? VoteRefusals.ScrutineerAccount.And(
                 $"还不能登录的：{string.Join('、', names)}。",
                 $"Without a way in yet: {string.Join(", ", names)}."
@@ -21,15 +21,15 @@ public sealed class ScrutineerAccounts(HubDatabase database) : IFeature
             : null;
 
     /// <summary>Filters the people down to those who can sign in.</summary>
-    public async Task<Candidate[]> Able(Candidate[] people) =>
+    public async Task<Candidate[]> WhoCanSignIn(Candidate[] people) =>
         [
             .. people.ExceptBy(
-                (await WithoutWayIn(people.Select(static it => it.Member))).Select(static it => it.Id),
+                (await FindUnableToSignIn(people.Select(static it => it.Member))).Select(static it => it.Id),
                 static it => it.Member
             ),
         ];
 
-    private Task<IReadOnlyList<(string Id, string Name)>> WithoutWayIn(IEnumerable<string> members) =>
+    private Task<IReadOnlyList<(string Id, string Name)>> FindUnableToSignIn(IEnumerable<string> members) =>
         database.Query<(string, string)>(
             $"""
             select m.id, m.name from member m

@@ -9,7 +9,7 @@ public sealed class VoteAccess(Room room)
     private const int MaxElectableListed = 300;
 
     public bool RunsVotes(Actor actor) =>
-        room.Info.Type.Votes()
+        room.Info.Type.HoldsVotes()
         && (
             room.Terms.State == GatheringState.Planned
                 ? RosterScope.MayChair(room.Info, actor)
@@ -48,16 +48,16 @@ public sealed class VoteAccess(Room room)
             room.Info.Type.IsCommittee() ? VoteRule.Personnel : VoteRule.Admission,
             VoteRule.Election,
         ];
-        var gates = Array.ConvertAll(rules, rule => new VoteQuorum(
+        var quorums = Array.ConvertAll(rules, rule => new VoteQuorum(
             rule,
-            VoteThresholds.Present(rule, counts.Base, room.Votes.Policy.HalfIsEnough)
+            VoteThresholds.Quorum(rule, counts.Base, room.Votes.Policy.HalfIsEnough)
         ));
         return new MeetingVotes(
             room.Votes.All,
             counts,
             room.TakesVotes,
             room.Votes.Late,
-            gates,
+            quorums,
             chair,
             whyNot,
             box?.HasVoted(actor.Member) == true,

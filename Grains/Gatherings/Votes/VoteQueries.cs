@@ -65,10 +65,10 @@ public sealed class VoteQueries(HubDatabase database) : IFeature
                 """,
                 cancellation
             )
-        ).Select(static row => (row.Gathering, Vote: VoteText.Read<VoteRecord>(row.Body), row.At.Moment())).Where(row => row.Vote.Scrutineers.Any(one => one.Member == member));
+        ).Select(static row => (row.Gathering, Vote: VoteJson.Read<VoteRecord>(row.Body), row.At.Moment())).Where(row => row.Vote.Scrutineers.Any(one => one.Member == member));
 
     private static async Task<VoteRecord[]> Parse(Task<IReadOnlyList<string>> bodies) =>
-        [.. (await bodies).Select(VoteText.Read<VoteRecord>)];
+        [.. (await bodies).Select(VoteJson.Read<VoteRecord>)];
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>

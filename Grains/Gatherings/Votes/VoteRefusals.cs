@@ -57,7 +57,7 @@ public static class VoteRefusals
         "Nobody here has a vote, so no vote can open."
     );
 
-    public static readonly Refusal Gate = new(
+    public static readonly Refusal NoQuorum = new(
         "vote.gate",
         "到会人数不足，不能表决。",
         "Too few voters are present to open the vote."

@@ -54,8 +54,8 @@ internal sealed class VoteStore(
         return new VoteRows(
             [
                 .. boxes.Select(static row => new BallotBox(
-                    VoteText.Read<VoteRecord>(row.Body),
-                    VoteText.Read<VoteRolls>(row.Rolls)
+                    VoteJson.Read<VoteRecord>(row.Body),
+                    VoteJson.Read<VoteRolls>(row.Rolls)
                 )),
             ],
             [.. announced.Select(static row => new VoteOffer(row.Topic, row.Subject, row.Title, Secret: true))],

@@ -6,13 +6,13 @@ namespace Grains.Gatherings;
 public static class VoteThresholds
 {
     /// <summary>With fewer voters present, or fewer ballots, a secret vote on phones would hardly be secret.</summary>
-    public const int FewestOnPhones = SecretBoxes.MinVoters;
+    public const int MinVotersOnPhones = SecretBoxes.MinVoters;
 
     /// <summary>Bounds every typed number, so that no sum overflows.</summary>
     public const int MaxVoters = 1_000_000;
 
     /// <summary>The fewest voters who must be present for a vote to open.</summary>
-    public static int Present(VoteRule rule, int voters, bool halfIsEnough = true) =>
+    public static int Quorum(VoteRule rule, int voters, bool halfIsEnough = true) =>
         rule switch
         {
             VoteRule.Resolution when halfIsEnough => AtLeast(1, 2, voters),

@@ -14,8 +14,8 @@ public sealed class VotesState(AttendanceState attendance)
 
     // These yield the attendees whose state has changed since the last call, or everybody if the key has changed.
     // Members never regain a lost vote, so the number of them is enough as a key.
-    private readonly RosterMoves<(int Lost, int Excluded, bool Late)> _uncounted = new(attendance);
-    private readonly RosterMoves<BallotBox> _unnoted = new(attendance);
+    private readonly RosterChangeTracker<(int Lost, int Excluded, bool Late)> _uncounted = new(attendance);
+    private readonly RosterChangeTracker<BallotBox> _unnoted = new(attendance);
 
     public MeetingPolicy Policy { get; set; } = new();
 
@@ -60,7 +60,7 @@ public sealed class VotesState(AttendanceState attendance)
             _voters.Count,
             _present.Count,
             _onSite.Count,
-            VoteThresholds.Present(VoteRule.Resolution, _voters.Count, Policy.HalfIsEnough),
+            VoteThresholds.Quorum(VoteRule.Resolution, _voters.Count, Policy.HalfIsEnough),
             Open?.Ballots ?? 0
         );
 
@@ -126,5 +126,7 @@ public sealed class VotesState(AttendanceState attendance)
     private bool IsOfBase(Attendee who) => HasVote(who) && !who.Line!.Granted;
 
     private IEnumerable<string> Voters(IEnumerable<Attendee> people, VoteMethod method) =>
-        people.Where(who => IsPresent(who, method) && ValidateVoter(who.Member) is null).Select(static who => who.Member);
+        people
+            .Where(who => IsPresent(who, method) && ValidateVoter(who.Member) is null)
+            .Select(static who => who.Member);
 }

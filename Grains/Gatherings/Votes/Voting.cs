@@ -2,23 +2,23 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Opens, counts and closes formal votes during one turn of a gathering's grain. It changes only the room's state and
-/// the turn's pending writes (the draft); <see cref="VoteClerk"/> does the database reads beforehand.
+/// the turn's pending writes (the draft); <see cref="VoteStepHandler"/> does the database reads beforehand.
 /// </summary>
 public sealed class Voting(Room room, Draft draft)
 {
-    public const int FewestScrutineers = 2;
+    public const int MinScrutineers = 2;
     private const int MaxScrutineers = 10;
     private const string Hub = "hub";
     private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(60);
 
-    private VotesState Book => room.Votes;
+    private VotesState Votes => room.Votes;
 
     public VoteAnswer Open(Actor actor, VoteRequest request, Motion motion)
     {
         var rolls = Freeze(motion, request.Method);
         var (voters, present) = (rolls.Base.Count, rolls.Came.Count(rolls.Base.Contains));
-        var gate = VoteThresholds.Present(motion.Rule, voters, Book.Policy.HalfIsEnough);
-        if (ValidateGate(voters, present, gate, request.Method) is { } refusal)
+        var quorum = VoteThresholds.Quorum(motion.Rule, voters, Votes.Policy.HalfIsEnough);
+        if (ValidateQuorum(voters, present, quorum, request.Method) is { } refusal)
         {
             return refusal;
         }
@@ -39,7 +39,7 @@ public sealed class Voting(Room room, Draft draft)
             VoteState.Open,
             voters,
             present,
-            gate,
+            quorum,
             needed
         )
         {
@@ -52,7 +52,7 @@ public sealed class Voting(Room room, Draft draft)
             Note = request.Note,
         };
         var box = new BallotBox(vote, rolls);
-        Book.Add(box);
+        Votes.Add(box);
         LapseOpinions(box);
         if (box.IsSealed)
         {
@@ -64,7 +64,7 @@ public sealed class Voting(Room room, Draft draft)
 
     public Refusal? Cast(CastBallot cast)
     {
-        if (room.Attendance.Find(cast.Actor.Member) is not { } who || Book.Find(cast.Vote) is not { } box)
+        if (room.Attendance.Find(cast.Actor.Member) is not { } who || Votes.Find(cast.Vote) is not { } box)
         {
             return CommonRefusals.NotFound;
         }
@@ -74,7 +74,7 @@ public sealed class Voting(Room room, Draft draft)
             return null;
         }
 
-        if ((Book.ValidateVoter(who.Member) ?? ValidateBallot(box, who) ?? box.Check(cast)) is { } refusal)
+        if ((Votes.ValidateVoter(who.Member) ?? ValidateBallot(box, who) ?? box.Check(cast)) is { } refusal)
         {
             return refusal;
         }
@@ -112,7 +112,7 @@ public sealed class Voting(Room room, Draft draft)
         }
 
         // A retry must not undo a confirmation.
-        if (VoteText.Write(count) == VoteText.Write(box.Rolls.Entered?.Count))
+        if (VoteJson.Write(count) == VoteJson.Write(box.Rolls.Entered?.Count))
         {
             return VoteAnswer.Done;
         }
@@ -134,7 +134,7 @@ public sealed class Voting(Room room, Draft draft)
             Audit(box, actor.Member, result.Hands > 0 ? VoteActions.Hands : VoteActions.Confirm);
         }
 
-        if (Book.OpinionsOn(counted) is { } opinions)
+        if (Votes.OpinionsOn(counted) is { } opinions)
         {
             opinions.KeepOnly([]);
             draft.Set(opinions.Seal());
@@ -142,7 +142,7 @@ public sealed class Voting(Room room, Draft draft)
 
         draft.Add(conclusion.Changes, actor.Member);
         End(box, counted with { Result = result, Resolution = conclusion.Resolution }, actor.Member, VoteActions.Close);
-        Book.ApplyExclusions(box);
+        Votes.ApplyExclusions(box);
         return VoteAnswer.Done;
     }
 
@@ -152,12 +152,12 @@ public sealed class Voting(Room room, Draft draft)
     /// <summary>Time never closes a vote. It only voids one that was abandoned or can no longer be counted.</summary>
     public void OnTick(DateTimeOffset overtimeBegins)
     {
-        if (Book.Open is not { } box)
+        if (Votes.Open is not { } box)
         {
             return;
         }
 
-        Book.NoteArrivals();
+        Votes.NoteArrivals();
         if (IsLost(box))
         {
             Void(box, Hub, "系统故障后无法读取已收到的票，须重新投票");
@@ -169,7 +169,7 @@ public sealed class Voting(Room room, Draft draft)
     }
 
     /// <summary>Whether the encrypted ballots or written opinions could not be read back after a failure.</summary>
-    public bool IsLost(BallotBox box) => box.Lost || box.Rolls.Written != (Book.OpinionsOn(box.Vote)?.Sum.Total ?? 0);
+    public bool IsLost(BallotBox box) => box.Lost || box.Rolls.Written != (Votes.OpinionsOn(box.Vote)?.Sum.Total ?? 0);
 
     /// <summary>Stores the vote's new state, shows it to the room and audits the step.</summary>
     public VoteAnswer Publish(BallotBox box, VoteRecord vote, string actorId, string action)
@@ -178,7 +178,7 @@ public sealed class Voting(Room room, Draft draft)
         room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Vote, draft.At) { Vote = box.Vote });
         draft.Add(box.Row(draft.At));
         Audit(box, actorId, action);
-        if (Book.Late)
+        if (Votes.Late)
         {
             Notify(vote, ring: action == VoteActions.Open);
         }
@@ -202,15 +202,15 @@ public sealed class Voting(Room room, Draft draft)
 
     private VoteRolls Freeze(Motion motion, VoteMethod method)
     {
-        Attendee[] voters = [.. Book.Base.Where(who => motion.Voters?.Contains(who.Member) != false)];
+        Attendee[] voters = [.. Votes.Base.Where(who => motion.Voters?.Contains(who.Member) != false)];
         Attendee[] granted = motion is { Rule: VoteRule.Resolution, Voters: null, Excludes: [] }
-            ? [.. Book.Granted]
+            ? [.. Votes.Granted]
             : [];
         var electable = (motion.WriteIns ? voters : []).ExceptBy(
             [.. motion.Barred, .. motion.Candidates.Select(static one => one.Member)],
             static who => who.Member
         );
-        var byPresent = motion is { Rule: VoteRule.Election, Majority: Majority.Base } && Book.Policy.ElectByPresent;
+        var byPresent = motion is { Rule: VoteRule.Election, Majority: Majority.Base } && Votes.Policy.ElectByPresent;
         return new VoteRolls(
             Ids(voters),
             Ids(granted),
@@ -219,31 +219,31 @@ public sealed class Voting(Room room, Draft draft)
             motion.Excludes
         )
         {
-            Came = Ids(voters.Concat(granted).Where(who => Book.IsPresent(who, method))),
+            Came = Ids(voters.Concat(granted).Where(who => Votes.IsPresent(who, method))),
         };
 
         static HashSet<string> Ids(IEnumerable<Attendee> people) => [.. people.Select(static who => who.Member)];
     }
 
-    private static Refusal? ValidateGate(int voters, int present, int gate, VoteMethod method)
+    private static Refusal? ValidateQuorum(int voters, int present, int quorum, VoteMethod method)
     {
         if (voters == 0)
         {
             return VoteRefusals.NoBase;
         }
 
-        if (present >= gate)
+        if (present >= quorum)
         {
-            return method == VoteMethod.Phone && present < VoteThresholds.FewestOnPhones
+            return method == VoteMethod.Phone && present < VoteThresholds.MinVotersOnPhones
                 ? VoteRefusals.FewPhones
                 : null;
         }
 
         var (zh, en) = method == VoteMethod.Paper ? ("在现场", "on site") : ("到会", "present");
-        return VoteRefusals.Gate with
+        return VoteRefusals.NoQuorum with
         {
-            Zh = $"还差 {gate - present} 人：这项表决需 {gate} 人{zh}。",
-            En = $"{gate - present} more needed: this vote needs {gate} voters {en}.",
+            Zh = $"还差 {quorum - present} 人：这项表决需 {quorum} 人{zh}。",
+            En = $"{quorum - present} more needed: this vote needs {quorum} voters {en}.",
         };
     }
 
@@ -276,7 +276,7 @@ public sealed class Voting(Room room, Draft draft)
                 )
                 .Select(static who => new Scrutineer(who.Member, who.Name)),
         ];
-        return able.Length is >= FewestScrutineers and <= MaxScrutineers ? able : null;
+        return able.Length is >= MinScrutineers and <= MaxScrutineers ? able : null;
     }
 
     public static IEnumerable<Candidate> MayScrutinise(Room room) =>
@@ -301,7 +301,7 @@ public sealed class Voting(Room room, Draft draft)
     /// <summary>Discards the written opinions of members who turned out to be present.</summary>
     private void LapseOpinions(BallotBox box)
     {
-        if (Book.OpinionsOn(box.Vote) is { } opinions)
+        if (Votes.OpinionsOn(box.Vote) is { } opinions)
         {
             opinions.KeepOnly(box.Rolls.Base.Except(box.Rolls.Came));
             box.Rolls.Written = opinions.Sum.Total;

@@ -100,7 +100,7 @@ internal sealed class AuditRoutes : IRoutes
             row.Id,
             row.Name,
             nodes,
-            [.. entries.Select(entry => Told(entry, hidden))],
+            [.. entries.Select(entry => WithholdNames(entry, hidden))],
             names
                 .DistinctBy(static n => n.Id)
                 .Where(n => !hidden.Contains(n.Id))
@@ -121,7 +121,7 @@ internal sealed class AuditRoutes : IRoutes
     }
 
     // Of members whom the reader may not see by name neither name nor id is told.
-    private static AuditEntry Told(AuditEntry entry, HashSet<string> hidden) =>
+    private static AuditEntry WithholdNames(AuditEntry entry, HashSet<string> hidden) =>
         entry with
         {
             Actor = hidden.Contains(entry.ActorId) || IsAboutMoney(entry) ? Withheld : entry.Actor,

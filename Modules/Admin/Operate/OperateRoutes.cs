@@ -67,7 +67,7 @@ internal sealed class OperateRoutes : IRoutes
             Math.Clamp(after ?? earliest, earliest, now.ToUnixTimeMilliseconds())
         );
         var told = await grains.GetGrain<IOperationsGrain>(IOperationsGrain.Key).Read(from);
-        var live = await gatherings.OfSubtree(
+        var live = await gatherings.ListInSubtree(
             Everything,
             GatheringScope.Live,
             count: Paging.Max,

@@ -42,10 +42,10 @@ public sealed partial class CaseFile
     internal bool HasRunOut => WakesAt <= Now && !IsPaused && (!Row.IsRunning || Terms.Lapses);
 
     /// <summary>Moves the deadline for the answer. Whether and how often is the kind's to say.</summary>
-    public void Extend(Limit by, string reason = "")
+    public void Extend(Limit extension, string reason = "")
     {
-        Row = Row with { DueAt = _days.Later(Row.DueAt, by) };
-        Add(CaseStep.Extend, reason, word: $"{by.Count}");
+        Row = Row with { DueAt = _days.Later(Row.DueAt, extension) };
+        Add(CaseStep.Extend, reason, word: $"{extension.Count}");
     }
 
     /// <summary>What was owed so far is done, and the case runs on to a new deadline.</summary>

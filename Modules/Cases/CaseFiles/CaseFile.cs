@@ -19,7 +19,7 @@ public sealed partial class CaseFile
         CaseLines lines,
         CaseTerms terms,
         WorkingDays days,
-        CaseCaller by,
+        CaseCaller caller,
         DateTimeOffset now
     )
     {
@@ -30,7 +30,7 @@ public sealed partial class CaseFile
             [.. stored.Entries],
             [.. stored.Answers]
         );
-        (_lines, Terms, _days, By, Now) = (lines, terms, days, by, now);
+        (_lines, Terms, _days, By, Now) = (lines, terms, days, caller, now);
         OfficersBefore = Officers;
     }
 

@@ -30,7 +30,7 @@ internal sealed class CaseLines(
 
     public static async Task<CaseLines> Read(
         HubDatabase database,
-        CaseCaller by,
+        CaseCaller caller,
         CaseRow[] cases,
         IEnumerable<string> desks,
         DateTimeOffset now,
@@ -63,7 +63,7 @@ internal sealed class CaseLines(
         var people = officers
             .Select(static it => it.Member)
             .Concat(cases.Select(static it => it.Filer))
-            .Append(by.Actor?.Member ?? "");
+            .Append(caller.Actor?.Member ?? "");
         return new CaseLines(
             nodes.ToDictionary(static it => it.Id),
             officers.OrderBy(static it => it.Role).ToLookup(static it => it.Node),

@@ -40,8 +40,8 @@ public sealed class CaseRoutes : IRoutes
         );
 
         api.MapLazyPost("/case-code", (CaseCode request, HttpContext context, CaseCodes codes, CaseService cases) =>
-                codes.Read(context, request.Code, async (id, by) =>
-                    await cases.Open(by, id, context.RequestAborted) is { } file ? CaseView.From(file) : null
+                codes.Read(context, request.Code, async (id, caller) =>
+                    await cases.Open(caller, id, context.RequestAborted) is { } file ? CaseView.From(file) : null
                 )
             )
             .Shows(Shown.Request)
@@ -49,17 +49,17 @@ public sealed class CaseRoutes : IRoutes
         api.MapLazyPost(
                 "/case-code/steps",
                 (StepByCode request, HttpContext context, CaseCodes codes, CaseService cases) =>
-                    codes.Act(context, request.Code, async (id, by) =>
-                        request.Step is null ? CommonRefusals.Invalid : await cases.Take(by, id, request.Step)
+                    codes.Act(context, request.Code, async (id, caller) =>
+                        request.Step is null ? CommonRefusals.Invalid : await cases.Take(caller, id, request.Step)
                     )
             )
             .AllowAnonymous();
         api.MapLazyPost(
                 "/case-code/replace",
                 (ReplaceCode request, HttpContext context, CaseCodes codes, CaseService cases) =>
-                    codes.Act(context, request.Code, async (id, by) =>
+                    codes.Act(context, request.Code, async (id, caller) =>
                         CaseCodes.SecretOf(request.Next) is { } secret
-                            ? await cases.ReplaceCode(by, id, request.RequestId, secret)
+                            ? await cases.ReplaceCode(caller, id, request.RequestId, secret)
                             : CommonRefusals.Invalid
                     )
             )

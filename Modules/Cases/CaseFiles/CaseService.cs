@@ -43,8 +43,8 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
     : IFeature
 {
     /// <summary>The case as the caller has it before them; null where it is unknown or not for them.</summary>
-    public async Task<CaseFile?> Open(CaseCaller by, string id, CancellationToken cancellation = default) =>
-        (await store.Read(by, [id], clock.Now(), threads: true, cancellation)).SingleOrDefault();
+    public async Task<CaseFile?> Open(CaseCaller caller, string id, CancellationToken cancellation = default) =>
+        (await store.Read(caller, [id], clock.Now(), threads: true, cancellation)).SingleOrDefault();
 
     /// <summary>Null: the code opens none.</summary>
     public async Task<CodeHolder?> ByCode(string code, CancellationToken cancellation = default) =>
@@ -72,8 +72,8 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
 
     /// <summary>The holder of a code takes one that the counter has not seen.</summary>
     /// <param name="secret">What <see cref="CaseCaller.SecretOf"/> makes of the new code.</param>
-    public Task<Refusal?> ReplaceCode(CaseCaller by, string id, string? request, string secret) =>
-        Act(by, id, request, "code", async file =>
+    public Task<Refusal?> ReplaceCode(CaseCaller caller, string id, string? request, string secret) =>
+        Act(caller, id, request, "code", async file =>
         {
             if (await database.First<string>($"select file from case_party where secret = {secret}") is not null)
             {
@@ -94,7 +94,7 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
     /// <summary>Files a case, as part of the kind's own command. The command answers the id of the case.</summary>
     /// <param name="more">Goes on in the new file, and answers the kind's own statements.</param>
     public async Task<Changes> File(
-        CaseCaller by,
+        CaseCaller caller,
         NewCase filing,
         DateTimeOffset now,
         Func<CaseFile, Changes>? more = null
@@ -114,7 +114,7 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
             return refusal;
         }
 
-        if (await store.Draft(by, Cleaned(filing), now, default) is not { } file)
+        if (await store.Draft(caller, Cleaned(filing), now, default) is not { } file)
         {
             return CaseRefusals.NoDesk;
         }
@@ -125,8 +125,8 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
     }
 
     /// <summary>One of the engine's own steps.</summary>
-    public Task<Refusal?> Take(CaseCaller by, string id, TakeCaseStep request) =>
-        Act(by, id, request.RequestId, $"{request.Step}", async file =>
+    public Task<Refusal?> Take(CaseCaller caller, string id, TakeCaseStep request) =>
+        Act(caller, id, request.RequestId, $"{request.Step}", async file =>
             file.Take(request) ?? await store[file.Row.Kind].After(request.Step, file)
         );
 
@@ -137,33 +137,33 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
     /// statements.
     /// </param>
     public Task<Refusal?> Act(
-        CaseCaller by,
+        CaseCaller caller,
         string id,
         string? request,
         string what,
         Func<CaseFile, Task<Changes>> decide
-    ) => commands.Run(by.Actor?.Member ?? "", request, $"case {id} {what}", now => Change(by, id, now, decide));
+    ) => commands.Run(caller.Actor?.Member ?? "", request, $"case {id} {what}", now => Change(caller, id, now, decide));
 
     /// <summary>
     /// As <see cref="Act"/>, as part of another command: one over two cases, or one of the hub's own.
     /// </summary>
     public async Task<Changes> Change(
-        CaseCaller by,
+        CaseCaller caller,
         string id,
         DateTimeOffset now,
         Func<CaseFile, Task<Changes>> decide
     )
     {
-        if (await store.Read(by, [id], now, threads: true, default) is not [var file])
+        if (await store.Read(caller, [id], now, threads: true, default) is not [var file])
         {
             return CommonRefusals.NotFound;
         }
 
         // A step that comes too late finds the case closed, whether or not the clock has had its turn.
-        if (file.HasRunOut && by != CaseCaller.Hub)
+        if (file.HasRunOut && caller != CaseCaller.Hub)
         {
             var refusal = await commands.Run(await Change(CaseCaller.Hub, id, now, Tick));
-            return refusal ?? await Change(by, id, now, decide);
+            return refusal ?? await Change(caller, id, now, decide);
         }
 
         return Commit(file, await decide(file));

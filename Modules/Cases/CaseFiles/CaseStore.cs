@@ -22,7 +22,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
     /// </summary>
     /// <param name="threads">False for lists: without entries and answers, and not for taking steps.</param>
     public async Task<CaseFile[]> Read(
-        CaseCaller by,
+        CaseCaller caller,
         string[] ids,
         DateTimeOffset now,
         bool threads,
@@ -74,7 +74,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
         ).ToLookup(static it => it.File);
         var lines = await CaseLines.Read(
             database,
-            by,
+            caller,
             [.. rows.Values],
             rows.Values.SelectMany(static it => new[] { it.Node, it.Above ?? it.Node }),
             now,
@@ -88,7 +88,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
                     lines,
                     this[rows[id].Kind].Terms,
                     days,
-                    by,
+                    caller,
                     now
                 ))
                 .Where(static it => it.IsVisible),
@@ -111,17 +111,17 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
 
     /// <summary>A case that is not stored yet, on its desk; null: there is none for it.</summary>
     internal async Task<CaseFile?> Draft(
-        CaseCaller by,
+        CaseCaller caller,
         NewCase filing,
         DateTimeOffset now,
         CancellationToken cancellation
     )
     {
         var filer = filing
-            .Parties.FirstOrDefault(it => it.Role == PartyRole.Owner && it.Member == by.Actor?.Member)
+            .Parties.FirstOrDefault(it => it.Role == PartyRole.Owner && it.Member == caller.Actor?.Member)
             ?.Member
             ?? "";
-        var lines = await CaseLines.Read(database, by, [], [filing.Node], now, cancellation);
+        var lines = await CaseLines.Read(database, caller, [], [filing.Node], now, cancellation);
         var naming = string.Join(
             ' ',
             [
@@ -158,7 +158,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
             Raised: false,
             Version: 0
         );
-        var file = new CaseFile(new StoredCase(row, [], [], []), lines, this[filing.Kind].Terms, days, by, now);
+        var file = new CaseFile(new StoredCase(row, [], [], []), lines, this[filing.Kind].Terms, days, caller, now);
         Array.ForEach(filing.Parties, file.Join);
         if (!file.Seat(filing.Officer))
         {

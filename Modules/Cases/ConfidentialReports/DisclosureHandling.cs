@@ -17,15 +17,15 @@ internal sealed class DisclosureHandling(
 {
     private const int MaxNamesakes = 20;
 
-    public async Task<DisclosureList> List(OpenReaderKey by)
+    public async Task<DisclosureList> List(OpenReaderKey caller)
     {
-        var member = by.Actor.Member;
+        var member = caller.Actor.Member;
         var (own, below, newcomers) = (
             new List<DisclosureLine>(),
             new List<DisclosureLine>(),
             new List<ReportReader>()
         );
-        foreach (var (it, seating) in await CheckAll(by))
+        foreach (var (it, seating) in await CheckAll(caller))
         {
             var line = new DisclosureLine(
                 it.Id,
@@ -69,17 +69,17 @@ internal sealed class DisclosureHandling(
             ];
     }
 
-    public Task<(Refusal?, DisclosureView?)> Open(OpenReaderKey by, string id) =>
-        Work<DisclosureView>(by, id, (it, _) =>
+    public Task<(Refusal?, DisclosureView?)> Open(OpenReaderKey caller, string id) =>
+        Work<DisclosureView>(caller, id, (it, _) =>
         {
-            custody.Note(it, DeskAct.Open, by.Actor.Name);
+            custody.Note(it, DeskAct.Open, caller.Actor.Name);
             it.Unread = false;
             it.Due = it.File.State == DisclosureState.Filed ? it.File.DecideBy : it.Due;
             return Task.FromResult<(Refusal?, DisclosureView?)>((null, DisclosureView.From(it)));
         });
 
-    public Task<(Refusal?, byte[]?)> Picture(OpenReaderKey by, string id, string? picture) =>
-        Work<byte[]>(by, id, async (it, _) =>
+    public Task<(Refusal?, byte[]?)> Picture(OpenReaderKey caller, string id, string? picture) =>
+        Work<byte[]>(caller, id, async (it, _) =>
         {
             var nth = it.File.Pictures.FindIndex(known => known.Id == picture && !known.Waiting);
             if (nth < 0)
@@ -87,15 +87,15 @@ internal sealed class DisclosureHandling(
                 return (CommonRefusals.NotFound, null);
             }
 
-            custody.Note(it, DeskAct.Picture, by.Actor.Name, $"{nth + 1}");
+            custody.Note(it, DeskAct.Picture, caller.Actor.Name, $"{nth + 1}");
             return (null, await store.Picture(it, picture!));
         });
 
     /// <summary>
     /// Looks at the people below the desk who have a name that stands in the report. No other name can be asked for.
     /// </summary>
-    public Task<(Refusal?, IReadOnlyList<CheckedPerson>?)> Look(OpenReaderKey by, string id, string? name) =>
-        Work<IReadOnlyList<CheckedPerson>>(by, id, async (it, _) =>
+    public Task<(Refusal?, IReadOnlyList<CheckedPerson>?)> Look(OpenReaderKey caller, string id, string? name) =>
+        Work<IReadOnlyList<CheckedPerson>>(caller, id, async (it, _) =>
         {
             if (name is not { Length: > 0 } || !it.File.Accused.Names.Append(it.File.Reporter).Contains(name))
             {
@@ -103,7 +103,7 @@ internal sealed class DisclosureHandling(
             }
 
             // The desk above is not to learn the reporter's name from the register.
-            custody.Note(it, DeskAct.Look, by.Actor.Name, it.File.Accused.Names.Contains(name) ? name : null);
+            custody.Note(it, DeskAct.Look, caller.Actor.Name, it.File.Accused.Names.Contains(name) ? name : null);
             var path = await finder.PathOf(it.Desk);
             return (
                 null,
@@ -119,38 +119,38 @@ internal sealed class DisclosureHandling(
             );
         });
 
-    public async Task<Refusal?> Do(OpenReaderKey by, string id, DeskStep step) =>
+    public async Task<Refusal?> Do(OpenReaderKey caller, string id, DeskStep step) =>
         step is not { RequestId: { } request, Act: { } act } || !RequestId.IsValid(request)
             ? CommonRefusals.Invalid
             : (
-                await Work<string>(by, id, async (it, _) =>
-                    (it.File.Take($"desk {request}") ? await Decide(by.Actor.Name, it, act, step) : null, "")
+                await Work<string>(caller, id, async (it, _) =>
+                    (it.File.Take($"desk {request}") ? await Decide(caller.Actor.Name, it, act, step) : null, "")
                 )
             ).Item1;
 
     /// <summary>The desk above takes a report whose deadline has passed.</summary>
-    public async Task<Refusal?> TakeOver(OpenReaderKey by, string id) =>
+    public async Task<Refusal?> TakeOver(OpenReaderKey caller, string id) =>
         (
             await Work<string>(
-                by,
+                caller,
                 id,
                 async (it, _) =>
                 {
-                    if (it.IsReadBy(by.Actor.Member))
+                    if (it.IsReadBy(caller.Actor.Member))
                     {
                         return (null, "");
                     }
 
                     if (
                         !(it.Due < custody.Today)
-                        || await finder.At(it.Named, it.Holders.Find(held => held.Member == by.Actor.Member)!.Node)
+                        || await finder.At(it.Named, it.Holders.Find(held => held.Member == caller.Actor.Member)!.Node)
                             is not { } seating
                     )
                     {
                         return (DisclosureRefusals.State, null);
                     }
 
-                    custody.Note(it, DeskAct.TakeOver, by.Actor.Name);
+                    custody.Note(it, DeskAct.TakeOver, caller.Actor.Name);
                     Custody.Give(it, seating);
                     return (null, "");
                 },
@@ -162,19 +162,19 @@ internal sealed class DisclosureHandling(
     /// Gives a new colleague every report that they may read. It takes a person, who can ask them whether the new key
     /// is theirs.
     /// </summary>
-    public async Task HandOver(OpenReaderKey by, string? member)
+    public async Task HandOver(OpenReaderKey caller, string? member)
     {
         foreach (
-            var (report, _) in (await CheckAll(by)).Where(it =>
+            var (report, _) in (await CheckAll(caller)).Where(it =>
                 it.Seating.Newcomers.Any(reader => reader.Member == member)
             )
         )
         {
-            await Work<string>(by, report.Id, (it, seating) =>
+            await Work<string>(caller, report.Id, (it, seating) =>
             {
                 if (seating.Newcomers.FirstOrDefault(reader => reader.Member == member) is { } colleague)
                 {
-                    custody.Note(it, DeskAct.HandOver, by.Actor.Name, colleague.Name);
+                    custody.Note(it, DeskAct.HandOver, caller.Actor.Name, colleague.Name);
                     Custody.Give(
                         it,
                         seating with
@@ -190,18 +190,18 @@ internal sealed class DisclosureHandling(
     }
 
     /// <summary>Checks every report whose key the reader holds, and moves those that have to move.</summary>
-    private async Task<List<(Disclosure Report, Seating Seating)>> CheckAll(OpenReaderKey by)
+    private async Task<List<(Disclosure Report, Seating Seating)>> CheckAll(OpenReaderKey caller)
     {
         await rounds.CatchUp();
         var all = new List<(Disclosure, Seating)>();
-        foreach (var id in await store.HeldBy(by.Actor.Member))
+        foreach (var id in await store.HeldBy(caller.Actor.Member))
         {
-            if (await store.ByReader(id, by.Actor.Member, by.Pair) is { } it)
+            if (await store.ByReader(id, caller.Actor.Member, caller.Pair) is { } it)
             {
                 var seating = await finder.Check(it);
                 if (await custody.Follow(it, seating))
                 {
-                    await Work<string>(by, id, static (_, _) =>
+                    await Work<string>(caller, id, static (_, _) =>
                         Task.FromResult<(Refusal?, string?)>((CommonRefusals.NotFound, null))
                     );
                 }
@@ -218,7 +218,7 @@ internal sealed class DisclosureHandling(
     /// refusal.
     /// </summary>
     private async Task<(Refusal?, T?)> Work<T>(
-        OpenReaderKey by,
+        OpenReaderKey caller,
         string id,
         Func<Disclosure, Seating, Task<(Refusal? Refusal, T? Value)>> work,
         bool above = false
@@ -228,7 +228,7 @@ internal sealed class DisclosureHandling(
         await rounds.CatchUp();
         return await store.Alone<(Refusal?, T?)>(async transaction =>
         {
-            if (await store.ByReader(id, by.Actor.Member, by.Pair) is not { } it)
+            if (await store.ByReader(id, caller.Actor.Member, caller.Pair) is not { } it)
             {
                 return (CommonRefusals.NotFound, null);
             }
@@ -240,7 +240,7 @@ internal sealed class DisclosureHandling(
             }
 
             var outcome =
-                it.IsReadBy(by.Actor.Member) || (above && it.IsOverseenBy(by.Actor.Member))
+                it.IsReadBy(caller.Actor.Member) || (above && it.IsOverseenBy(caller.Actor.Member))
                     ? await work(it, seating)
                     : (CommonRefusals.NotFound, null);
             if (outcome.Refusal is null)

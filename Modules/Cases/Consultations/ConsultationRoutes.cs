@@ -133,7 +133,7 @@ internal sealed class ConsultationRoutes : IRoutes
         var officers = parties.Officers.AsEnumerable();
         if (it.As == ConsultationSide.Officer)
         {
-            var online = await grains.GetGrain<IBranchGrain>(it.Node).Online();
+            var online = await grains.GetGrain<IBranchGrain>(it.Node).GetOnlineMembers();
             officers = officers.Select(o =>
                 o with
                 {

@@ -9,7 +9,7 @@ namespace Modules.Cases;
 /// </summary>
 internal sealed class ConsultationThread(Consultation row)
 {
-    private readonly TakenIds _taken = new();
+    private readonly UsedClientIds _taken = new();
     private readonly List<(string Author, DateTimeOffset At)> _recent = [];
     private readonly Dictionary<string, ReadMark> _marks = [];
     private readonly List<ConsultationEntry> _entries = [];

@@ -48,9 +48,9 @@ internal sealed class MediationQueries(
     }
 
     /// <summary>A liaison who only follows the case reads none of this.</summary>
-    public async Task<MediationView?> Open(CaseCaller by, string id, CancellationToken cancellation = default)
+    public async Task<MediationView?> Open(CaseCaller caller, string id, CancellationToken cancellation = default)
     {
-        if (await cases.Open(by, id, cancellation) is not { Row.Kind: CaseKind.Mediation } file)
+        if (await cases.Open(caller, id, cancellation) is not { Row.Kind: CaseKind.Mediation } file)
         {
             return null;
         }

@@ -39,14 +39,16 @@ internal sealed class MediationRoutes : IRoutes
         api.MapLazyPost(
                 "/case-code/mediation",
                 (CaseCode request, HttpContext context, CaseCodes codes, MediationQueries mediations) =>
-                    codes.Read(context, request.Code, (id, by) => mediations.Open(by, id, context.RequestAborted))
+                    codes.Read(context, request.Code, (id, caller) =>
+                        mediations.Open(caller, id, context.RequestAborted)
+                    )
             )
             .AllowAnonymous();
         api.MapLazyPost(
                 "/case-code/mediation/steps",
                 (MediationStepByCode request, HttpContext context, CaseCodes codes, MediationService mediations) =>
-                    codes.Act(context, request.Code, async (id, by) =>
-                        request.Step is null ? CommonRefusals.Invalid : await mediations.Take(by, id, request.Step)
+                    codes.Act(context, request.Code, async (id, caller) =>
+                        request.Step is null ? CommonRefusals.Invalid : await mediations.Take(caller, id, request.Step)
                     )
             )
             .AllowAnonymous();

@@ -89,8 +89,8 @@ internal sealed class MediationService(
         });
 
     /// <param name="secret">What is stored of <see cref="TakeMediationStep.Code"/>.</param>
-    public Task<Refusal?> Take(CaseCaller by, string id, TakeMediationStep request, string? secret = null) =>
-        cases.Act(by, id, request.RequestId, $"mediation {request.Step}", async file =>
+    public Task<Refusal?> Take(CaseCaller caller, string id, TakeMediationStep request, string? secret = null) =>
+        cases.Act(caller, id, request.RequestId, $"mediation {request.Step}", async file =>
         {
             if (
                 (

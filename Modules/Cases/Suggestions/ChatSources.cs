@@ -10,7 +10,7 @@ internal sealed class ChatSources(HubDatabase database, ChatQueries chats, LogQu
     internal async Task<Entry?> Message(string member, string chat, long? at) =>
         at is { } seq
         && await chats.Since(chat, member, default) is { } since
-        && await messages.One(chat, seq) is { Kind: EntryKind.Message } message
+        && await messages.FindEntry(chat, seq) is { Kind: EntryKind.Message } message
         && message.At >= since
         && await messages.Edits(chat, seq) is (false, var edits)
             ? edits.Aggregate(message, static (it, edit) => it.ChangedBy(edit))

@@ -92,7 +92,7 @@ internal sealed class PromiseService(
         {
             if (
                 await replies.Find(gathering, id) is not { } promise
-                || await gatherings.One(gathering) is not { Info: var info }
+                || await gatherings.Find(gathering) is not { Info: var info }
                 || ((promise.Owner != actor.Member || promise.HasOwnerLeft) && !RosterScope.IsOfficer(info, actor))
             )
             {
@@ -109,7 +109,7 @@ internal sealed class PromiseService(
 
             var due = request.Outcome == PromiseOutcome.Planned ? request.Due : null;
             var result = new PromiseResult(request.Outcome!.Value, text, now, due);
-            var changes = (await replies.Settle(promise, result)).Audit(RoundActions.Finish, gathering, id);
+            var changes = (await replies.StoreOutcome(promise, result)).Audit(RoundActions.Finish, gathering, id);
             return promise.File is null ? changes : await cases.Change(CaseCaller.Hub, promise.File, now, file =>
                 {
                     file.AnswerFor(actor.Member, actor.Name, SuggestionKind.WordOf(result.Outcome), text, due);

@@ -29,7 +29,7 @@ internal sealed class SuggestionKind(
     /// <summary>A promise does not go with an owner who leaves the organisation. Its case stays at the desk.</summary>
     public async Task<bool> Hides(CaseFile file) =>
         file.Me!.Side == PromiseService.OwnerSide
-            ? await replies.OfCase(file.Id) is { HasOwnerLeft: true }
+            ? await replies.FindByCase(file.Id) is { HasOwnerLeft: true }
             : file.Me.Role == PartyRole.Follower && await sources.IsGone(file.Me.Member!, file.Id);
 
     /// <summary>The owner of a promise is named as on the roster of the meeting that made it.</summary>
@@ -42,7 +42,7 @@ internal sealed class SuggestionKind(
 
         var isNamed =
             await database.First<string>($"select node from case_suggestion where file = {file.Id}") is { } meeting
-            && await gatherings.One(meeting) is { Info: var info }
+            && await gatherings.Find(meeting) is { Info: var info }
             && (await names.Withheld(RosterScope.ReaderOf(info, reader), [owner])).Count == 0;
         return isNamed ? null : owner;
     }
@@ -50,7 +50,7 @@ internal sealed class SuggestionKind(
     /// <summary>An answer to what was promised in a round is the outcome that its room is told.</summary>
     public async Task<Changes> After(CaseStep taken, CaseFile file)
     {
-        if (taken != CaseStep.Answer || await replies.OfCase(file.Id) is not { } promise)
+        if (taken != CaseStep.Answer || await replies.FindByCase(file.Id) is not { } promise)
         {
             return new Changes();
         }
@@ -63,7 +63,7 @@ internal sealed class SuggestionKind(
                 : null;
         var result = new PromiseResult(outcome, answer.Decision, file.Now, due);
         PromiseService.Follow(file, result);
-        return await replies.Settle(promise, result);
+        return await replies.StoreOutcome(promise, result);
     }
 
     internal static string WordOf(PromiseOutcome outcome) => outcome.ToString().ToLowerInvariant();

@@ -85,7 +85,7 @@ internal sealed class SuggestionQueries(
         // A promise of a round is merged with nothing, because its room waits for this case's own outcome.
         if (file.Row.Filer.Length == 0)
         {
-            var promise = await replies.OfCase(id);
+            var promise = await replies.FindByCase(id);
             return new SuggestionView(own.Text, null, [])
             {
                 Promise = promise is null

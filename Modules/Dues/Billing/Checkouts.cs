@@ -63,7 +63,7 @@ public sealed class Checkouts(
         PayerVisit visit
     )
     {
-        Way? way = null;
+        PaymentChannel? way = null;
         for (var tries = 0; tries < MaxTries; tries++)
         {
             var now = clock.Now();
@@ -167,7 +167,10 @@ public sealed class Checkouts(
             );
 
     /// <summary>Returns one of three: why there is no way, the detour through 微信, or the way.</summary>
-    private async Task<(Refusal? Refusal, Checkout? Detour, Way? Way)> ChooseWay(Order order, PayerVisit visit)
+    private async Task<(Refusal? Refusal, Checkout? Detour, PaymentChannel? Way)> ChooseWay(
+        Order order,
+        PayerVisit visit
+    )
     {
         var (provider, error) = await merchants.Call(order.Books, order.Channel, Purpose.Settings, Task.FromResult);
         if (provider is null)
@@ -182,7 +185,7 @@ public sealed class Checkouts(
 
         if (product != PayProduct.Jsapi || provider is not WeChatPay { OpenIds: var openIds })
         {
-            return (null, null, new Way(visit, product));
+            return (null, null, new PaymentChannel(visit, product));
         }
 
         if (visit.WeChatCode is not { Length: > 0 and <= MaxCodeLength } code)
@@ -194,7 +197,9 @@ public sealed class Checkouts(
         (var openId, error) = await merchants.Call(order.Books, order.Channel, Purpose.OpenId, weChat =>
             ((WeChatPay)weChat).OpenIds.Redeem(code)
         );
-        return openId is null ? (RefusalOf(error), null, null) : (null, null, new Way(visit, product, openId));
+        return openId is null
+            ? (RefusalOf(error), null, null)
+            : (null, null, new PaymentChannel(visit, product, openId));
     }
 
     /// <summary>Adds a channel that does work on this device, if the books have one.</summary>
@@ -214,7 +219,7 @@ public sealed class Checkouts(
     }
 
     /// <summary>Null once the open order is closed, and the wanted one can be placed.</summary>
-    private async Task<(Refusal?, Checkout?)?> ResumeOrClose(Order open, Order wanted, Way? way)
+    private async Task<(Refusal?, Checkout?)?> ResumeOrClose(Order open, Order wanted, PaymentChannel? way)
     {
         if (
             (open.Channel, open.Node, open.Bill) == (wanted.Channel, wanted.Node, wanted.Bill)
@@ -243,7 +248,7 @@ public sealed class Checkouts(
         return (RefusalOf(error), null);
     }
 
-    private async Task<(Refusal? Refusal, Checkout? Checkout)> LeadToCashier(Order order, Way way)
+    private async Task<(Refusal? Refusal, Checkout? Checkout)> LeadToCashier(Order order, PaymentChannel way)
     {
         var trade = new NewTrade(
             order.Id,
@@ -279,7 +284,7 @@ public sealed class Checkouts(
     }
 
     /// <summary>Null for a link that a browser must not be sent to.</summary>
-    private Checkout? CheckoutOf(Order order, Way way, Cashier cashier)
+    private Checkout? CheckoutOf(Order order, PaymentChannel way, Cashier cashier)
     {
         // The demo's simulator answers with a path, because each device knows the hub by another address.
         var link =
@@ -295,7 +300,7 @@ public sealed class Checkouts(
 
     private Uri AtHub(PayerVisit visit, string path) => new(address.Value.Url, visit.Origin + path);
 
-    private sealed record Way(PayerVisit Visit, PayProduct Product, string? OpenId = null)
+    private sealed record PaymentChannel(PayerVisit Visit, PayProduct Product, string? OpenId = null)
     {
         public bool IsScanned =>
             Visit.Device == PayDevice.Computer && Product is PayProduct.Native or PayProduct.FaceToFace;

@@ -14,14 +14,16 @@ internal sealed class DuesClock(HubDatabase database, Billing billing, BranchMov
 
     public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
-        await JobTurn.Beside(billing.Run, nameof(billing));
-        await JobTurn.Beside(moves.Follow, nameof(moves));
+        await JobTurn.RunInBackground(billing.Run, nameof(billing));
+        await JobTurn.RunInBackground(moves.Follow, nameof(moves));
     }
 }
 
 /// <summary>Asks providers about orders, refunds and statements. A slow provider holds up no other.</summary>
 [PartOf(OptionalPart.Dues)]
-internal sealed class PaymentClock(DuesClock dues, Orders orders, Refunds refunds, Statements statements) : IFeature, IJob
+internal sealed class PaymentClock(DuesClock dues, Orders orders, Refunds refunds, Statements statements)
+    : IFeature,
+        IJob
 {
     private bool _hasRun;
 
@@ -40,9 +42,9 @@ internal sealed class PaymentClock(DuesClock dues, Orders orders, Refunds refund
         _hasRun = true;
         foreach (var channel in Merchants.Channels)
         {
-            await JobTurn.Beside(() => orders.QueryDue(channel, all: isFirst), $"{channel} orders");
-            await JobTurn.Beside(() => refunds.SendDue(channel), $"{channel} refunds");
-            await JobTurn.Beside(() => statements.FetchDue(channel), $"{channel} statements");
+            await JobTurn.RunInBackground(() => orders.QueryDue(channel, all: isFirst), $"{channel} orders");
+            await JobTurn.RunInBackground(() => refunds.SendDue(channel), $"{channel} refunds");
+            await JobTurn.RunInBackground(() => statements.FetchDue(channel), $"{channel} statements");
         }
     }
 }

@@ -117,8 +117,7 @@ internal sealed record Election(
         && race.Role switch
         {
             Role.CommitteeMember => race.Vacant * 3 <= race.Seats
-                && race.Elected.Length
-                    >= Math.Max(GatheringTypes.SmallestCommittee, Leaders.Sum(static it => it.Seats)),
+                && race.Elected.Length >= Math.Max(GatheringTypes.MinCommitteeSize, Leaders.Sum(static it => it.Seats)),
             Role.Deputy => race.Ballots > 0 || Standing(race).Length == 0,
             _ => false,
         };

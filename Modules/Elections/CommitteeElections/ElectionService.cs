@@ -190,7 +190,7 @@ internal sealed class ElectionService(
                     (unit with { Actor = person }).IsMember && !Approval.Bars(person, election.Named)
                 ) switch
                 {
-                    null or { Length: < Voting.FewestScrutineers } => ElectionRefusals.Scrutineers,
+                    null or { Length: < Voting.MinScrutineers } => ElectionRefusals.Scrutineers,
                     _ when edit.OnPhones && !await phones.Allows(election.Node, calendar.DateOf(now)) =>
                         VoteRefusals.Phones,
                     var scrutineers => await accounts.Check(scrutineers.Select(static it => it.Member))

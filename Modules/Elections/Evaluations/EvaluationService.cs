@@ -94,7 +94,10 @@ internal sealed class EvaluationService(
         var refusal = await factory.GetGrain<ISecretBoxGrain>(id).Cast(actor, request.RequestId, choices);
         if (refusal is null)
         {
-            factory.GetGrain<IBranchGrain>(evaluation.Node).Notice(new Notice(ElectionNotices.Changed, id)).Ignore();
+            factory
+                .GetGrain<IBranchGrain>(evaluation.Node)
+                .PushNotice(new Notice(ElectionNotices.Changed, id))
+                .Ignore();
         }
 
         return refusal;

@@ -88,7 +88,10 @@ internal sealed class DiscussionReader(
         var all = view.Discussion ?? new Discussion([], [], 0);
         if (view.Discussion is not null)
         {
-            var (whole, questions) = (await rounds.Whole(entrance.Id), await discussions.Questions(entrance.Id));
+            var (whole, questions) = (
+                await rounds.GetAllOpinions(entrance.Id),
+                await discussions.Questions(entrance.Id)
+            );
             all = all with
             {
                 Rounds = whole.Length > 0 ? whole : all.Rounds,

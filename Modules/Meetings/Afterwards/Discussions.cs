@@ -10,7 +10,7 @@ public sealed class Discussions(HubDatabase database, RoundResults rounds, LogQu
     /// <param name="signed">The last signed copy. It is all that is left once the log is erased.</param>
     public async Task<Discussion?> Find(GatheringInfo meeting, bool isOfficer, Discussion? signed)
     {
-        if (meeting.Type.IsLife())
+        if (meeting.Type.IsLifeMeeting())
         {
             return null;
         }

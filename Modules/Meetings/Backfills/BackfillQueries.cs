@@ -193,7 +193,7 @@ internal sealed class BackfillQueries(
     internal async Task<IEnumerable<GatheringSummary>> Meetings(string batch)
     {
         var ids = await database.Query<string>($"select gathering from backfill where batch = {batch}");
-        return (await gatherings.Some([.. ids], default)).Reverse();
+        return (await gatherings.FindMany([.. ids], default)).Reverse();
     }
 
     private static Sql Select =>

@@ -124,7 +124,7 @@ internal sealed class LateEntries(CommandRunner commands, HubDatabase database, 
                 : null
         )
         ?? ValidateTime(request, isBackfill, now)
-        ?? YearlyMeetings.CheckYear(BuildInfo(actor, place, request), AgendaItem.Checked(request.Agenda ?? [])!)
+        ?? YearlyMeetings.CheckYear(BuildInfo(actor, place, request), AgendaItem.CleanOrNull(request.Agenda ?? [])!)
         ?? ValidateFields(request);
 
     internal async Task<IReadOnlyList<RosterLine>> Roster(Actor actor, NodeRow place, EnterLate request) =>
@@ -175,7 +175,7 @@ internal sealed class LateEntries(CommandRunner commands, HubDatabase database, 
         }
 
         var roles = Proceedings.None;
-        if (RosterScope.AuthorizeCall(info, Rights.WithoutClerk(AsOfficer(caller, place))) is not null)
+        if (RosterScope.AuthorizeSummoner(info, Rights.WithoutClerk(AsOfficer(caller, place))) is not null)
         {
             if (await summoning.UsualChair(info) is not { } chair)
             {
@@ -330,14 +330,14 @@ internal sealed class LateEntries(CommandRunner commands, HubDatabase database, 
         request.Type is GatheringType.Flash or GatheringType.JointActivity ? VoteRefusals.LateKind
         : Texts.Required(() => request.Topic) is null ? GatheringRefusals.TopicMissing
         : Texts.Optional(() => request.Place) is null ? GatheringRefusals.MeetingPlace
-        : AgendaItem.Checked(request.Agenda ?? []) is not { } agenda
+        : AgendaItem.CleanOrNull(request.Agenda ?? []) is not { } agenda
         || agenda.Any(static item => item.Study is not null)
         || request.Ledger?.DecisionItems?.Any(it => it < 0 || it > agenda.Length) == true
             ? AgendaRefusals.Agenda
         : request.Decisions?.Length > MaxDecisions
         || request.Decisions?.Any(static it => PlainText.Line(it, RoomLimits.DecisionCodePoints) is null) == true
             ? PostRefusals.DecisionEmpty
-        : request.Minutes < ShortestMinutes || request.Minutes > request.Type.LongestLength().TotalMinutes
+        : request.Minutes < ShortestMinutes || request.Minutes > request.Type.MaxLength().TotalMinutes
             ? GatheringRefusals.LengthOutOfRange
         : null;
 
@@ -351,7 +351,7 @@ internal sealed class LateEntries(CommandRunner commands, HubDatabase database, 
     {
         var (end, agenda) = (
             info.OpensAt.AddMinutes(request.Minutes),
-            AgendaItem.Checked(request.Agenda ?? request.Type.OfferedAgenda())!
+            AgendaItem.CleanOrNull(request.Agenda ?? request.Type.OfferedAgenda())!
         );
         var terms = new GatheringTerms(GatheringState.Closed, info.OpensAt, end, end, SlowSeconds: 0)
         {

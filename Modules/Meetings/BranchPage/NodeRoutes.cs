@@ -60,7 +60,7 @@ internal sealed class NodeRoutes : IRoutes
             return RightRefusals.OfficerOnly;
         }
 
-        var online = await grains.GetGrain<IBranchGrain>(id).Online();
+        var online = await grains.GetGrain<IBranchGrain>(id).GetOnlineMembers();
         var known = await nodes.Present(id, [.. online.Take(MaxOnline)], cancellation);
         // Who chose not to be named is counted all the same.
         return new OnlineView(
@@ -92,7 +92,7 @@ internal sealed class NodeRoutes : IRoutes
             .Select(static o => o.Node)
             .Distinct()
             .ToArray();
-        var delegated = await summoning.Delegated(actor);
+        var delegated = await summoning.GetDelegatedNodes(actor);
         var summonable = (await nodes.WithBelow(ids, cancellation))
             .Concat((await nodes.WithBelow(delegated, cancellation)).Where(n => delegated.Contains(n.Id)))
             .Select(static n => new SummonNodeView(n.Id, n.Name, n.Kind, n.Members, n.Subtree))
@@ -103,7 +103,7 @@ internal sealed class NodeRoutes : IRoutes
             )
         )
         {
-            if (await virtuals.One(membership.Node, cancellation) is { } found)
+            if (await virtuals.Find(membership.Node, cancellation) is { } found)
             {
                 summonable.Add(new SummonNodeView(found.Id, found.Name, found.Kind, found.Members, found.Members));
             }
@@ -183,7 +183,7 @@ public sealed class NodeReader(
     {
         var node = place.Node;
         var parent = node.Parent is null ? null : nodes.Name(node.Parent, cancellation);
-        var online = grains.Known<IBranchGrain>(node.Id).Count();
+        var online = grains.GetCachedGrain<IBranchGrain>(node.Id).GetOnlineCount();
         var officers = nodes.Officers(node.Id, clock.Now(), cancellation);
         var (heads, below) = await counts.OfAsync(node);
         var party = heads.Where(static h => Rights.IsPartyMember(h.Category)).ToList();

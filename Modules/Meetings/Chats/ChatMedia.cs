@@ -30,7 +30,7 @@ internal sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisation
             var isShown =
                 row.CreatedAt >= since
                 || row.Purpose == MediaPurpose.File
-                || await chats.IsOnTop(chat, row.Id, clock.GetUtcNow(), cancellation);
+                || await chats.IsInPinnedNotice(chat, row.Id, clock.GetUtcNow(), cancellation);
             return isShown && !await log.IsHidden(chat, row.Owner, row.Id, cancellation);
         }
 
@@ -42,7 +42,7 @@ internal sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisation
         // The chat's leaders, and an officer above, see the upload of a message that they have to judge.
         var isLeader = actor.Offices.Any(o => RoomId.OfChat(o.Node) == chat && Rights.ModeratorRoles.Contains(o.Role));
         return (isLeader && (await chats.Flags(chat, cancellation)).Any(it => it.Media == row.Id))
-            || (await chats.Above(actor, cancellation: cancellation)).Any(message =>
+            || (await chats.GetSupervisedItems(actor, cancellation: cancellation)).Any(message =>
                 message.Chat == chat && (message.Picture?.Media ?? message.Clip?.Media ?? message.File?.Media) == row.Id
             );
     }

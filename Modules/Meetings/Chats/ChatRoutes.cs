@@ -32,7 +32,10 @@ internal sealed class ChatRoutes : IRoutes
                     CancellationToken cancellation
                 ) =>
                     new ChatWorkItemsView(
-                        Array.ConvertAll(await chats.Above(acting, cancellation: cancellation), ChatWorkItemView.From)
+                        Array.ConvertAll(
+                            await chats.GetSupervisedItems(acting, cancellation: cancellation),
+                            ChatWorkItemView.From
+                        )
                     )
             )
             .Shows(Shown.Speech);
@@ -47,7 +50,7 @@ internal sealed class ChatRoutes : IRoutes
                 IGrainFactory grains,
                 CancellationToken cancellation
             ) =>
-                (await chats.Above(acting, id, request.Seq, cancellation)).Length == 0
+                (await chats.GetSupervisedItems(acting, id, request.Seq, cancellation)).Length == 0
                     ? CommonRefusals.NotFound
                     : Answers.Done(
                         await grains
@@ -66,7 +69,12 @@ internal sealed class ChatRoutes : IRoutes
         UnreadChats unread,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => await unread.Read(acting.Actor.Member, grains.Known<IOwnStateGrain>(acting.Actor.Member).Read(), cancellation);
+    ) =>
+        await unread.Read(
+            acting.Actor.Member,
+            grains.GetCachedGrain<IOwnStateGrain>(acting.Actor.Member).Read(),
+            cancellation
+        );
 
     private static async Task<Answer<LogView>> Log(
         string id,
@@ -138,13 +146,13 @@ public sealed class OwnChats(ChatQueries chats, IGrainFactory grains) : IWebFeat
     public Task<ChatsView> Read(string member, CancellationToken cancellation) =>
         Reads.Together(async () =>
         {
-            var state = grains.Known<IOwnStateGrain>(member).Read();
-            var own = await chats.OfMember(member, cancellation);
+            var state = grains.GetCachedGrain<IOwnStateGrain>(member).Read();
+            var own = await chats.GetOwnChats(member, cancellation);
             return new ChatsView(await Task.WhenAll(own.Select(View)));
 
             async Task<ChatView> View(OwnChat chat)
             {
-                var last = await chats.Last(chat.Id, chat.Since, Latest, cancellation);
+                var last = await chats.GetLatestMessages(chat.Id, chat.Since, Latest, cancellation);
                 var read = Array.Find((await state).Read, mark => mark.Place == chat.Id)?.Seq ?? 0;
                 return new ChatView(
                     chat.Id,
@@ -161,7 +169,11 @@ public sealed class OwnChats(ChatQueries chats, IGrainFactory grains) : IWebFeat
 
 /// <summary>The organisation in charge decides about a message that it was shown.</summary>
 /// <param name="Stands">It stands, or stands again; else it is hidden, or stays so.</param>
-internal sealed record JudgeMessage(long Seq, bool Stands, [Optional, Text(RoomLimits.ReasonCodePoints)] string? Reason);
+internal sealed record JudgeMessage(
+    long Seq,
+    bool Stands,
+    [Optional, Text(RoomLimits.ReasonCodePoints)] string? Reason
+);
 
 /// <summary>The member's chats, that with the fewest people first.</summary>
 public sealed record ChatsView(ChatView[] Chats);

@@ -9,7 +9,8 @@ namespace Modules.Meetings;
 internal sealed record ChatFilter(string Words, string? Author, DateOnly? Day, bool Pictures, long? Before);
 
 /// <summary>Searches a chat's log itself, so it needs no words and finds a single character.</summary>
-internal sealed class ChatSearch(HubDatabase database, ChatQueries chats, LogQueries log, HubCalendar calendar) : IFeature
+internal sealed class ChatSearch(HubDatabase database, ChatQueries chats, LogQueries log, HubCalendar calendar)
+    : IFeature
 {
     private const int PageSize = 30;
     private const int BatchSize = 250;
@@ -37,9 +38,11 @@ internal sealed class ChatSearch(HubDatabase database, ChatQueries chats, LogQue
                 order by seq desc limit {BatchSize}
                 """;
             var messages = await log.Entries(which, cancellation);
-            var retractions = await log.About(chat, messages, cancellation);
+            var retractions = await log.LoadRetractions(chat, messages, cancellation);
             // A quote may be of a message from before the reader came.
-            found.AddRange(messages.Select(retractions.Told).Where(Fits).Select(static it => it with { Quote = null }));
+            found.AddRange(
+                messages.Select(retractions.ApplyTo).Where(Fits).Select(static it => it with { Quote = null })
+            );
             if (found.Count > PageSize)
             {
                 return (found[..PageSize], found[PageSize - 1].Seq);

@@ -25,7 +25,7 @@ public sealed class UnreadChats(HubDatabase database, ChatQueries chats, LogQuer
     public Task<UnreadView> Read(string member, Task<OwnState> state, CancellationToken cancellation) =>
         Reads.Together(async () =>
         {
-            var own = await chats.OfMember(member, cancellation);
+            var own = await chats.GetOwnChats(member, cancellation);
             var marks = (await state).Read.ToDictionary(static it => it.Place, static it => it.Seq);
             return new UnreadView(
                 await Task.WhenAll(
@@ -69,14 +69,14 @@ public sealed class UnreadChats(HubDatabase database, ChatQueries chats, LogQuer
             """;
         // Replies and notices have a line in the inbox too, and an edit may have taken the mention out.
         var messages = await log.Entries(called, cancellation);
-        var edits = await log.About(chat.Id, messages, cancellation);
-        Entry[] signed = [.. messages.Select(edits.Told).Where(static it => MentionIndex.IsIn(it.Text))];
+        var edits = await log.LoadRetractions(chat.Id, messages, cancellation);
+        Entry[] signed = [.. messages.Select(edits.ApplyTo).Where(static it => MentionIndex.HasAtSign(it.Text))];
         var names = new MentionIndex(signed.Length == 0 ? [] : await chats.Names(chat.Node));
         return
         [
             .. signed
                 .Where(it =>
-                    (it.ToAll == ToAll.Notified && CallsToAll.IsIn(it.Text!))
+                    (it.ToAll == ToAll.Notified && CallsToAll.MentionsEveryone(it.Text!))
                     || names.Find(it.Text!, member).Contains(member)
                 )
                 .Select(static it => it.Seq),

@@ -86,7 +86,7 @@ internal sealed class FeedRoutes : IRoutes
             : sender is null ? new FeedAnswer(CommonRefusals.NotFound)
             : await grains
                 .GetGrain<IFeedGrain>(sender.Gathering)
-                .Show(sender.Member, feed, await ReadAsync(context, FeedLimits.MaxFrameBytes));
+                .SendFrame(sender.Member, feed, await ReadAsync(context, FeedLimits.MaxFrameBytes));
         if (answer.Refusal is not { } refusal)
         {
             return answer.Status!;
@@ -121,7 +121,7 @@ internal sealed class FeedRoutes : IRoutes
             return VoiceRefusals.Packets;
         }
 
-        await grains.GetGrain<IGatheringGrain>(sender.Gathering).Sound(sender.Member, packets);
+        await grains.GetGrain<IGatheringGrain>(sender.Gathering).PlaySound(sender.Member, packets);
         return Answers.Done(null);
     }
 

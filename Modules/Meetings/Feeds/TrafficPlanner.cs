@@ -53,7 +53,7 @@ internal sealed class TrafficPlanner(IRoomTraffic traffic, IGrainFactory grains,
     private async Task<(FeedCrowd Crowd, RoomRates? Rates)> Measure(StageCaller caller)
     {
         var isOpen = caller.Gathering.Terms.State == GatheringState.Open;
-        var inside = isOpen ? await grains.GetGrain<IFeedGrain>(caller.Id).Crowd() : null;
+        var inside = isOpen ? await grains.GetGrain<IFeedGrain>(caller.Id).GetCrowd() : null;
         var crowd = inside ?? new FeedCrowd(0, 0);
         return (
             crowd,

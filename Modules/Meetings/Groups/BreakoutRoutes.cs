@@ -19,7 +19,7 @@ internal sealed record GroupsNotice(string? ClientId, [Text(RoomLimits.TextCodeP
 /// <param name="Replaces">After the recall: the text that the writer saw. If it is given, no other is overwritten.</param>
 internal sealed record SummaryRequest(
     SummaryStep? Step,
-    [Text(Breakout.SummaryCodePoints, Lines = true)] string? Text = null,
+    [Text(BreakoutLimits.SummaryCodePoints, Lines = true)] string? Text = null,
     string? Replaces = null
 );
 
@@ -84,7 +84,9 @@ internal sealed class BreakoutRoutes : IRoutes
             return entrance is null ? CommonRefusals.NotFound : RightRefusals.OfficerOnly;
         }
 
-        var answer = await grains.GetGrain<IGatheringGrain>(entrance.Id).Split(entrance.Actor, request, preview);
+        var answer = await grains
+            .GetGrain<IGatheringGrain>(entrance.Id)
+            .SplitIntoGroups(entrance.Actor, request, preview);
         return answer.Refusal is { } refusal ? refusal : new SplitView(answer.Groups);
     }
 
@@ -148,7 +150,10 @@ internal sealed class BreakoutRoutes : IRoutes
         }
 
         var member = acting.Actor.Member;
-        if (!GroupCommands.IsGroup(id) || await grains.GetGrain<IBreakoutGrain>(id).From(member) is not { } from)
+        if (
+            !GroupCommands.IsGroup(id)
+            || await grains.GetGrain<IBreakoutGrain>(id).GetReadableFrom(member) is not { } from
+        )
         {
             return CommonRefusals.NotFound;
         }

@@ -26,12 +26,12 @@ internal sealed class GroupCommands(ILiveRooms rooms, Breakouts breakouts, IGrai
             return CommonRefusals.Invalid;
         }
 
-        var hall = await breakouts.HallIfBack(group);
+        var hall = await breakouts.FindHallOfEnded(group);
         if (hall is null)
         {
             var refusal = (await rooms.Submit(group, new WriteSummary(actor, step, request.Text))).Refusal;
             // The recall may have come in between.
-            if (refusal is null || (hall = await breakouts.HallIfBack(group)) is null)
+            if (refusal is null || (hall = await breakouts.FindHallOfEnded(group)) is null)
             {
                 return refusal;
             }

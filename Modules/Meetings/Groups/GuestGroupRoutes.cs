@@ -143,7 +143,7 @@ internal sealed class GuestGroupRoutes : IRoutes
         IGrainFactory grains
     ) =>
         sound.Speak(context, guest?.Actor.Member, request, (member, packets) =>
-            grains.GetGrain<IBreakoutGrain>(guest!.Group).Sound(member, packets)
+            grains.GetGrain<IBreakoutGrain>(guest!.Group).PlaySound(member, packets)
         );
 
     private static async Task<Answer<GuestMicrophoneView>> Open(GuestMicrophone request, GuestInGroup? guest)

@@ -178,7 +178,7 @@ internal sealed class HallReader(
         var (info, terms) = (meeting.Info, meeting.Terms);
         var isOpen = terms.State == GatheringState.Open;
         var counts = isOpen
-            ? (await grains.GetGrain<IGatheringGrain>(info.Id).Roster(0, 1, null)).Counts
+            ? (await grains.GetGrain<IGatheringGrain>(info.Id).GetRoster(0, 1, null)).Counts
             : (await figures.Get(info.Id)).Counts();
         var speaker = isOpen && await rooms.Read(info.Id) is { } live ? live.State.Floor.Speaker : null;
         var (poll, vote) = await Question(meeting);

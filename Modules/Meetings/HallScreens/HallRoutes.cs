@@ -69,7 +69,7 @@ public sealed class HallRoutes : IRoutes
     )
     {
         var screen = context.Request.ReadCookie(Cookie) is { } token ? await screens.Find(token) : null;
-        return screen?.Gathering is { } id && await gatherings.One(id) is { } meeting
+        return screen?.Gathering is { } id && await gatherings.Find(id) is { } meeting
             ? new HallScreenView(null, await reader.Read(meeting, officer: null))
             : new HallScreenView(screen?.Code, null);
     }

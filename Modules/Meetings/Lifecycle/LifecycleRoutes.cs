@@ -53,7 +53,7 @@ internal sealed class LifecycleRoutes : IRoutes
             (int)(now - openedAt).TotalMinutes,
             heads.Present,
             heads.Expected,
-            await duties.IfEnded(entrance.Id, now),
+            await duties.GetShortfallIfEnded(entrance.Id, now),
             meeting.Info.Type.EarnsPoints() && !meeting.Info.InvitesByList() && earnsNothing
         );
     }

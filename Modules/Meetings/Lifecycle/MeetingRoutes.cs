@@ -30,7 +30,7 @@ internal sealed class MeetingRoutes : IRoutes
         }
 
         var (items, next) = await access.Past(acting, before, cancellation);
-        var recorded = await recordings.Among(Array.ConvertAll(items, static it => it.Id));
+        var recorded = await recordings.WhichAreRecorded(Array.ConvertAll(items, static it => it.Id));
         return new PastMeetings(
             Array.ConvertAll(items, it => recorded.Contains(it.Id) ? it with { Recorded = true } : it),
             next

@@ -45,7 +45,7 @@ public sealed class CatchUps(
 
     private const int WithinDays = 30;
 
-    public static bool IsOfferedFor(GatheringType type) => !type.IsCommittee() && !type.IsLife();
+    public static bool IsOfferedFor(GatheringType type) => !type.IsCommittee() && !type.IsLifeMeeting();
 
     /// <summary>Punctuation and spaces do not count, and neither does a letter in its other case.</summary>
     public static bool IsEnough(string text) =>

@@ -322,7 +322,11 @@ public sealed class MinutesReader(
         ?? (
             version.SignedBy is null
                 ? await current.Value
-                : MinutesService.AsSigned(version, await current.Value, await disputes.FirstMarks(meeting.Info.Id))
+                : MinutesService.AsSigned(
+                    version,
+                    await current.Value,
+                    await disputes.GetOriginalMarks(meeting.Info.Id)
+                )
         );
 
     private async Task<bool> IsCorrected(GatheringSummary meeting, MinutesVersion latest, Lazy<Task<MinutesRecord>> now)
@@ -358,7 +362,7 @@ public sealed class MinutesReader(
     {
         var meeting = entrance.Gathering;
         var readsDraft =
-            entrance.Collects || RosterScope.Records(meeting.Info, meeting.Terms.Proceedings, entrance.Actor);
+            entrance.Collects || RosterScope.MayTakeNotes(meeting.Info, meeting.Terms.Proceedings, entrance.Actor);
         var versions = await minutes.Versions(entrance.Id);
         // A draft ends as what was first signed, so it does not follow later corrections.
         var firstSigned = Array.FindLast(versions, static it => it.SignedBy is not null)?.Body.Record;
@@ -379,9 +383,9 @@ public sealed class MinutesReader(
 
     private async Task<MinutesName[]> People(Entrance entrance, MinutesPerson[] people)
     {
-        var disputed = await disputes.OfMeeting(entrance.Id);
+        var disputed = await disputes.GetDisputingMembers(entrance.Id);
         string[] absent = [.. people.Where(static it => it.Presence == Presence.Absent).Select(static it => it.Member)];
-        var outside = await notJoined.Among(entrance.Gathering, absent, default);
+        var outside = await notJoined.FindNotActivated(entrance.Gathering, absent, default);
         // In the order in which they were signed. Pages and files put them in that of pinyin.
         return Array.ConvertAll(people, NameOf);
 

@@ -118,7 +118,7 @@ public sealed class MinutesService(
                 return new SignAnswer(refused, null);
             }
 
-            meeting = changed ? (await gatherings.One(id))! : meeting;
+            meeting = changed ? (await gatherings.Find(id))! : meeting;
         }
 
         var working = await records.Working(meeting, latest.SignedBy is null ? null : latest);
@@ -138,7 +138,7 @@ public sealed class MinutesService(
             id,
             await grains
                 .GetGrain<IGatheringGrain>(id)
-                .Sign(actor, request.Version, request.Remarks ?? "", request.Reason, record)
+                .SignMinutes(actor, request.Version, request.Remarks ?? "", request.Reason, record)
         );
     }
 
@@ -247,9 +247,9 @@ public sealed class MinutesService(
         // A 党员大会 with last year's 述职 is still one of this year's 党员大会.
         var year = Period.From(
             Cycle.Year,
-            CountedYear.Day(info.Type.IsLife() ? info.ForYear : null, calendar.DateOf(info.OpensAt))
+            CountedYear.Day(info.Type.IsLifeMeeting() ? info.ForYear : null, calendar.DateOf(info.OpensAt))
         );
-        Sql forYear = $"case when {info.Type.IsLife()} = 1 then for_year end";
+        Sql forYear = $"case when {info.Type.IsLifeMeeting()} = 1 then for_year end";
         var held = await database.Query<string>(
             $"""
             select id from gathering
@@ -276,7 +276,7 @@ public sealed class MinutesService(
             return earlier;
         }
 
-        if (messages.Length > (info.Type.IsLife() ? 0 : MaxQuotes))
+        if (messages.Length > (info.Type.IsLifeMeeting() ? 0 : MaxQuotes))
         {
             return null;
         }

@@ -17,7 +17,7 @@ internal sealed class NotedDecisions(CommandRunner commands, GatheringQueries ga
 {
     public Task<Refusal?> Withdraw(Actor actor, string id, WithdrawNotedDecision request) =>
         commands.Run(actor.Member, request.RequestId, $"withdraw-decision {id} {request.Decision}", async now =>
-            await gatherings.One(id) is not { } meeting ? CommonRefusals.NotFound
+            await gatherings.Find(id) is not { } meeting ? CommonRefusals.NotFound
             : !PlanRules.MaySign(meeting.Info, actor) ? RightRefusals.OfficerOnly
             : meeting.Terms.Voided ? VoidRefusals.IsVoid
             : meeting.Terms.State == GatheringState.Signed ? MinutesRefusals.DecisionSigned

@@ -55,11 +55,11 @@ public sealed class OwnMarks(
         ];
 
     public async Task<MeetingMark?> Find(string gathering, string member) =>
-        await gatherings.One(gathering) is { } meeting ? await Find(meeting, member) : null;
+        await gatherings.Find(gathering) is { } meeting ? await Find(meeting, member) : null;
 
     /// <summary>The stored name of the mark that was asked for; null if it is not a choice.</summary>
     public async Task<string?> Wanted(string gathering, string? requested) =>
-        Choices((await gatherings.One(gathering))!.Info.Type)
+        Choices((await gatherings.Find(gathering))!.Info.Type)
             .Select(static it => it.ToString())
             .FirstOrDefault(name => name.Equals(requested, StringComparison.OrdinalIgnoreCase));
 
@@ -99,7 +99,7 @@ public sealed class OwnMarks(
         DateTimeOffset now
     )
     {
-        var meeting = (await gatherings.One(gathering))!;
+        var meeting = (await gatherings.Find(gathering))!;
         if (meeting.Terms.State is not (GatheringState.Closed or GatheringState.Signed))
         {
             return meeting.Terms.Voided ? VoidRefusals.IsVoid : ReopenRefusals.Reopened;

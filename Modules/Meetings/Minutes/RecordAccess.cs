@@ -30,7 +30,7 @@ public sealed class RecordAccess(
     {
         if (
             (usual?.Actor ?? await organisation.Actor(member, cancellation)) is not { Offices.Length: > 0 } actor
-            || (usual?.Gathering ?? await gatherings.One(id, cancellation)) is not { } meeting
+            || (usual?.Gathering ?? await gatherings.Find(id, cancellation)) is not { } meeting
         )
         {
             return usual;
@@ -44,7 +44,7 @@ public sealed class RecordAccess(
     {
         var found = (await access.Among(actor, ids, cancellation)).ToDictionary(static it => it.Id);
         string[] others = [.. ids.Where(it => found.GetValueOrDefault(it) is not { Officer: true })];
-        foreach (var meeting in others is [] ? [] : await gatherings.Some(others, cancellation))
+        foreach (var meeting in others is [] ? [] : await gatherings.FindMany(others, cancellation))
         {
             if (await Widen(actor, meeting, found.GetValueOrDefault(meeting.Info.Id), cancellation) is { } entrance)
             {
@@ -64,7 +64,7 @@ public sealed class RecordAccess(
         }
 
         var lowest = type.IsCommittee() ? NodePaths.Above(path) : path;
-        return !type.IsLife() && lowest is not null && DataRights.AuthorizeRolls(reader, lowest) is null;
+        return !type.IsLifeMeeting() && lowest is not null && DataRights.AuthorizeRolls(reader, lowest) is null;
     }
 
     private async Task<Entrance?> Widen(

@@ -74,7 +74,7 @@ public sealed class RecordCheck(
     Backfills backfills,
     VoteQueries votes,
     FigureQueries figures,
-    SignedOrders orders
+    SignedRankingCheck orders
 ) : IFeature
 {
     private const int MaxDoubts = 50;

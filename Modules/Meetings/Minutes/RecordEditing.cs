@@ -30,7 +30,8 @@ public sealed class RecordEditing(
         meeting.Terms switch
         {
             _ when RosterScope.CheckOwner(meeting.Info, actor) is { } reset => reset,
-            _ when !RosterScope.Records(meeting.Info, meeting.Terms.Proceedings, actor) => AgendaRefusals.RecorderOnly,
+            _ when !RosterScope.MayTakeNotes(meeting.Info, meeting.Terms.Proceedings, actor) =>
+                AgendaRefusals.RecorderOnly,
             { Voided: true } => VoidRefusals.IsVoid,
             { State: GatheringState.Open or GatheringState.Closed } => null,
             { State: GatheringState.Signed } => PlanRules.MaySign(meeting.Info, actor) ? null : RecordRefusals.Signed,
@@ -79,7 +80,7 @@ public sealed class RecordEditing(
         Func<GatheringSummary, DateTimeOffset, Task<Changes>> decide
     ) => commands.Run(actor.Member, request, $"record {id}", async now =>
         {
-            if (await gatherings.One(id) is not { } meeting)
+            if (await gatherings.Find(id) is not { } meeting)
             {
                 return CommonRefusals.NotFound;
             }

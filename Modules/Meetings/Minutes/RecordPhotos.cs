@@ -59,7 +59,7 @@ public sealed class RecordPhotos(
     public async Task<MediaRow?> Find(Actor reader, GatheringSummary meeting, string file)
     {
         var id = meeting.Info.Id;
-        var isShown = RosterScope.Records(meeting.Info, meeting.Terms.Proceedings, reader)
+        var isShown = RosterScope.MayTakeNotes(meeting.Info, meeting.Terms.Proceedings, reader)
             ? await database.First<long>(
                 $"select count(*) from minutes_photo where media = {file} and gathering = {id}"
             ) > 0

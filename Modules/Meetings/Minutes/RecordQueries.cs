@@ -77,7 +77,7 @@ public sealed class RecordQueries(HubDatabase database, ProceedingsQueries proce
                 it.Text
             )),
             // Only those who attended a 生活会 may read its log.
-            .. withSpeakers && !info.Type.IsLife() ? await Speakers(info.Id) : [],
+            .. withSpeakers && !info.Type.IsLifeMeeting() ? await Speakers(info.Id) : [],
         ];
     }
 

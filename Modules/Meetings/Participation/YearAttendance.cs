@@ -112,7 +112,7 @@ public sealed class YearAttendance(
             """,
             cancellation
         );
-        var disputed = await disputes.Among(members);
+        var disputed = await disputes.FindOpenDisputes(members);
         var notes = await backfills.Get([.. rows.Select(static it => it.Id).Distinct()]);
         return rows.ToLookup(
             static it => it.Member,

@@ -126,7 +126,7 @@ internal sealed class AgendaProposals(
         foreach (var proposal in open.DistinctBy(static it => it.Gathering))
         {
             if (
-                await gatherings.One(proposal.Gathering, cancellation) is { Info: var info }
+                await gatherings.Find(proposal.Gathering, cancellation) is { Info: var info }
                 && PlanRules.MayArrange(info, officer)
             )
             {

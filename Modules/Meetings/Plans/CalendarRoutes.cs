@@ -65,8 +65,8 @@ internal sealed class CalendarRoutes : IRoutes
         GatheringSummary[] meetings =
         [
             .. await gatherings.AllPlanned(member, cancellation),
-            .. await gatherings.OfMember(member, GatheringScope.Live, cancellation: cancellation),
-            .. await gatherings.OfMember(member, GatheringScope.Recent, cancellation: cancellation),
+            .. await gatherings.ListForMember(member, GatheringScope.Live, cancellation: cancellation),
+            .. await gatherings.ListForMember(member, GatheringScope.Recent, cancellation: cancellation),
         ];
         return await File(
             meetings.DistinctBy(static it => it.Info.Id),

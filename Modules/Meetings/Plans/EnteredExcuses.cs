@@ -30,7 +30,7 @@ internal sealed class EnteredExcuses(
             Page = id,
         };
         var refusal = await commands.Run(actor.Member, request.RequestId, $"withdraw-excuse {id} {member}", async now =>
-            await gatherings.One(id) is not { Terms.State: GatheringState.Planned or GatheringState.Open }
+            await gatherings.Find(id) is not { Terms.State: GatheringState.Planned or GatheringState.Open }
                 ? PlanRefusals.ExcuseOver
             : await database.First<string>(entered) is not { } who ? AmendmentRefusals.Nothing
             : who == member ? PlanRefusals.OwnExcuse

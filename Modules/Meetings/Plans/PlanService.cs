@@ -81,7 +81,7 @@ public sealed class PlanService(
     {
         foreach (var id in meetings)
         {
-            var it = (await gatherings.One(id))!;
+            var it = (await gatherings.Find(id))!;
             var counts = (await figures.Get(id)).Counts();
             await grains
                 .GetGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
@@ -99,7 +99,7 @@ public sealed class PlanService(
             return refusal;
         }
 
-        if (await gatherings.One(id) is not { Terms.State: GatheringState.Planned } first)
+        if (await gatherings.Find(id) is not { Terms.State: GatheringState.Planned } first)
         {
             return PlanRefusals.Over;
         }

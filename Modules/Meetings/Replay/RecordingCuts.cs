@@ -62,7 +62,7 @@ public sealed class RecordingCuts(
             {
                 since = null;
                 // A packet's place can be a little off the room's clock.
-                var (first, last) = (from - Tape.Drift, entry.At + Tape.Drift);
+                var (first, last) = (from - SoundBuffer.Drift, entry.At + SoundBuffer.Drift);
                 if (
                     await Cut(gathering, first.ToUnixTimeMilliseconds(), last.ToUnixTimeMilliseconds(), "hub") is
                     { } failure

@@ -73,7 +73,7 @@ internal sealed class ReplayRoutes : IRoutes
                 "/guest/{id}/replay/own",
                 async (GuestCaller? guest, GatheringQueries gatherings, Recordings recordings) =>
                     await Withdraw(
-                        guest is null ? null : await gatherings.One(guest.Gathering),
+                        guest is null ? null : await gatherings.Find(guest.Gathering),
                         guest?.Actor,
                         recordings
                     )

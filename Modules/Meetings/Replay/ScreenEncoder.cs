@@ -75,7 +75,7 @@ internal sealed class ScreenEncoder(
         {
             var header = FrameHeader.From(frames[first + nth]);
             header = nth == 0 ? header with { Traits = header.Traits | FrameTraits.Key } : header;
-            encoded[nth] = header.Before(await File.ReadAllBytesAsync(files[nth], cancellation));
+            encoded[nth] = header.WithPayload(await File.ReadAllBytesAsync(files[nth], cancellation));
         }
 
         return encoded;

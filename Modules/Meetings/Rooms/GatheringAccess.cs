@@ -24,11 +24,7 @@ public sealed record Entrance(GatheringSummary Gathering, Actor Actor, bool Offi
 
     ListReader IReadsPeople.Reader => Reader;
 
-    public ListReader Reader =>
-        RosterScope.ReaderOf(Gathering.Info, Actor) with
-        {
-            WasInRoom = !Officer && !Collects,
-        };
+    public ListReader Reader => RosterScope.ReaderOf(Gathering.Info, Actor) with { WasInRoom = !Officer && !Collects };
 
     public Mine Mine => new(Place?.Expected ?? false, Place?.Presence, Officer) { Inside = Place?.Inside };
 
@@ -65,13 +61,13 @@ public sealed class GatheringAccess(
 {
     public async Task<Entrance?> Open(string gathering, string member, CancellationToken cancellation) =>
         await organisation.Actor(member, cancellation) is { } actor
-        && await gatherings.One(gathering, cancellation) is { } summary
+        && await gatherings.Find(gathering, cancellation) is { } summary
             ? (await Open(actor, [summary], cancellation)).FirstOrDefault()
             : null;
 
     /// <summary>For the member's own attendance alone, which they can see even after losing their place.</summary>
     public async Task<Entrance?> OpenOwnLine(string gathering, Actor actor) =>
-        await gatherings.One(gathering) is not { } summary ? null
+        await gatherings.Find(gathering) is not { } summary ? null
         : await Open(actor, [summary], CancellationToken.None) is [var entrance] ? entrance
         : await gatherings.Places(actor.Member, [gathering]) is [{ Expected: not null }]
             ? new Entrance(summary, actor, Officer: false, Place: null)
@@ -107,7 +103,7 @@ public sealed class GatheringAccess(
 
     /// <summary>Those of the gatherings that the member may see, the latest first.</summary>
     public async Task<Entrance[]> Among(Actor actor, string[] ids, CancellationToken cancellation) =>
-        await Open(actor, await gatherings.Some(ids, cancellation), cancellation);
+        await Open(actor, await gatherings.FindMany(ids, cancellation), cancellation);
 
     private async Task<GatheringSummary[]> Find(
         Actor actor,
@@ -118,7 +114,7 @@ public sealed class GatheringAccess(
     )
     {
         var found = new List<GatheringSummary>(
-            await gatherings.OfMember(actor.Member, scope, count, before, cancellation)
+            await gatherings.ListForMember(actor.Member, scope, count, before, cancellation)
         );
         // Paths for which the member convenes, without those inside another.
         var paths = actor
@@ -132,7 +128,7 @@ public sealed class GatheringAccess(
             )
         )
         {
-            found.AddRange(await gatherings.OfSubtree(path, scope, count, before, cancellation));
+            found.AddRange(await gatherings.ListInSubtree(path, scope, count, before, cancellation));
         }
 
         var each = found.DistinctBy(static g => g.Info.Id);
@@ -151,7 +147,7 @@ public sealed class GatheringAccess(
         CancellationToken cancellation
     ) =>
         await Briefs(
-            await Open(actor, await gatherings.OfSubtree(path, scope, cancellation: cancellation), cancellation),
+            await Open(actor, await gatherings.ListInSubtree(path, scope, cancellation: cancellation), cancellation),
             cancellation
         );
 
@@ -163,7 +159,7 @@ public sealed class GatheringAccess(
         CancellationToken cancellation
     )
     {
-        var reading = gatherings.OfSubtree(path, scope, cancellation: cancellation);
+        var reading = gatherings.ListInSubtree(path, scope, cancellation: cancellation);
         var (own, ofNode) = (await Find(actor, scope, null, null, cancellation), await reading);
         var entrances = await Open(actor, [.. own.UnionBy(ofNode, static it => it.Info.Id)], cancellation);
         var briefs = (await Briefs(entrances, cancellation)).ToDictionary(static it => it.Id);
@@ -189,7 +185,7 @@ public sealed class GatheringAccess(
                     entrance.Gathering.Info,
                     entrance.Gathering.Terms,
                     IsLive(entrance)
-                        ? (await grains.GetGrain<IGatheringGrain>(entrance.Id).Roster(0, 1, null)).Counts
+                        ? (await grains.GetGrain<IGatheringGrain>(entrance.Id).GetRoster(0, 1, null)).Counts
                         : stored[entrance.Id].Counts(withVoters: true),
                     entrance.Mine
                 ) with
@@ -205,9 +201,7 @@ public sealed class GatheringAccess(
     public async Task<Mine> OfCaller(GatheringInfo info, Actor caller)
     {
         var invited = info.InvitesByList() ? await gatherings.Invited(info.Id, [caller.Member]) : [];
-        var expected = invited.TryGetValue(caller.Member, out var counts)
-            ? counts
-            : RosterScope.Covers(info, caller);
+        var expected = invited.TryGetValue(caller.Member, out var counts) ? counts : RosterScope.Covers(info, caller);
         return new Mine(
             expected == true,
             expected is null ? null : Presence.Absent,

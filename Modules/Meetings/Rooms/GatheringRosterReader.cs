@@ -74,7 +74,7 @@ internal sealed class GatheringRosterReader(
         RosterPage page;
         if (entrance.Gathering.Terms.State == GatheringState.Open)
         {
-            page = await grains.GetGrain<IGatheringGrain>(entrance.Id).Roster(after, RoomLimits.RosterPage, only);
+            page = await grains.GetGrain<IGatheringGrain>(entrance.Id).GetRoster(after, RoomLimits.RosterPage, only);
         }
         else
         {
@@ -95,7 +95,7 @@ internal sealed class GatheringRosterReader(
         [
             .. page.Lines.Where(static it => it.Presence == Presence.Absent).Select(static it => it.Line.Member),
         ];
-        var outside = await notJoined.Among(entrance.Gathering, absent, cancellation);
+        var outside = await notJoined.FindNotActivated(entrance.Gathering, absent, cancellation);
         return page with
         {
             Lines = Array.ConvertAll(page.Lines, status =>

@@ -20,7 +20,7 @@ internal sealed class GatheringRoutes : IRoutes
         api.MapLazyGet(
             "/attendance",
             async (HttpContext context, AttendanceQueries attendance, CancellationToken cancellation) =>
-                Answers.Ok(await attendance.Own(context.User.Member(), cancellation))
+                Answers.Ok(await attendance.GetOwnHistory(context.User.Member(), cancellation))
         );
         api.MapLazyGet("/gatherings/{id}", Read).Shows(Shown.Minutes | Shown.Office).ReadsRecord();
         api.MapLazyGet("/gatherings/{id}/log", Log).Shows(Shown.Minutes | Shown.Office);
@@ -106,7 +106,7 @@ internal sealed class GatheringRoutes : IRoutes
     {
         if (
             entrance is null
-            || await log.One(entrance.Id, seq, cancellation) is not { Kind: EntryKind.Message } message
+            || await log.FindEntry(entrance.Id, seq, cancellation) is not { Kind: EntryKind.Message } message
         )
         {
             return CommonRefusals.NotFound;

@@ -203,7 +203,7 @@ internal sealed class GuestRoutes : IRoutes
         }
 
         var token = SessionToken.Create();
-        if (Guests.New(token, request.Name) is not { } guest)
+        if (Guests.CreateGuest(token, request.Name) is not { } guest)
         {
             return GatheringRefusals.GuestName;
         }

@@ -31,7 +31,7 @@ internal sealed class MentionRoutes : IRoutes
             return CommonRefusals.NotFound;
         }
 
-        var online = await grains.GetGrain<IBranchGrain>(RoomId.NodeOfChat(id)).Online();
+        var online = await grains.GetGrain<IBranchGrain>(RoomId.NodeOfChat(id)).GetOnlineMembers();
         return await mentions.OfChat(acting.Actor, id, since, online, cancellation);
     }
 

@@ -56,7 +56,7 @@ internal sealed class ProceedingsRoutes : IRoutes
             return NoOfficer(entrance);
         }
 
-        var committee = info.Type.Votes() ? await summoning.Committee(info.Node) : [];
+        var committee = info.Type.HoldsVotes() ? await summoning.Committee(info.Node) : [];
         return new ChairingView(
             terms.Proceedings.Chair ?? new NamedPerson(info.Summoner, info.SummonerName),
             [.. committee.Where(it => RosterScope.MayChair(info, it)).Select(NamedPerson.From)],
@@ -72,7 +72,7 @@ internal sealed class ProceedingsRoutes : IRoutes
         ProceedingsQueries proceedings
     ) =>
         entrance is null ? CommonRefusals.NotFound
-        : RosterScope.Records(entrance.Gathering.Info, entrance.Gathering.Terms.Proceedings, entrance.Actor)
+        : RosterScope.MayTakeNotes(entrance.Gathering.Info, entrance.Gathering.Terms.Proceedings, entrance.Actor)
             ? Answers.Ok(await proceedings.Gists(entrance.Id))
         : AgendaRefusals.RecorderOnly;
 
@@ -89,7 +89,7 @@ internal sealed class ProceedingsRoutes : IRoutes
         }
 
         var known = entrance.Gathering.Terms.Proceedings.Agenda.Select(static item => item.Study);
-        return request.Items is null || AgendaItem.Checked(request.Items) is not { } items ? AgendaRefusals.Agenda
+        return request.Items is null || AgendaItem.CleanOrNull(request.Items) is not { } items ? AgendaRefusals.Agenda
             : await checks.MayStudy(entrance.Actor, items.ExceptBy(known, static item => item.Study))
                 ? await Submit(entrance, rooms, actor => new SetAgenda(actor, items, request.Was))
             : AgendaRefusals.Study;

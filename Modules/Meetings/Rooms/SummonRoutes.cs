@@ -21,12 +21,12 @@ internal sealed partial class SummonRoutes : IRoutes
         api.MapLazyPost(
             "/nodes/{id}/stand-ins",
             async (string id, NameStandIn request, Acting acting, Summoning summoning) =>
-                Answers.Done(await summoning.Name(acting, id, request))
+                Answers.Done(await summoning.Appoint(acting, id, request))
         );
         api.MapLazyPost(
             "/nodes/{id}/centre",
             async (string id, NameCentre request, Acting acting, Summoning summoning) =>
-                Answers.Done(await summoning.Name(acting, id, request))
+                Answers.Done(await summoning.Appoint(acting, id, request))
         );
         api.MapLazyPost("/gatherings", Summon).Shows(Shown.Office).Creates();
     }
@@ -49,7 +49,7 @@ internal sealed partial class SummonRoutes : IRoutes
             return new MeetingOffer((await summoning.Offer(caller, node)).Kinds, null, null);
         }
 
-        return Summoning.Calls(acting, node.Path)
+        return Summoning.MaySummon(acting, node.Path)
             ? await summoning.Offer(acting, node)
             : Rights.AuthorizeSummon(acting, node.Path)!;
     }
@@ -139,7 +139,7 @@ internal sealed partial class SummonRoutes : IRoutes
         var info = Filled(summoning.BuildInfo(acting, node!, type), request);
         var plan = Proceedings.None with
         {
-            Agenda = AgendaItem.Checked(request.Agenda ?? type.OfferedAgenda())!,
+            Agenda = AgendaItem.CleanOrNull(request.Agenda ?? type.OfferedAgenda())!,
             Recorder = await checks.Invited(info, request.Recorder),
             Voice = Proceedings.Stored(request.Voice),
             Lecturer = await checks.Invited(info, request.Lecturer),
@@ -155,14 +155,14 @@ internal sealed partial class SummonRoutes : IRoutes
 
         (var noChair, plan) = await summoning.WithChair(acting, info, plan);
         if (
-            (noChair ?? YearlyMeetings.CheckYear(info, plan.Agenda) ?? await summoning.ValidateTwin(info)) is
+            (noChair ?? YearlyMeetings.CheckYear(info, plan.Agenda) ?? await summoning.ValidateNoDuplicate(info)) is
             { } refused
         )
         {
             return refused;
         }
 
-        var answer = await commands.InGrain(acting.Actor.Member, CommandWrite.Making(info.Id), () =>
+        var answer = await commands.RunOnceInGrain(acting.Actor.Member, CommandWrite.Making(info.Id), () =>
             grains.GetGrain<IGatheringGrain>(info.Id).Summon(acting, info, TimeSpan.FromMinutes(minutes), plan)
         );
         return answer is { Refusal: null, Gathering: { } brief }
@@ -201,11 +201,11 @@ internal sealed partial class SummonRoutes : IRoutes
             )
             .Check("topic", Texts.Required(() => request.Topic) is not null, GatheringRefusals.TopicMissing)
             .Check("place", Texts.Optional(() => request.Place) is not null, GatheringRefusals.MeetingPlace)
-            .Check("agenda", AgendaItem.Checked(request.Agenda ?? []) is not null, AgendaRefusals.Agenda)
+            .Check("agenda", AgendaItem.CleanOrNull(request.Agenda ?? []) is not null, AgendaRefusals.Agenda)
             .Check("guests", !request.Guests || request.Type?.TakesGuests() != false, GatheringRefusals.KindGuests)
             .Check(
                 "minutes",
-                minutes >= ShortestMinutes && minutes <= (request.Type ?? default).LongestLength().TotalMinutes,
+                minutes >= ShortestMinutes && minutes <= (request.Type ?? default).MaxLength().TotalMinutes,
                 GatheringRefusals.LengthOutOfRange
             )
             // The grain decides how far in the past it may be.

@@ -33,7 +33,7 @@ internal sealed class WaitingNoticeSource(
         [
             .. lines.Where(static it => it.Body is not null).Select(static it => it.Place).Where(RoomId.IsMeeting),
         ];
-        var lapsed = meetings is [] ? [] : await lapsedPlaces.Among(request.Actor, meetings, cancellation);
+        var lapsed = meetings is [] ? [] : await lapsedPlaces.FindLapsed(request.Actor, meetings, cancellation);
         lines.RemoveAll(it => lapsed.Contains(it.Place));
         return lines.Select(line => new NoticeView(KindOf(line), line.Id, "", "", line.At)
         {

@@ -6,7 +6,7 @@ using Platform.Storage;
 namespace Modules.Meetings;
 
 /// <summary>What past rounds need from their officers: a new owner for a promise, or an amendment of a signed order.</summary>
-internal sealed class RoundFollowUps(HubDatabase database, MinutesService minutes, SignedOrders orders)
+internal sealed class RoundFollowUps(HubDatabase database, MinutesService minutes, SignedRankingCheck orders)
     : IFeature,
         IWorklistSource
 {

@@ -118,7 +118,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
                         union all select id, head, alive_at from chat
                         union all select id, head, at from study_thread) r
                 left join search_place p on p.id = r.id
-                where r.head > coalesce(p.seq, 0) and not (r.id in {_bad.Aside()})
+                where r.head > coalesce(p.seq, 0) and not (r.id in {_bad.GetSkipped()})
                 order by r.at desc, r.id limit {MaxBehind}
                 """,
                 cancellation
@@ -234,7 +234,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
                 // The message may have been taken back between the reading of its text and the writing of its keys.
                 if (
                     entry is { Kind: EntryKind.Hidden, TakenBack: not null, Target: { } target }
-                    && await log.One(room, target, cancellation) is { } erased
+                    && await log.FindEntry(room, target, cancellation) is { } erased
                 )
                 {
                     texts.Remove((room, target));
@@ -244,7 +244,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
                 // A changed message takes the place that it has.
                 var said =
                     entry.Kind == EntryKind.Edited
-                        ? (await log.One(room, entry.Target!.Value, cancellation))?.ChangedBy(entry)
+                        ? (await log.FindEntry(room, entry.Target!.Value, cancellation))?.ChangedBy(entry)
                     : SearchUpdates.IsSearchable(entry.Kind) && !Reopening.Marks(entry) ? entry
                     : null;
                 if (said is not null && !gathering.Trial)

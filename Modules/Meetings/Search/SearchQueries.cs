@@ -98,7 +98,7 @@ internal sealed class SearchQueries(
 
     private async Task<SearchPage> Look(Actor actor, SearchWords words, long before, CancellationToken cancellation)
     {
-        var own = (await chats.OfMember(actor.Member, cancellation)).ToDictionary(static chat => chat.Id);
+        var own = (await chats.GetOwnChats(actor.Member, cancellation)).ToDictionary(static chat => chat.Id);
         var places = Array.ConvertAll(await Places(actor, own.Keys, cancellation), SearchIndex.KeyOf);
         var hits = new List<SearchHit>();
         for (var lookedAt = 0; lookedAt < MaxLookedAt; lookedAt += Part)
@@ -185,7 +185,7 @@ internal sealed class SearchQueries(
             [.. found.Where(hit => hit.Seq == 0 && items.ContainsKey(hit.Place)).Select(static hit => hit.Place)],
             cancellation
         );
-        var lapsed = await lapsedPlaces.Among(actor, rooms, cancellation);
+        var lapsed = await lapsedPlaces.FindLapsed(actor, rooms, cancellation);
         var gatherings = (
             await database.Query<(
                 string Id,
@@ -225,7 +225,7 @@ internal sealed class SearchQueries(
                 told.Note(change.Entry);
             }
 
-            return told.Told(row.Entry);
+            return told.ApplyTo(row.Entry);
         }
 
         // Where the day of an item was changed before it appeared, only the last one stands.

@@ -141,7 +141,7 @@ internal sealed class DeckMaker(
                 return (refusal, null);
             }
         }
-        else if (await commands.Recall(caller.Id, CommandWrite.Making(id)) is null)
+        else if (await commands.FindAndCompare(caller.Id, CommandWrite.Making(id)) is null)
         {
             SentContent.Note(Repeat.Unknown);
         }

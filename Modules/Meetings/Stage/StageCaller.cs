@@ -29,7 +29,7 @@ public sealed record StageCaller(GatheringSummary Gathering, Actor Actor, bool I
         return
             await GuestCaller.BindAsync(context) is { } guest
             && (await guest.Submit(static actor => new GuestHere(actor))).Refusal is null
-            && await context.RequestServices.GetRequiredService<GatheringQueries>().One(guest.Gathering) is { } open
+            && await context.RequestServices.GetRequiredService<GatheringQueries>().Find(guest.Gathering) is { } open
             ? new StageCaller(open, guest.Actor, IsSeated: true)
             : null;
     }

@@ -82,7 +82,7 @@ public sealed class HighlightsReader(TalkQueries talk, LogPages pages) : IWebFea
         return new HighlightsView(
             page.Head,
             page.Entries,
-            [.. QuestionsState.MostWanted(questions, MaxQuestions).Select(QuestionView.From)],
+            [.. QuestionsState.MostUpVoted(questions, MaxQuestions).Select(QuestionView.From)],
             await talk.CountSaid(meeting.Id, page.Head, cancellation),
             await talk.Branches(meeting, cancellation)
         );

@@ -29,7 +29,7 @@ public sealed class TalkQueries(HubDatabase database, LogQueries log) : IFeature
         var reactions = await Reactions(room, seqs, reader, cancellation);
         var replies = await ReplyCounts(room, seqs, head, cancellation);
         // Read last, so that what is hidden or changed meanwhile does not slip through.
-        var retractions = await log.About(room, page, cancellation);
+        var retractions = await log.LoadRetractions(room, page, cancellation);
         var counters = reactions.ToLookup(
             static it => it.Seq,
             static it => new ReactionCount(it.Seq, it.Emoji, it.Count)
@@ -43,7 +43,7 @@ public sealed class TalkQueries(HubDatabase database, LogQueries log) : IFeature
         {
             var hiding = retractions.HidingOf(entry.Seq);
             return new RoomMessage(
-                retractions.Told(entry),
+                retractions.ApplyTo(entry),
                 hiding is not null,
                 [.. counters[entry.Seq]],
                 replies.GetValueOrDefault(entry.Seq)
@@ -155,7 +155,7 @@ public sealed class TalkQueries(HubDatabase database, LogQueries log) : IFeature
         Array.ForEach(await log.Entries(steps, cancellation), state.Apply);
         foreach (var (seq, count) in votes)
         {
-            state.Count(seq, count);
+            state.SetVotes(seq, count);
         }
 
         return state.All;

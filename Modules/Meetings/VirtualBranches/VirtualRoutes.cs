@@ -37,7 +37,10 @@ internal sealed class VirtualRoutes : IRoutes
                 CancellationToken cancellation
             ) =>
                 Answers.Ok(
-                    new OwnVirtualsView(options.Value.Most, await queries.OfMember(acting.Actor.Member, cancellation))
+                    new OwnVirtualsView(
+                        options.Value.Most,
+                        await queries.ListForMember(acting.Actor.Member, cancellation)
+                    )
                 )
         );
         api.MapLazyPost("/virtual-branches", (FoundVirtual request, Acting acting, VirtualSender sender) =>
@@ -207,7 +210,7 @@ internal sealed class VirtualRoutes : IRoutes
             await After(queries, after, cancellation)
         );
         var rows =
-            !queue ? await queries.OfCounty(path, word, from, Page, cancellation)
+            !queue ? await queries.ListInCounty(path, word, from, Page, cancellation)
             : root ? await queries.Queue(word, from, Page, cancellation)
             : [];
         return new SupervisedPageView(root, rows, rows.Count == Page ? rows[^1].Id : null);
@@ -232,7 +235,7 @@ internal sealed class VirtualRoutes : IRoutes
         var (leads, inCharge) = (row.Secretary == actor.Member, row.IsUnder(actor));
         if (leads && clock.Now() - row.SeenAt >= VirtualBranchLimits.SeenEvery)
         {
-            await grains.GetGrain<IVirtualBranchGrain>(id).Seen(actor);
+            await grains.GetGrain<IVirtualBranchGrain>(id).RecordVisit(actor);
         }
 
         var place = await queries.Place(id, actor.Member, cancellation);
@@ -420,7 +423,7 @@ internal sealed class VirtualRoutes : IRoutes
         VirtualQueries queries,
         string? after,
         CancellationToken cancellation
-    ) => OutsideTree.IsId(after) ? await queries.One(after, cancellation) : null;
+    ) => OutsideTree.IsId(after) ? await queries.Find(after, cancellation) : null;
 
     private static long Moment(string? text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var ms)

@@ -95,7 +95,7 @@ internal sealed class PolledSoundRoutes : IRoutes
         IGrainFactory grains
     ) =>
         sound.Speak(context, guest?.Actor.Member, request, (member, packets) =>
-            grains.GetGrain<IGatheringGrain>(guest!.Gathering).Sound(member, packets)
+            grains.GetGrain<IGatheringGrain>(guest!.Gathering).PlaySound(member, packets)
         );
 }
 

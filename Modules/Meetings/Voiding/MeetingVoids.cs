@@ -141,7 +141,7 @@ internal sealed class MeetingVoids(
     )
     {
         var refusal = await commands.Run(actor.Member, request, $"{verb} {id}", async now =>
-            await gatherings.One(id) is { } meeting ? await decide(meeting, now) : CommonRefusals.NotFound
+            await gatherings.Find(id) is { } meeting ? await decide(meeting, now) : CommonRefusals.NotFound
         );
         if (refusal is null)
         {

@@ -19,17 +19,17 @@ internal sealed class VoteRoutes : IRoutes
     {
         api.MapLazyGet("/gatherings/{id}/votes", Votes).Shows(Shown.Decision | Shown.Minutes);
         api.MapLazyGet("/gatherings/{id}/vote-desk", (VotingRoom room, Acting acting) =>
-                room.Read(grain => grain.ChairDesk(acting))
+                room.Read(grain => grain.GetChairVoteView(acting))
             )
             .Shows(Shown.Decision);
         api.MapLazyGet("/gatherings/{id}/votes/{vote}/names", (string vote, VotingRoom room, Acting acting) =>
-                room.Read(grain => grain.VoteNames(acting, vote))
+                room.Read(grain => grain.GetVoteNames(acting, vote))
             )
             .Shows(Shown.Decision);
         api.MapLazyPost(
             "/gatherings/{id}/votes",
             (string id, VoteRequest request, VotingRoom room, Acting acting, CommandStore commands) =>
-                commands.InGrain(acting.Actor.Member, CommandWrite.Making(id, request.Id), () =>
+                commands.RunOnceInGrain(acting.Actor.Member, CommandWrite.Making(id, request.Id), () =>
                     room.Conduct(acting, new OpenVote(request))
                 )
         );
@@ -56,7 +56,7 @@ internal sealed class VoteRoutes : IRoutes
     private static Task<Answer<MeetingVotes>> Votes(VotingRoom room, Acting acting, Showing showing) =>
         room.Read(async grain =>
         {
-            var votes = await grain.Votes(acting);
+            var votes = await grain.GetVotes(acting);
             showing.ReadAs(new ListReader(acting) { WasInRoom = votes is { TakesPart: true } });
             return votes;
         });
@@ -126,7 +126,7 @@ internal sealed class VotingRoom(IGatheringGrain? grain)
 
     public async Task<Answer> Conduct(Actor actor, VoteOrder order)
     {
-        var (refusal, field) = grain is null ? CommonRefusals.NotFound : await grain.Conduct(actor, order);
+        var (refusal, field) = grain is null ? CommonRefusals.NotFound : await grain.RunVoteOrder(actor, order);
         return refusal is not null && field is not null
             ? Answers.Refused(refusal, field, refusal)
             : Answers.Done(refusal);

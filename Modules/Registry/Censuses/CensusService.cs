@@ -153,7 +153,7 @@ public sealed class CensusService(
 
         if (await Find(request.Id) is { } there)
         {
-            await done.Recall(actor.Member, CommandWrite.Making(there.Id));
+            await done.FindAndCompare(actor.Member, CommandWrite.Making(there.Id));
             return there.OpenedBy == actor.Member && there.Node == node.Id && there.Title == title
                 ? null
                 : CommonRefusals.Conflict;
@@ -189,10 +189,10 @@ public sealed class CensusService(
         var census = new Census(id, node.Id, node.Path, title, actor.Member, now.Ms(), request.ClosesAt, null);
         if (!await Freeze(census, CommandWrite.Made(actor.Member, now, id)))
         {
-            await done.Recall(actor.Member, CommandWrite.Making(id));
+            await done.FindAndCompare(actor.Member, CommandWrite.Making(id));
         }
 
-        grains.GetGrain<IBranchGrain>(node.Id).Notice(new Notice(Kind, id)).Ignore();
+        grains.GetGrain<IBranchGrain>(node.Id).PushNotice(new Notice(Kind, id)).Ignore();
         NotifyOfficers(node.Path, id, now).Ignore();
         return null;
     }

@@ -6,10 +6,10 @@ namespace Modules.Registry;
 /// <summary>Whose figures are disputed and not decided yet: whoever reads one of them reads 「有异议」 beside it.</summary>
 public sealed class OpenDisputes(HubDatabase database) : IFeature, IAttendanceDisputes
 {
-    public Task<HashSet<string>> OfMeeting(string gathering) =>
+    public Task<HashSet<string>> GetDisputingMembers(string gathering) =>
         Members($"field = {CorrectionField.Attendance} and about = {gathering}");
 
-    public async Task<Dictionary<string, MeetingMark>> FirstMarks(string gathering) => (
+    public async Task<Dictionary<string, MeetingMark>> GetOriginalMarks(string gathering) => (
             await database.Query<(string Member, MeetingMark Was)>(
                 $"""
                 select member, was from correction where field = {CorrectionField.Attendance} and about = {gathering}
@@ -18,12 +18,12 @@ public sealed class OpenDisputes(HubDatabase database) : IFeature, IAttendanceDi
             )
         ).DistinctBy(static it => it.Member).ToDictionary();
 
-    public Task<IReadOnlyList<string>> MeetingsOf(string member) =>
+    public Task<IReadOnlyList<string>> GetDisputedMeetings(string member) =>
         database.Query<string>(
             $"select about from correction where member = {member} and field = {CorrectionField.Attendance} and state = 'Open'"
         );
 
-    public async Task<HashSet<(string Member, string Gathering)>> Among(string[] members) =>
+    public async Task<HashSet<(string Member, string Gathering)>> FindOpenDisputes(string[] members) =>
         [
             .. await database.Query<(string, string)>(
                 $"select member, about from correction where member in {members} and field = {CorrectionField.Attendance} and state = 'Open'"

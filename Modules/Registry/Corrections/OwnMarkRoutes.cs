@@ -38,7 +38,7 @@ internal sealed class OwnMarkRoutes : IRoutes
             dispute,
             await catchUps.Pending(info.Id, member),
             await catchUps.Notes(info.Id, RosterScope.KeepsAttendance(info, entrance.Actor) ? null : member),
-            (await disputes.FirstMarks(info.Id)).TryGetValue(member, out var first) ? first : null
+            (await disputes.GetOriginalMarks(info.Id)).TryGetValue(member, out var first) ? first : null
         );
     }
 }

@@ -93,7 +93,7 @@ internal static class DevelopmentRules
 
         static bool Passes(PastVote vote, VoteRule rule, int mostAyes) =>
             vote.Base is >= SmallestBody and <= VoteThresholds.MaxVoters
-            && vote.Present >= VoteThresholds.Present(rule, vote.Base)
+            && vote.Present >= VoteThresholds.Quorum(rule, vote.Base)
             && vote.Present <= vote.Base
             && vote.Ayes >= VoteThresholds.Majority(vote.Base)
             && vote.Ayes <= mostAyes;

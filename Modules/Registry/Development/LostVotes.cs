@@ -30,7 +30,7 @@ internal sealed class LostVotes(HubDatabase database) : IFeature, IAppealable
             )
         )
         {
-            if (VoteText.Read<VoteRecord>(body) is { Passed: false } vote)
+            if (VoteJson.Read<VoteRecord>(body) is { Passed: false } vote)
             {
                 var present = await database.Query<string>(
                     $"select distinct member from attendance_mark where gathering = {gathering}"

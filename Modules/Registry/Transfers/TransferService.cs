@@ -270,7 +270,7 @@ public sealed class TransferService(
         foreach (var id in await queries.Due(now, WokenAtOnce, cancellation))
         {
             // An addressee that is slow to answer holds up its own case only.
-            await JobTurn.Beside(() => Tick(id), key: id);
+            await JobTurn.RunInBackground(() => Tick(id), key: id);
         }
     }
 

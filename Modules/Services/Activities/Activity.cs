@@ -111,20 +111,20 @@ internal sealed record ActivityRow(
     /// second try.
     /// </summary>
     public Changes Lock() =>
-        Told()
+        NotifyPages()
             .Must(
                 $"update activity set version = version + 1 where id = {Id} and state = {State} and coalesce(way, '') = {Way?.ToString() ?? ""}"
             );
 
     /// <summary>Holds only if nothing at all has changed since it was read.</summary>
     public Changes Becomes(ActivityState state) =>
-        Told()
+        NotifyPages()
             .NotifyWorklist(Node)
             .Must(
                 $"update activity set state = {state}, version = version + 1 where id = {Id} and version = {Version}"
             );
 
-    private Changes Told() => new Changes().NotifyOpenPages(ActivityNotices.Activity, Id);
+    private Changes NotifyPages() => new Changes().NotifyOpenPages(ActivityNotices.Activity, Id);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -63,7 +63,7 @@ internal sealed class ActivityRooms(
             Guests = !row.MembersOnly,
         };
         var length = TimeSpan.FromTicks(
-            Math.Clamp((option.EndsAt - now).Ticks, RoomLimits.DefaultLength.Ticks, RoomLimits.LongestLength.Ticks)
+            Math.Clamp((option.EndsAt - now).Ticks, RoomLimits.DefaultLength.Ticks, RoomLimits.MaxLength.Ticks)
         );
         var answer = await grains.GetGrain<IGatheringGrain>(room).Summon(actor, info, length);
         return new CommandOutcome(answer.Refusal == CommonRefusals.Conflict ? null : answer.Refusal, room);

@@ -186,7 +186,7 @@ internal sealed class ActivityService(
             .May($"update activity_mark set node = {into} where node = {node}")
             .May($"update activity_bid set node = {into} where node = {node}");
 
-    async Task<Changes> INodeEnds.Farewells(string node, TreeEvent change)
+    async Task<Changes> INodeEnds.NotifyOfEnd(string node, TreeEvent change)
     {
         var changes = new Changes();
         Sql running = $"""

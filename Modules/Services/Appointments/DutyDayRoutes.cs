@@ -61,7 +61,7 @@ internal sealed class DutyDayRoutes : IRoutes
                 )
         );
         linked.MapLazyPost("/add", (ByLink<AddDutyDay> sent, AgencyAccess access, DutyDays days, HttpContext context) =>
-            Act(sent, access, context, (by, _, request) => days.Add(by, request))
+            Act(sent, access, context, (caller, _, request) => days.Add(caller, request))
         );
         linked.MapLazyPost(
             "/cancel",
@@ -91,12 +91,17 @@ internal sealed class DutyDayRoutes : IRoutes
         );
 
     /// <summary>No names are shown unless the look is on record.</summary>
-    private static async Task<VisitorList?> Visitors(DutyCaller by, string id, NoShows noShows, AccessLog accessLog) =>
-        await noShows.Visitors(by, id) is { } list
-        && await accessLog.NoteAsync(by.Id, RotaActions.Look, list.Node, id) is null
+    private static async Task<VisitorList?> Visitors(
+        DutyCaller caller,
+        string id,
+        NoShows noShows,
+        AccessLog accessLog
+    ) =>
+        await noShows.Visitors(caller, id) is { } list
+        && await accessLog.NoteAsync(caller.Id, RotaActions.Look, list.Node, id) is null
         && (
-            by.Contact?.LinkedBy is not { } issuer
-            || await accessLog.NoteAsync(by.Id, AgencyActions.Use, list.Node, issuer) is null
+            caller.Contact?.LinkedBy is not { } issuer
+            || await accessLog.NoteAsync(caller.Id, AgencyActions.Use, list.Node, issuer) is null
         )
             ? list
             : null;

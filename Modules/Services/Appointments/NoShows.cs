@@ -26,7 +26,10 @@ internal sealed record VisitorList([property: JsonIgnore] string Node, Visitor[]
 /// <param name="Missed">Else the entry is taken back.</param>
 internal sealed record EnterNoShow(string? RequestId, [property: JsonRequired] bool Missed);
 
-internal sealed record DisputeNoShow(string? RequestId, [Optional, Text(CaseFile.MaxText, Lines = true)] string? Reason);
+internal sealed record DisputeNoShow(
+    string? RequestId,
+    [Optional, Text(CaseFile.MaxText, Lines = true)] string? Reason
+);
 
 /// <summary>
 /// The list at the counter, and no-shows. Whoever belongs to the person's branch or employer sees neither, whatever their post,
@@ -45,15 +48,15 @@ internal sealed class NoShows(
 {
     private static readonly Limit DecidedWithin = Limit.WorkingDays(5);
 
-    public async Task<VisitorList?> Visitors(DutyCaller by, string duty)
+    public async Task<VisitorList?> Visitors(DutyCaller caller, string duty)
     {
-        if (await duties.SpokenFor(by, duty) is not { } day)
+        if (await duties.SpokenFor(caller, duty) is not { } day)
         {
             return null;
         }
 
-        var rows = await appointments.Read($"p.duty = {duty} and p.{DutyDayRow.Holds} and {SeenBy(by)}");
-        var (names, now) = (await Names(by, [.. rows.Select(static it => it.Member)]), clock.Now());
+        var rows = await appointments.Read($"p.duty = {duty} and p.{DutyDayRow.Holds} and {SeenBy(caller)}");
+        var (names, now) = (await Names(caller, [.. rows.Select(static it => it.Member)]), clock.Now());
         return new VisitorList(
             day.Node,
             [
@@ -90,18 +93,17 @@ internal sealed class NoShows(
     }
 
     /// <summary>The row keeps who entered it. A line in the audit would let an officer guess whose it is.</summary>
-    public Task<Refusal?> Enter(DutyCaller by, string id, EnterNoShow request) =>
-        commands.Run(by.Id, request.RequestId, $"no-show {id} {request.Missed}", async now => await appointments.Read(
-                $"p.id = {id} and p.{DutyDayRow.Holds} and {SeenBy(by)}"
-            )
-                is not [var row]
-            || !by.SpeaksFor(row.Agency, row.Node)
+    public Task<Refusal?> Enter(DutyCaller caller, string id, EnterNoShow request) =>
+        commands.Run(caller.Id, request.RequestId, $"no-show {id} {request.Missed}", async now =>
+            await appointments.Read($"p.id = {id} and p.{DutyDayRow.Holds} and {SeenBy(caller)}") is not [var row]
+            || !caller.SpeaksFor(row.Agency, row.Node)
                 ? CommonRefusals.NotFound
-            : (await Names(by, [row.Member])).Count == 0 ? await EnterUnseen(by, row, request.Missed, now)
+            : (await Names(caller, [row.Member])).Count == 0 ? await EnterUnseen(caller, row, request.Missed, now)
             : request.Missed == (row.State == AppointmentState.NoShow) ? new Changes()
             : request.Missed && (row.State != AppointmentState.Booked || !IsToday(row, now))
                 ? AppointmentRefusals.NoShowDay
-            : await Record(by, row, request.Missed, now));
+            : await Record(caller, row, request.Missed, now)
+        );
 
     /// <summary>有误, as a case at the directory's desk, because a correction would go to the person's branch.</summary>
     public Task<Refusal?> Dispute(Actor actor, string id, DisputeNoShow request) =>
@@ -151,17 +153,18 @@ internal sealed class NoShows(
         });
 
     /// <summary>The answer depends on the day alone, so that trying tells nothing of what was entered before.</summary>
-    private async Task<Changes> EnterUnseen(DutyCaller by, AppointmentRow row, bool missed, DateTimeOffset now) =>
+    private async Task<Changes> EnterUnseen(DutyCaller caller, AppointmentRow row, bool missed, DateTimeOffset now) =>
         !IsToday(row, now) ? AppointmentRefusals.NoShowDay
-        : row.State == (missed ? AppointmentState.Booked : AppointmentState.NoShow) ? await Record(by, row, missed, now)
+        : row.State == (missed ? AppointmentState.Booked : AppointmentState.NoShow)
+            ? await Record(caller, row, missed, now)
         : new Changes().Must($"update appointment set at = at where id = {row.Id}");
 
-    private async Task<Changes> Record(DutyCaller by, AppointmentRow row, bool missed, DateTimeOffset now) =>
+    private async Task<Changes> Record(DutyCaller caller, AppointmentRow row, bool missed, DateTimeOffset now) =>
         new Changes()
             .Must(
                 $"""
                 update appointment set state = {(missed ? AppointmentState.NoShow : AppointmentState.Lifted)},
-                    missed_by = coalesce(missed_by, {by.Id}) where id = {row.Id} and state = {row.State}
+                    missed_by = coalesce(missed_by, {caller.Id}) where id = {row.Id} and state = {row.State}
                 """
             )
             .Then(
@@ -178,9 +181,11 @@ internal sealed class NoShows(
             );
 
     /// <summary>Whoever issued a link has seen its code, so it names nobody who is withheld from them.</summary>
-    private async Task<Dictionary<string, string>> Names(DutyCaller by, string[] people)
+    private async Task<Dictionary<string, string>> Names(DutyCaller caller, string[] people)
     {
-        var shown = by.Contact?.LinkedBy is { } issuer ? (Sql)$"not {IsCloseTo($"person.id", $"{issuer}")}" : $"1 = 1";
+        var shown = caller.Contact?.LinkedBy is { } issuer
+            ? (Sql)$"not {IsCloseTo($"person.id", $"{issuer}")}"
+            : $"1 = 1";
         return (
             await database.Query<(string Id, string Name)>(
                 $"select person.id, person.name from member person where person.id in {people} and {shown}"
@@ -188,8 +193,8 @@ internal sealed class NoShows(
         ).ToDictionary();
     }
 
-    private static Sql SeenBy(DutyCaller by) =>
-        by.Officer is { } officer ? (Sql)$"not {IsCloseTo($"p.member", $"{officer.Member}")}" : $"1 = 1";
+    private static Sql SeenBy(DutyCaller caller) =>
+        caller.Officer is { } officer ? (Sql)$"not {IsCloseTo($"p.member", $"{officer.Member}")}" : $"1 = 1";
 
     /// <summary>
     /// The other one lives or holds a post in the person's branch or one of its groups, or works in or heads the same

@@ -215,7 +215,7 @@ internal sealed class ProjectService(
             .May($"update project set node = {into}, version = version + 1 where node = {node}")
             .May($"update project set unit = {into}, version = version + 1 where unit = {node}");
 
-    async Task<Changes> INodeEnds.Farewells(string node, TreeEvent change)
+    async Task<Changes> INodeEnds.NotifyOfEnd(string node, TreeEvent change)
     {
         var changes = new Changes();
         foreach (

@@ -42,9 +42,9 @@ internal sealed class Brokering(
     WorkingDays days
 ) : IFeature
 {
-    public async Task<ServiceRequestView?> Read(CaseCaller by, string id, CancellationToken cancellation = default)
+    public async Task<ServiceRequestView?> Read(CaseCaller caller, string id, CancellationToken cancellation = default)
     {
-        if ((await cases.Open(by, id, cancellation), await Find(id, cancellation)) is not ({ } file, { } request))
+        if ((await cases.Open(caller, id, cancellation), await Find(id, cancellation)) is not ({ } file, { } request))
         {
             return null;
         }
@@ -139,8 +139,8 @@ internal sealed class Brokering(
         });
 
     /// <summary>Only the filer decides about their name.</summary>
-    public Task<Refusal?> Name(CaseCaller by, string id, NameFiler request) =>
-        cases.Act(by, id, request.RequestId, "name", async file =>
+    public Task<Refusal?> Name(CaseCaller caller, string id, NameFiler request) =>
+        cases.Act(caller, id, request.RequestId, "name", async file =>
         {
             var refusal =
                 await Find(id) is null ? CommonRefusals.NotFound

@@ -64,14 +64,16 @@ internal sealed class ServiceRoutes : IRoutes
         api.MapLazyPost(
                 "/case-code/service",
                 (CaseCode request, HttpContext context, CaseCodes codes, Brokering brokering) =>
-                    codes.Read(context, request.Code, (id, by) => brokering.Read(by, id, context.RequestAborted))
+                    codes.Read(context, request.Code, (id, caller) =>
+                        brokering.Read(caller, id, context.RequestAborted)
+                    )
             )
             .AllowAnonymous();
         api.MapLazyPost(
                 "/case-code/service/name",
                 (NameByCode request, HttpContext context, CaseCodes codes, Brokering brokering) =>
-                    codes.Act(context, request.Code, (id, by) =>
-                        brokering.Name(by, id, new NameFiler(request.RequestId, request.Named))
+                    codes.Act(context, request.Code, (id, caller) =>
+                        brokering.Name(caller, id, new NameFiler(request.RequestId, request.Named))
                     )
             )
             .AllowAnonymous();

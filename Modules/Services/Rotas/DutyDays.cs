@@ -31,15 +31,15 @@ internal sealed class DutyDays(
 {
     private const int DaysAhead = 90;
 
-    public Task<Refusal?> Add(DutyCaller by, AddDutyDay request) =>
-        commands.Run(by.Id, request.RequestId, $"add duty {request.Agency} {request.Day.Text()}", async now =>
+    public Task<Refusal?> Add(DutyCaller caller, AddDutyDay request) =>
+        commands.Run(caller.Id, request.RequestId, $"add duty {request.Agency} {request.Day.Text()}", async now =>
         {
             if (
                 await database.First<string>(
                     $"select node from agency where id = {request.Agency ?? ""} and kind <> 'Unit' and removed_at is null"
                 )
                     is not { } node
-                || !by.SpeaksFor(request.Agency!, node)
+                || !caller.SpeaksFor(request.Agency!, node)
             )
             {
                 return CommonRefusals.NotFound;
@@ -69,27 +69,27 @@ internal sealed class DutyDays(
                     .Then(Insert(id, request.Agency!, midnight, hours, byRota: false))
                     .Must($"update duty_day set entered_at = {now} where id = {id} and ({overlapping}) = 1")
                     .Audit(RotaActions.Add, node, id)
-                    .Then(by.LinkUsed())
+                    .Then(caller.LinkUsed())
                     .NotifyOpenPages(DutyDayRow.Notice, id);
         });
 
-    public Task<Refusal?> Cancel(DutyCaller by, string id, ReasonedRequest request) =>
-        commands.Run(by.Id, request.RequestId, $"cancel {id}", async now => await duties.SpokenFor(by, id)
+    public Task<Refusal?> Cancel(DutyCaller caller, string id, ReasonedRequest request) =>
+        commands.Run(caller.Id, request.RequestId, $"cancel {id}", async now => await duties.SpokenFor(caller, id)
                 is not { } row
                 ? CommonRefusals.NotFound
             : !row.IsOpenAt(now) ? AppointmentRefusals.DutyOver
             : Texts.Required(() => request.Reason) is not { } reason ? ActivityRefusals.Reason
-            : (await Cancel(row, reason, now)).Audit(RotaActions.Cancel, row.Node, id).Then(by.LinkUsed()));
+            : (await Cancel(row, reason, now)).Audit(RotaActions.Cancel, row.Node, id).Then(caller.LinkUsed()));
 
     /// <summary>
     /// Each agency says it for its own day, and the second consent makes the swap. People had booked the agency, so
     /// their appointments are called off.
     /// </summary>
-    public Task<Refusal?> Swap(DutyCaller by, string id, SwapDuty request) =>
-        commands.Run(by.Id, request.RequestId, $"swap {id} {request.With} {request.Agrees}", async now =>
+    public Task<Refusal?> Swap(DutyCaller caller, string id, SwapDuty request) =>
+        commands.Run(caller.Id, request.RequestId, $"swap {id} {request.With} {request.Agrees}", async now =>
         {
             if (
-                await duties.SpokenFor(by, id) is not { } own
+                await duties.SpokenFor(caller, id) is not { } own
                 || await duties.Read($"d.id = {request.With ?? ""} and a.node = {own.Node}") is not [var other]
             )
             {
@@ -118,19 +118,19 @@ internal sealed class DutyDays(
                 return RotaRefusals.Swap;
             }
 
-            return (by.Contact?.Name ?? Texts.Required(() => request.Who)) is not { } who ? RotaRefusals.Who
+            return (caller.Contact?.Name ?? Texts.Required(() => request.Who)) is not { } who ? RotaRefusals.Who
                 : other.SwapWith != own.Id
                     ? changes
                         .Must(
                             $"update duty_day set swap_with = {other.Id}, swap_by = {who}, version = version + 1 where id = {id}"
                         )
                         .Audit(RotaActions.Consent, own.Node, id)
-                        .Then(by.LinkUsed())
+                        .Then(caller.LinkUsed())
                 : changes
                     .Then(await CallOff(own, "", now))
                     .Then(await CallOff(other, "", now))
                     .Audit(RotaActions.Swap, own.Node, $"{id} {other.Id}")
-                    .Then(by.LinkUsed())
+                    .Then(caller.LinkUsed())
                     .Must($"update duty_day set agency = {other.Agency}, swap_by = {who} where id = {id}")
                     .Must($"update duty_day set agency = {own.Agency}, swap_by = {other.SwapBy} where id = {other.Id}");
         });

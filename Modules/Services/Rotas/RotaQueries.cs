@@ -70,7 +70,7 @@ internal sealed class RotaQueries(HubDatabase database, HubCalendar calendar, Ti
             )
         );
 
-    public Task<DutyBoard> Board(LinkedContact by) => Board(DutyCaller.From(by), by.Node);
+    public Task<DutyBoard> Board(LinkedContact caller) => Board(DutyCaller.From(caller), caller.Node);
 
     internal Task<RotaRow?> RotaOf(string node) => database.First<RotaRow>($"select * from rota where node = {node}");
 
@@ -80,8 +80,8 @@ internal sealed class RotaQueries(HubDatabase database, HubCalendar calendar, Ti
             $"select id, name from agency where node = {node} and kind <> 'Unit' and removed_at is null order by position, id"
         );
 
-    internal async Task<DutyDayRow?> SpokenFor(DutyCaller by, string id) =>
-        await Read($"d.id = {id}") is [var row] && by.SpeaksFor(row.Agency, row.Node) ? row : null;
+    internal async Task<DutyDayRow?> SpokenFor(DutyCaller caller, string id) =>
+        await Read($"d.id = {id}") is [var row] && caller.SpeaksFor(row.Agency, row.Node) ? row : null;
 
     internal Task<IReadOnlyList<DutyDayRow>> Read(Sql which) =>
         database.Query<DutyDayRow>(
@@ -94,7 +94,7 @@ internal sealed class RotaQueries(HubDatabase database, HubCalendar calendar, Ti
             """
         );
 
-    private async Task<DutyBoard> Board(DutyCaller by, string node)
+    private async Task<DutyBoard> Board(DutyCaller caller, string node)
     {
         var rota = await RotaOf(node);
         var days = await Read(
@@ -103,7 +103,7 @@ internal sealed class RotaQueries(HubDatabase database, HubCalendar calendar, Ti
         return new DutyBoard(
             node,
             (await database.First<string>($"select name from node where id = {node}"))!,
-            [.. (await Agencies(node)).Where(it => by.SpeaksFor(it.Id, node))],
+            [.. (await Agencies(node)).Where(it => caller.SpeaksFor(it.Id, node))],
             rota?.Plan,
             rota?.Version ?? 0,
             [

@@ -164,7 +164,7 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     /// </summary>
     internal async Task<IReadOnlyList<ShareTarget>> Targets(Actor actor, string lesson)
     {
-        string[] own = [.. (await chats.OfMember(actor.Member, default)).Select(static chat => chat.Node)];
+        string[] own = [.. (await chats.GetOwnChats(actor.Member, default)).Select(static chat => chat.Node)];
         Sql shared = $"select node from lesson_share where lesson = {lesson} and member = {actor.Member}";
         return await database.Query<ShareTarget>(
             $"""

@@ -453,7 +453,7 @@ internal sealed class MonthClose(
         var due = await database.Query<Filing>(
             $"""
             select id, sent_to as "to", addressee, body, next_at, attempts, receipt from filing
-            where next_at <= {now} and sent_to in ('Centre', 'County') and not (id in {_bad.Aside()})
+            where next_at <= {now} and sent_to in ('Centre', 'County') and not (id in {_bad.GetSkipped()})
             order by next_at, id limit {SentAtOnce}
             """
         );

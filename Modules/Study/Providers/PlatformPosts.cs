@@ -32,9 +32,12 @@ internal sealed record OnPlatform(string? RequestId, ContentPlatform? Platform);
 
 /// <summary>What officers decide about other platforms. <see cref="PlatformSync"/> carries it out.</summary>
 [PartOf(OptionalPart.Study)]
-internal sealed class PlatformPosts(CommandRunner commands, HubDatabase database, StudyService study, IPlatformPort port)
-    : IFeature,
-        IWorklistSource
+internal sealed class PlatformPosts(
+    CommandRunner commands,
+    HubDatabase database,
+    StudyService study,
+    IPlatformPort port
+) : IFeature, IWorklistSource
 {
     public async Task<PlatformsView?> Find(Actor actor, string id, CancellationToken cancellation = default) =>
         await study.Open(actor, id, cancellation) is not { } item
@@ -131,6 +134,6 @@ internal sealed class PlatformPosts(CommandRunner commands, HubDatabase database
         commands.Run(actor.Member, request.RequestId, $"{action} {id} {request.Platform}", async now =>
             await study.Open(actor, id) is not { } item ? CommonRefusals.NotFound
             : request.Platform is not { } platform || !Enum.IsDefined(platform) ? CommonRefusals.Invalid
-            : await study.Told((await decide(item, platform, now)).Audit(action, id, $"{platform}"), item)
+            : await study.NotifyPublishers((await decide(item, platform, now)).Audit(action, id, $"{platform}"), item)
         );
 }

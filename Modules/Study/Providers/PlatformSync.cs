@@ -81,7 +81,7 @@ internal sealed class PlatformSync(
         };
         // What the platform shows is true in any case. The state only holds if the item has not changed during the call.
         await commands.Run(
-            await study.Told(
+            await study.NotifyPublishers(
                 new Changes()
                     .May(
                         $"update study_post set url = coalesce({answer.Url}, url), version = {(state == PostState.Published ? post.Version : post.Posted)} where {row}"

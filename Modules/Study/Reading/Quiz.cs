@@ -311,7 +311,7 @@ internal sealed class Quiz(
         {
             var at = sheet.FirstRound.Max(static row => row.At)!.Value;
             await grains
-                .Known<IMemberGrain>(member)
+                .GetCachedGrain<IMemberGrain>(member)
                 .Award([
                     .. Enumerable
                         .Range(1, points)

@@ -193,7 +193,7 @@ internal sealed class ReadingGrain(
         ];
         if (awards.Length > 0)
         {
-            await GrainFactory.Known<IMemberGrain>(Id).Award(awards);
+            await GrainFactory.GetCachedGrain<IMemberGrain>(Id).Award(awards);
             foreach (var (rule, day, count) in Earned())
             {
                 _given[(rule, day)] = Math.Max(count, _given.GetValueOrDefault((rule, day)));

@@ -81,6 +81,6 @@ internal sealed class ReadingPauses(HubDatabase database) : IFeature, IJob
             $"select member from reading_progress where at <= {now - Pause} order by at limit {ReadersPerRound}",
             cancellation
         );
-        await JobTurn.All(paused, member => grains.Known<IReadingGrain>(member).Finish());
+        await JobTurn.All(paused, member => grains.GetCachedGrain<IReadingGrain>(member).Finish());
     }
 }

@@ -15,7 +15,7 @@ internal sealed class OwnTexts(long count, IEnumerable<PairSet> texts)
 /// The thread below an item as its grain holds it, with the pairs of each text, so that a new one is compared in memory. Where
 /// a draft is not committed the whole is thrown away and loaded again.
 /// </summary>
-internal sealed class ReflectionThread : ITalk
+internal sealed class ReflectionThread : IModeratedThread
 {
     private readonly long _fence;
     private readonly Dictionary<long, PairSet> _texts = [];
@@ -57,7 +57,7 @@ internal sealed class ReflectionThread : ITalk
         post = isTopic && post.ReplyTo is null ? post with { ReplyTo = Topic.Opening } : post;
         var text = PlainText.Clean(post.Text, lines: true);
         var said = new Utterance(EntryKind.Message, text, post.ReplyTo, post.Picture?.Media, post.Clip?.Media);
-        if (Posting.Taken.Answer(post.Actor, post.ClientId, said, draft) is { } repeated)
+        if (Posting.UsedIds.AnswerIfRepeat(post.Actor, post.ClientId, said, draft) is { } repeated)
         {
             return repeated with { Worth = _worths.GetValueOrDefault(repeated.Seq, Worth.Nothing) };
         }
@@ -71,7 +71,7 @@ internal sealed class ReflectionThread : ITalk
             // A thread shows replies under what they answer, so nobody would find this one.
             : post.ReplyTo is { } target && Posting.IsHidden(target) ? PostRefusals.Target
             : Posting.ValidateTarget(post.ReplyTo)
-                ?? Posting.Spend(post.Actor.Member, slowSeconds: 0, officer, draft.At);
+                ?? Posting.SpendRateLimit(post.Actor.Member, slowSeconds: 0, officer, draft.At);
         if (refusal is not null)
         {
             return new RoomAnswer(refusal, ClientId: post.ClientId);

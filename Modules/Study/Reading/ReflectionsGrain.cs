@@ -54,7 +54,7 @@ internal sealed class ReflectionsGrain(
     public Draft Begin(ReflectionThread state, string node) => state.Begin(clock.Now());
 
     public WriteBatch? Seal(ReflectionThread state, Draft draft) =>
-        draft.IsEmpty ? null : draft.ToFacts() with { BelowItem = true };
+        draft.IsEmpty ? null : draft.ToWrites() with { BelowItem = true };
 
     public ValueTask Publish(ReflectionThread state, Draft draft)
     {
@@ -130,7 +130,7 @@ internal sealed class ReflectionsGrain(
                         && Rights.AuthorizeSuperior(decide.Actor, entry.Path) is not null => new RoomAnswer(
                     ModerationRefusals.AppealAbove
                 ),
-                DecideAppeal decide => thread.Moderation.Decide(decide, draft),
+                DecideAppeal decide => thread.Moderation.JudgeAppeal(decide, draft),
                 _ => new RoomAnswer(CommonRefusals.Invalid),
             };
     }
@@ -169,7 +169,7 @@ internal sealed class ReflectionsGrain(
 
     private async Task ReadWithheld(ReflectionThread thread, RoomCommand[] commands)
     {
-        thread.Moderation.Withheld.Clear();
+        thread.Moderation.HiddenMessages.Clear();
         foreach (
             var decide in commands
                 .OfType<DecideAppeal>()
@@ -178,7 +178,7 @@ internal sealed class ReflectionsGrain(
         {
             foreach (var message in await store.Entries(Id, decide.Seq - 1, 1, CancellationToken.None))
             {
-                thread.Moderation.Withheld[message.Seq] = message;
+                thread.Moderation.HiddenMessages[message.Seq] = message;
             }
         }
     }
@@ -204,7 +204,7 @@ internal sealed class ReflectionDues(HubDatabase database) : IFeature, IJob
             cancellation
         );
         await JobTurn.All(due.GroupBy(static it => it.Member), own =>
-            grains.Known<IMemberGrain>(own.Key).Award([.. own])
+            grains.GetCachedGrain<IMemberGrain>(own.Key).Award([.. own])
         );
     }
 }

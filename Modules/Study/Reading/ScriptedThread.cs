@@ -8,7 +8,14 @@ namespace Modules.Study;
 /// <summary>A reflection that was written at a time that is told.</summary>
 /// <param name="Nth">The how-manieth of its author's.</param>
 /// <param name="To">The one that it answers, counted from 1.</param>
-internal sealed record ScriptedReflection(string Member, string Name, long Nth, string Text, long? To, DateTimeOffset At);
+internal sealed record ScriptedReflection(
+    string Member,
+    string Name,
+    long Nth,
+    string Text,
+    long? To,
+    DateTimeOffset At
+);
 
 /// <summary>
 /// Writes the thread below an item as a hub that is shown has it behind it. No activation may hold it meanwhile.
@@ -43,7 +50,7 @@ internal static class ScriptedThread
                         )
                 ),
             ],
-            Facts =
+            OtherWrites =
             [
                 .. said.Select(
                     (it, i) =>

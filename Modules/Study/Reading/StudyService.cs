@@ -227,7 +227,7 @@ internal sealed class StudyService(
             : item.Stage != StudyStage.Writing || item.IsClosed ? StudyRefusals.Stage
             : await ValidateReady(item) is { } lacks ? lacks
             : item.HasAppeared(now) && item.Reason.Length == 0 ? StudyRefusals.Reason
-            : await Told(
+            : await NotifyPublishers(
                 Change(item, StudyActions.Submit)
                     .Must(
                         $"update study_item set stage = {StudyStage.Review} where id = {id} and revision = {item.Revision} and stage = {item.Stage}"
@@ -330,7 +330,7 @@ internal sealed class StudyService(
                 : PlainText.CodePoints(why) < StudyRules.MinUrgentReason ? StudyRefusals.UrgentReason
                 : await database.First<long>(UrgentToday(item.Node, now)) >= StudyRules.MaxUrgent
                     ? StudyRefusals.UrgentFull
-                : await Told(await Publish(item, actor, now, why), item);
+                : await NotifyPublishers(await Publish(item, actor, now, why), item);
         });
 
     /// <summary>A second officer stands for an emergency.</summary>
@@ -776,7 +776,7 @@ internal sealed class StudyService(
         item.Member is { } member ? changes.Push(member, Notice, item.Id) : changes;
 
     /// <summary>Who may take the next step finds it on their desk.</summary>
-    internal async Task<Changes> Told(Changes changes, WorkingItem item)
+    internal async Task<Changes> NotifyPublishers(Changes changes, WorkingItem item)
     {
         string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
         foreach (

@@ -99,7 +99,7 @@ internal sealed class UnseenRoutes : IRoutes
             await queries.LastPresent(acting),
             line,
             line is null ? [] : await queries.Missed(line),
-            (await gatherings.OfMember(member, GatheringScope.Planned, cancellation: cancellation))
+            (await gatherings.ListForMember(member, GatheringScope.Planned, cancellation: cancellation))
                 .MinBy(static it => it.Info.OpensAt)
                 ?.Info.Id,
             await duties.Talks(member, cancellation),

@@ -30,7 +30,7 @@ internal sealed class AuditAmendments(
                 : audit.ReportedAt is null ? AmendmentRefusals.Nothing
                 : await oversight.Node(audit.Node) is null ? AssessmentRefusals.NodeEnded
                 : await database.First<long>(later) > 0 ? AssessmentRefusals.LaterAudit
-                : Told(actor, audit, BranchAuditActions.Reopen, id)
+                : NotifyAndAudit(actor, audit, BranchAuditActions.Reopen, id)
                     .Must(
                         $"""
                         update branch_audit set reported_at = null, summary = ''
@@ -119,7 +119,7 @@ internal sealed class AuditAmendments(
             : BranchAuditQueries.IsAbove(sides)
                 && (closing != FindingStep.Withdraw || !sides.HasFlag(AuditSides.Auditor));
 
-    private static Changes Told(Actor actor, BranchAudit audit, string action, string detail) =>
+    private static Changes NotifyAndAudit(Actor actor, BranchAudit audit, string action, string detail) =>
         Oversight.Notify([audit.Node], audit.Auditor, actor.Member).Audit(action, audit.Node, detail);
 
     private static DecisionRecord Note(AmendmentKind kind, BranchAudit audit, string what) =>
@@ -141,6 +141,6 @@ internal sealed class AuditAmendments(
                 ? CommonRefusals.NotFound
             : await decide(finding, sides, now) is var decided && decided.Refusal is not null ? decided
             : decided
-                .Then(Told(actor, audit, action, id))
+                .Then(NotifyAndAudit(actor, audit, action, id))
                 .Then(Note(kind, audit, finding.Text).By(actor, request.Reason, now)));
 }

@@ -88,7 +88,7 @@ internal sealed class BulletinService(
                 : null;
             return !request.Publish
                 ? changes
-                : Told(changes, row)
+                : NotifyPages(changes, row)
                     .TouchDuties(row.Node, request.PostedOn?.Year)
                     .Audit(BulletinActions.Publish, row.Node, id)
                     .Must(
@@ -101,7 +101,7 @@ internal sealed class BulletinService(
         commands.Run(actor.Member, request.RequestId, $"withdraw {id}", async now =>
             await bulletins.Row(id) is not { } row || !BulletinQueries.MayWrite(actor, row.Path)
                 ? CommonRefusals.NotFound
-                : Told(new Changes(), row)
+                : NotifyPages(new Changes(), row)
                     .TouchDuties(row.Node, calendar.DateOf(row.PostedAt ?? row.PublishedAt ?? now).Year)
                     .Audit(BulletinActions.Withdraw, row.Node, id)
                     .May($"delete from bulletin_name where bulletin = {id}")
@@ -114,7 +114,7 @@ internal sealed class BulletinService(
         await bulletins.Row(id) is not { } row || (await bulletins.Names(id)).All(it => it.Member != actor.Member)
             ? CommonRefusals.NotFound
             : await commands.Run(
-                Told(new Changes(), row)
+                NotifyPages(new Changes(), row)
                     .Push(actor.Member, Notice, id)
                     .May(
                         $"update bulletin_name set agreed = {request.Agreed} where bulletin = {id} and member = {actor.Member}"
@@ -158,7 +158,7 @@ internal sealed class BulletinService(
         return changes;
     }
 
-    private static Changes Told(Changes changes, BulletinRow row) =>
+    private static Changes NotifyPages(Changes changes, BulletinRow row) =>
         changes.NotifyWorklist(row.Node).NotifyPage(row.Node, Notice, row.Id);
 
     private static string NameOf(Period period) =>

@@ -194,7 +194,7 @@ internal sealed record BranchYear(
 
     private bool HasCommittee(DateTimeOffset at) =>
         CommitteePosts.Where(it => it.Holds(at)).DistinctBy(static it => it.Of).Count()
-        >= GatheringTypes.SmallestCommittee;
+        >= GatheringTypes.MinCommitteeSize;
 
     private IEnumerable<Deed> Gatherings(DutyLine line, Period period, string? host = null) =>
         Held.Where(it => it.Does(line.Duty, period, Calendar) && (host is null || it.Host == host))

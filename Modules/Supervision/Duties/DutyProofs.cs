@@ -55,7 +55,7 @@ internal sealed class DutyProofs(
         };
     }
 
-    public async Task<DutyShortfall?> IfEnded(string gathering, DateTimeOffset now)
+    public async Task<DutyShortfall?> GetShortfallIfEnded(string gathering, DateTimeOffset now)
     {
         var (open, versions) = ((await judge.Find(gathering))!, await policies.Versions());
         var day = calendar.DateOf(open.OpensAt);
@@ -201,7 +201,7 @@ internal sealed class DutyProofs(
                         it == gathering.Type
                         || (
                             it.ValidateOffered(gathering.NodeKind, 0) is null
-                            && RosterScope.AuthorizeCall(info with { Type = it }, actor) is null
+                            && RosterScope.AuthorizeSummoner(info with { Type = it }, actor) is null
                             && (it.HasScope() || gathering.Subtree || gathering.Host != Hosted.Above)
                         )
                     )

@@ -118,9 +118,7 @@ internal sealed class DutyReckoner(
             .Select(it =>
                 (
                     it.Node,
-                    At: it.State == DutyState.ToSign && it.EndsAt <= now
-                        ? it.EndsAt + RoomLimits.LongestLength
-                        : it.EndsAt
+                    At: it.State == DutyState.ToSign && it.EndsAt <= now ? it.EndsAt + RoomLimits.MaxLength : it.EndsAt
                 )
             )
             .Where(it => it.At > now)

@@ -117,7 +117,7 @@ internal sealed class DutyUpdater(
 
         // Gatherings are judged before periods are closed, so a duty that was done is never reported as missed.
         // For the same reason, a gathering that is set aside holds up the organisations that it concerns.
-        var aside = bad?.Aside() ?? [];
+        var aside = bad?.GetSkipped() ?? [];
         string[] held = [.. aside, .. await judge.Concerned([.. aside.Where(RoomId.IsMeeting)])];
         var touches = await database.Query<Touch>(
             $"select id, subject, year from duty_touch where not (subject in {held}) order by turn limit {Part}"

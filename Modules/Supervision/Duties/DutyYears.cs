@@ -257,11 +257,7 @@ select min(at) from (select created_at as at from node where id = {node.Id}
             duty == DutyIds.SecretaryLesson
             || Serving.Named(Hosted.Branch, kind, agenda.Select(static it => it.Title), [rule]).Length > 0
             || duty == DutyIds.GroupMeeting;
-        minutes = Math.Clamp(
-            minutes,
-            versions.ShortestMinutes(today, _ => [duty]),
-            (int)kind.LongestLength().TotalMinutes
-        );
+        minutes = Math.Clamp(minutes, versions.ShortestMinutes(today, _ => [duty]), (int)kind.MaxLength().TotalMinutes);
         // Where the hour is taken, this one follows.
         var opens = (await plans.GetAll([(node.Id, node.Path)], versions, now)).Aggregate(
             AsBefore.Propose(last?.OpensAt, period, now, workingDays),

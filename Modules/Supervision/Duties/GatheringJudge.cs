@@ -240,7 +240,7 @@ internal sealed class GatheringJudge(
     /// <summary>Null unless a 台账 gave figures instead of names. They don't tell the registered from the others.</summary>
     private async Task<MeetingTurnout?> Counted(DutyGathering gathering) =>
         gathering.AlsoKinds is not null
-        && await gatherings.One(gathering.Id) is { IsCounted: true, Terms.Voided: false }
+        && await gatherings.Find(gathering.Id) is { IsCounted: true, Terms.Voided: false }
         && await figures.Get(gathering.Id) is var it
             ? new MeetingTurnout(it.Expected, it.Present, it.Expected, it.Present)
             : null;

@@ -111,7 +111,8 @@ internal sealed class HandbookGaps(MinutesService minutes, HubCalendar calendar)
 
         var period = Period.Parse(duty.Period)!.Value;
         var wasHeld = ledger.Gatherings.Any(it =>
-            it.Kind == type && period.Holds(CountedYear.Day(type.IsLife() ? it.ForYear : null, calendar.DateOf(it.At)))
+            it.Kind == type
+            && period.Holds(CountedYear.Day(type.IsLifeMeeting() ? it.ForYear : null, calendar.DateOf(it.At)))
         );
         return new HandbookGap(wasHeld ? HandbookGapKind.Duty : HandbookGapKind.Meeting) { Type = type };
     }

@@ -158,7 +158,7 @@ internal sealed class LedgerQueries(
         {
             var about = facts[one.Gathering];
             var items =
-                withDecisions && about.Decided && await gatherings.One(one.Gathering) is { } meeting
+                withDecisions && about.Decided && await gatherings.Find(one.Gathering) is { } meeting
                     ? await minutes.Items(meeting)
                     : [];
             lines.Add(
@@ -192,7 +192,10 @@ internal sealed class LedgerQueries(
                             .Distinct()
                             .Where(kind =>
                                 year.Holds(
-                                    CountedYear.Day(kind.IsLife() ? one.ForYear : null, calendar.DateOf(one.OpenedAt))
+                                    CountedYear.Day(
+                                        kind.IsLifeMeeting() ? one.ForYear : null,
+                                        calendar.DateOf(one.OpenedAt)
+                                    )
                                 )
                             ),
                     ],

@@ -61,12 +61,12 @@ internal sealed class RectificationRoutes : IRoutes
         string id,
         int? year,
         Acting acting,
-        YearEndAccessLog door,
+        YearEndAccessLog accessLog,
         Showing showing,
         RectificationQueries queries
     )
     {
-        var (refusal, open) = await door.Open(acting, id, year);
+        var (refusal, open) = await accessLog.Open(acting, id, year);
         if (open is null)
         {
             return refusal!;

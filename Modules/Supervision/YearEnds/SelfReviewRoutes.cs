@@ -90,11 +90,11 @@ internal sealed class SelfReviewRoutes : IRoutes
         string id,
         int? year,
         Acting acting,
-        YearEndAccessLog door,
+        YearEndAccessLog accessLog,
         SelfReviewQueries reviews
     )
     {
-        var (refusal, open) = await door.Open(acting, id, year);
+        var (refusal, open) = await accessLog.Open(acting, id, year);
         return refusal ?? Answers.Ok(new SelfReviewsView(id, open!.Node.Name, open.Year, await reviews.Lines(open)));
     }
 

@@ -30,12 +30,12 @@ internal sealed class YearTextRoutes : IRoutes
         string id,
         int? year,
         Acting acting,
-        YearEndAccessLog door,
+        YearEndAccessLog accessLog,
         HandbookReader reader,
         CancellationToken cancellation
     )
     {
-        var (refusal, open) = await door.Open(acting, id, year);
+        var (refusal, open) = await accessLog.Open(acting, id, year);
         if (open is null)
         {
             return refusal!;
@@ -50,13 +50,13 @@ internal sealed class YearTextRoutes : IRoutes
         int? year,
         string? paper,
         Acting acting,
-        YearEndAccessLog door,
+        YearEndAccessLog accessLog,
         HandbookReader reader,
         HubCalendar calendar,
         CancellationToken cancellation
     )
     {
-        var (refusal, open) = await door.Open(acting, id, year);
+        var (refusal, open) = await accessLog.Open(acting, id, year);
         if (open is null || PaperOf(paper ?? "summary", open.Year) is not var (title, write))
         {
             return Answers.Refused(refusal ?? CommonRefusals.Invalid);

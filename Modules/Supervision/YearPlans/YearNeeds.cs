@@ -77,7 +77,7 @@ internal sealed class YearNeeds(
         var withCommittee = await database.Query<string>(
             $"""
             select o.node from office o where o.node in {ids} and {Rosters.CommitteePost} and {Rosters.Held($"{now}")}
-            group by o.node having count(distinct o.member) >= {GatheringTypes.SmallestCommittee}
+            group by o.node having count(distinct o.member) >= {GatheringTypes.MinCommitteeSize}
             """
         );
         var known = (await duties.InOrFor(ids, year))

@@ -24,7 +24,11 @@ internal sealed record AcceptYearPlan(
 );
 
 /// <summary>Cancels the meetings of the year's plan that have not begun.</summary>
-internal sealed record WithdrawYearPlan(string? RequestId, int Year, [Text(RoomLimits.ReasonCodePoints)] string? Reason);
+internal sealed record WithdrawYearPlan(
+    string? RequestId,
+    int Year,
+    [Text(RoomLimits.ReasonCodePoints)] string? Reason
+);
 
 /// <summary>Accepts and withdraws a year's plan.</summary>
 internal sealed class YearPlanService(
@@ -72,7 +76,7 @@ internal sealed class YearPlanService(
 
     internal async Task<GatheringInfo[]> Withdrawable(Actor actor, YearPlan plan)
     {
-        var found = await gatherings.Some(
+        var found = await gatherings.FindMany(
             [.. plan.Meetings.Where(static it => it.InYearPlan).Select(static it => it.Id)],
             default
         );

@@ -14,17 +14,17 @@ internal sealed class WatchedStream(Stream inner, Action<long> moved) : Stream
         set => Seek(value, SeekOrigin.Begin);
     }
 
-    public override int Read(byte[] buffer, int offset, int count) => Told(inner.Read(buffer, offset, count));
+    public override int Read(byte[] buffer, int offset, int count) => ReportPosition(inner.Read(buffer, offset, count));
 
     public override async ValueTask<int> ReadAsync(
         Memory<byte> buffer,
         CancellationToken cancellationToken = default
-    ) => Told(await inner.ReadAsync(buffer, cancellationToken));
+    ) => ReportPosition(await inner.ReadAsync(buffer, cancellationToken));
 
     public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
         ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
 
-    public override long Seek(long offset, SeekOrigin origin) => Told(inner.Seek(offset, origin));
+    public override long Seek(long offset, SeekOrigin origin) => ReportPosition(inner.Seek(offset, origin));
 
     public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
@@ -32,7 +32,7 @@ internal sealed class WatchedStream(Stream inner, Action<long> moved) : Stream
 
     public override void Flush() { }
 
-    private T Told<T>(T result)
+    private T ReportPosition<T>(T result)
     {
         moved(inner.Position);
         return result;

@@ -110,7 +110,7 @@ public sealed class Changes
     /// </summary>
     public Changes NotifyWorklist(string node)
     {
-        _notices.Add(grains => grains.Known<IWorklistGrain>(IWorklistGrain.Key).Changed(node).Ignore());
+        _notices.Add(grains => grains.GetCachedGrain<IWorklistGrain>(IWorklistGrain.Key).Changed(node).Ignore());
         return this;
     }
 
@@ -132,7 +132,7 @@ public sealed class Changes
         _audit is [] && _defaultAudit is { } entry ? [entry] : _audit;
 
     /// <summary>Builds the batch for the journal, with the row by which a retry is recognised, if any.</summary>
-    public RelationWrites Facts(string actor, CommandWrite? command, DateTimeOffset now) =>
+    public RelationWrites ToWrites(string actor, CommandWrite? command, DateTimeOffset now) =>
         new()
         {
             Command = command,

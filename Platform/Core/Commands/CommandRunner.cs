@@ -104,7 +104,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     /// </summary>
     public async Task<Refusal?> DoneBefore(string member, string? request)
     {
-        if (!RequestId.IsValid(request) || await commands.Recall(member, request!) is null)
+        if (!RequestId.IsValid(request) || await commands.FindAndCompare(member, request!) is null)
         {
             SentContent.Note(Repeat.Unknown);
         }
@@ -117,7 +117,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     /// or else null.
     /// </summary>
     private async Task<CommandOutcome?> FindEarlierOutcome(string member, string request, string subject) =>
-        await commands.Recall(member, request) is not { } done ? null
+        await commands.FindAndCompare(member, request) is not { } done ? null
         : done.Subject == subject ? new CommandOutcome(null, done.Result)
         : new CommandOutcome(CommonRefusals.Conflict, "");
 
@@ -140,7 +140,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
             return refusal;
         }
 
-        var writes = (outside is null ? changes : changes.Then(outside)).Facts(actor, command, now);
+        var writes = (outside is null ? changes : changes.Then(outside)).ToWrites(actor, command, now);
         if (await journal.AppendAsync(writes) is not Platform.Storage.Journal.Commit.Done and var outcome)
         {
             if (outcome != Platform.Storage.Journal.Commit.Fenced || writes.FaultId is not null)

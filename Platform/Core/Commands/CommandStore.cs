@@ -31,7 +31,7 @@ public sealed class CommandStore(HubDatabase database) : IFeature, IExpiring
     /// Like <see cref="Find"/>, and also records in <see cref="SentContent"/> whether the current request has the same
     /// content.
     /// </summary>
-    public async Task<CommandWrite?> Recall(string actor, string id)
+    public async Task<CommandWrite?> FindAndCompare(string actor, string id)
     {
         var done = await Find(actor, id, CancellationToken.None);
         if (done is not null)
@@ -46,9 +46,9 @@ public sealed class CommandStore(HubDatabase database) : IFeature, IExpiring
     /// Calls a grain that records the command itself, passing it the request's content hash. The comparison with an
     /// earlier request happens here, in the process that writes the HTTP response.
     /// </summary>
-    public async Task<T> InGrain<T>(string actor, string id, Func<Task<T>> call)
+    public async Task<T> RunOnceInGrain<T>(string actor, string id, Func<Task<T>> call)
     {
-        var before = await Recall(actor, id);
+        var before = await FindAndCompare(actor, id);
         var answer = await SentContent.PassOn(call);
         // A request with the same id and other content may have been running at the same time.
         if (

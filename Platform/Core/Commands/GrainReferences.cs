@@ -7,7 +7,7 @@ namespace Platform.Core;
 /// </summary>
 public static class GrainReferences
 {
-    public static T Known<T>(this IGrainFactory grains, string key)
+    public static T GetCachedGrain<T>(this IGrainFactory grains, string key)
         where T : class, IGrainWithStringKey
     {
         if (Cache<T>.Value is { } types)

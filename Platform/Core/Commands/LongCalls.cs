@@ -13,5 +13,5 @@ namespace Platform.Core;
 public static class LongCalls
 {
     /// <summary>The longest that any caller waits, in the format of <see cref="TimeSpan.Parse(string)"/>.</summary>
-    public const string Max = "00:01:00";
+    public const string MaxDuration = "00:01:00";
 }

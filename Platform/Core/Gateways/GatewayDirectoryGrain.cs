@@ -25,7 +25,7 @@ internal sealed class GatewayDirectoryGrain(TimeProvider clock) : Grain, IGatewa
 
     public Task Announce(INews news)
     {
-        foreach (var gateway in Up())
+        foreach (var gateway in GetLiveGateways())
         {
             gateway.News(news).Ignore();
         }
@@ -35,7 +35,7 @@ internal sealed class GatewayDirectoryGrain(TimeProvider clock) : Grain, IGatewa
 
     public Task Push(string member, MemberPush push)
     {
-        foreach (var gateway in Up())
+        foreach (var gateway in GetLiveGateways())
         {
             gateway.OnPush(member, push).Ignore();
         }
@@ -45,7 +45,7 @@ internal sealed class GatewayDirectoryGrain(TimeProvider clock) : Grain, IGatewa
 
     public Task PushEach(MemberNotice[] notices)
     {
-        foreach (var gateway in Up())
+        foreach (var gateway in GetLiveGateways())
         {
             gateway.OnPushEach(notices).Ignore();
         }
@@ -55,7 +55,7 @@ internal sealed class GatewayDirectoryGrain(TimeProvider clock) : Grain, IGatewa
 
     public Task Revoke(string member, string[] sessions)
     {
-        foreach (var gateway in Up())
+        foreach (var gateway in GetLiveGateways())
         {
             gateway.Revoked(member, sessions).Ignore();
         }
@@ -63,7 +63,7 @@ internal sealed class GatewayDirectoryGrain(TimeProvider clock) : Grain, IGatewa
         return Task.CompletedTask;
     }
 
-    private IEnumerable<IGatewayObserver> Up()
+    private IEnumerable<IGatewayObserver> GetLiveGateways()
     {
         foreach (
             var node in _gateways

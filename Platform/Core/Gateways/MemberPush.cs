@@ -26,7 +26,7 @@ public static class MemberNotifications
     private const int InOneCall = 200;
 
     public static void Notify(this IGrainFactory grains, string member, MemberPush push) =>
-        grains.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).Push(member, push).Ignore();
+        grains.GetCachedGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).Push(member, push).Ignore();
 
     public static void Notify(this IGrainFactory grains, string member, Notice notice) =>
         grains.Notify(member, new MemberPush(notice));
@@ -35,7 +35,7 @@ public static class MemberNotifications
     {
         foreach (var some in notices.Chunk(InOneCall))
         {
-            grains.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).PushEach(some).Ignore();
+            grains.GetCachedGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).PushEach(some).Ignore();
         }
     }
 }

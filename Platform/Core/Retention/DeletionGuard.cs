@@ -41,7 +41,7 @@ public sealed partial class DeletionGuard(HubDatabase database, ClockGuard clock
     /// <returns>How much has gone. Null: it was held.</returns>
     public async Task<long?> Pass(Deletion deletion, DateTimeOffset now)
     {
-        if (!await clock.Believe(now))
+        if (!await clock.Trust(now))
         {
             return null;
         }

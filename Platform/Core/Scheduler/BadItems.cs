@@ -21,7 +21,7 @@ public sealed class BadItems(TimeProvider clock)
     private readonly ConcurrentDictionary<string, DateTimeOffset> _failedAt = new(StringComparer.Ordinal);
 
     /// <summary>Returns the items that failed recently and must not be tried yet.</summary>
-    public string[] Aside()
+    public string[] GetSkipped()
     {
         var now = clock.Now();
         foreach (var over in _failedAt.Where(it => (now - it.Value).Duration() >= Pause))
@@ -41,7 +41,7 @@ public sealed class BadItems(TimeProvider clock)
     /// </summary>
     public async Task<string[]> Run(IReadOnlyCollection<string> items, Func<string[], Task> work)
     {
-        var aside = Aside();
+        var aside = GetSkipped();
         string[] ready = [.. items.Except(aside)];
         var failed = ready.Length == 0 ? [] : await Bisect(ready, work);
         return [.. items.Intersect(aside), .. failed];

@@ -24,7 +24,7 @@ internal sealed class ClockGrain(
     private PartStates _parts = new(Enum.GetValues<OptionalPart>());
     private long? _lastRoundAt;
 
-    public async Task Wake()
+    public async Task Tick()
     {
         if (_lastRoundAt is { } last && clock.GetElapsedTime(last) < MinInterval)
         {

@@ -100,7 +100,7 @@ public sealed partial class ClockGuard(
     /// Returns false after a jump. Otherwise it advances the trusted time, which a command-line run needs while Hub is
     /// off.
     /// </summary>
-    internal async Task<bool> Believe(DateTimeOffset now)
+    internal async Task<bool> Trust(DateTimeOffset now)
     {
         if (await TrustedTime(now) != now)
         {

@@ -11,5 +11,5 @@ public interface IClockGrain : IGrainWithStringKey
 
     /// <summary>Starts the jobs that are due, without waiting for them to finish.</summary>
     [Alias("poke")]
-    Task Wake();
+    Task Tick();
 }

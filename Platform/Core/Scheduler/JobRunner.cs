@@ -26,7 +26,7 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
     private bool _hasRecounted;
     private bool _isStuck;
 
-    /// <summary>The keys of the background work that is running. See <see cref="JobTurn.Beside"/>.</summary>
+    /// <summary>The keys of the background work that is running. See <see cref="JobTurn.RunInBackground"/>.</summary>
     public ConcurrentDictionary<string, bool> BusyKeys { get; } = new();
 
     public JobInfo Job { get; } = job.Info;
@@ -123,7 +123,7 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
     private async Task Finish(JobTurn turn, Task<JobState> running, CancellationToken stopping)
     {
         var state = await running;
-        await turn.WorkBeside();
+        await turn.WhenBackgroundDone();
         if (!stopping.IsCancellationRequested)
         {
             Change(record => ApplyOutcome(record, turn, state, clock.Now()));

@@ -73,7 +73,7 @@ public sealed class JobTurn
     /// run.
     /// </summary>
     /// <param name="key">The work is skipped while other work with the same key is running.</param>
-    public static Task Beside(Func<Task> work, string? key = null)
+    public static Task RunInBackground(Func<Task> work, string? key = null)
     {
         if (Current is not { } turn)
         {
@@ -98,7 +98,7 @@ public sealed class JobTurn
 
     internal void Enter() => Ambient.Value = this;
 
-    internal Task WorkBeside() => Task.WhenAll(_background);
+    internal Task WhenBackgroundDone() => Task.WhenAll(_background);
 
     internal void End() => _ended.SetResult();
 

@@ -74,7 +74,9 @@ public sealed class UnfinishedWork(
                 $"update unfinished_work set attempts = attempts + 1, alive_at = {clock.Now()} where id = {id} and {silent}";
             if (await database.Execute(claim) == 1)
             {
-                await JobTurn.Beside(() => Run(id, () => attempts < MaxAttempts ? Restart(id, file) : giveUp(id)));
+                await JobTurn.RunInBackground(() =>
+                    Run(id, () => attempts < MaxAttempts ? Restart(id, file) : giveUp(id))
+                );
             }
         }
 

@@ -51,8 +51,8 @@ public sealed class WorkingDays(HubCalendar calendar, IEnumerable<DateOnly> holi
         };
 
     /// <summary>A deadline at 24:00, moved by so much.</summary>
-    public DateTimeOffset Later(DateTimeOffset deadline, Limit by) =>
-        by.Count == 0 ? deadline : EndOf(deadline.AddTicks(-1), by);
+    public DateTimeOffset Later(DateTimeOffset deadline, Limit extension) =>
+        extension.Count == 0 ? deadline : EndOf(deadline.AddTicks(-1), extension);
 
     /// <summary>A stored deadline, counted again. Only holidays move it, and only to a later day.</summary>
     public DateTimeOffset Recount(DateTimeOffset deadline, DateTimeOffset from, int days) =>

@@ -49,7 +49,7 @@ public sealed class Dispatcher(
     public async Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var sending = await Begin(grains);
-        await JobTurn.Beside(() => Task.WhenAll(sending));
+        await JobTurn.RunInBackground(() => Task.WhenAll(sending));
     }
 
     /// <summary>Ends when all that was due has been tried.</summary>
@@ -117,9 +117,9 @@ public sealed class Dispatcher(
             .Distinct();
         return
         [
-            .. (await Task.WhenAll(nodes.Select(node => grains.GetGrain<IBranchGrain>(node).Online()))).SelectMany(
-                static online => online
-            ),
+            .. (
+                await Task.WhenAll(nodes.Select(node => grains.GetGrain<IBranchGrain>(node).GetOnlineMembers()))
+            ).SelectMany(static online => online),
         ];
     }
 
@@ -372,7 +372,9 @@ public sealed class Dispatcher(
         var muted = await Task.WhenAll(
             lines
                 .Where(static line => line.FoundersToday is not null || line.Urgency == Urgency.Soon)
-                .Select(async line => (line, own: (await grains.Known<IOwnStateGrain>(line.Member).Read()).Muted))
+                .Select(async line =>
+                    (line, own: (await grains.GetCachedGrain<IOwnStateGrain>(line.Member).Read()).Muted)
+                )
         );
         return
         [

@@ -19,7 +19,7 @@ public interface IBranchGrain : IGrainWithStringKey
     /// <returns>False if the updated list does not have <paramref name="total"/> members. The caller must then send
     /// the full list with <see cref="Report"/>.</returns>
     [Alias("amend"), AlwaysInterleave]
-    Task<bool> Amend(string webNode, string[] connected, string[] disconnected, int total);
+    Task<bool> ReportChanges(string webNode, string[] connected, string[] disconnected, int total);
 
     /// <summary>Subscribes a web node for 30 seconds, or renews that lease, and returns the current state.</summary>
     [Alias("watch"), AlwaysInterleave]
@@ -33,15 +33,15 @@ public interface IBranchGrain : IGrainWithStringKey
     /// once.
     /// </summary>
     [Alias("notice"), AlwaysInterleave]
-    Task Notice(Notice notice);
+    Task PushNotice(Notice notice);
 
     /// <summary>Returns the sorted ids of the online members. The caller must show them to officers only.</summary>
     [Alias("online"), AlwaysInterleave]
-    Task<string[]> Online();
+    Task<string[]> GetOnlineMembers();
 
     /// <summary>Returns how many members are online. Everybody who sees the page may see this number.</summary>
     [Alias("count"), AlwaysInterleave]
-    Task<int> Count();
+    Task<int> GetOnlineCount();
 }
 
 /// <summary>The callback through which a web node receives the updates of a branch that it watches.</summary>

@@ -27,7 +27,7 @@ public interface IVirtualBranchGrain : IGrainWithStringKey
     /// <c>VirtualBranchLimits.SeenEvery</c>, and does nothing for any other actor.
     /// </summary>
     [Alias("seen")]
-    Task Seen(Actor actor);
+    Task RecordVisit(Actor actor);
 
     /// <summary>
     /// Opens an election if the secretary has been inactive for too long, and closes one that is over. A background job

@@ -12,7 +12,7 @@ public interface IOwnStateGrain : IGrainWithStringKey
 
     /// <summary>Saves the unsent text for a gathering or consultation. An empty text deletes it.</summary>
     [Alias("draft")]
-    Task<Refusal?> Draft(string place, string text);
+    Task<Refusal?> SaveDraft(string place, string text);
 
     /// <summary>
     /// Mutes or unmutes a gathering, virtual branch, life group or chat. The member's formal branch cannot be muted.
@@ -22,16 +22,16 @@ public interface IOwnStateGrain : IGrainWithStringKey
 
     /// <summary>Marks a chat as read up to this log sequence number.</summary>
     [Alias("mark")]
-    Task<Refusal?> Mark(string chat, long seq);
+    Task<Refusal?> MarkRead(string chat, long seq);
 
     /// <summary>
-    /// Like <see cref="Mark"/>, for a chat that stays open. It writes nothing: the position is stored with the next
+    /// Like <see cref="MarkRead"/>, for a chat that stays open. It writes nothing: the position is stored with the next
     /// change or on deactivation. After a crash those messages are unread again.
     /// </summary>
     [Alias("follow")]
-    Task<Refusal?> Follow(string chat, long seq);
+    Task<Refusal?> MarkReadInMemory(string chat, long seq);
 
     /// <summary>Records how far the member has seen their points.</summary>
     [Alias("see")]
-    Task<Refusal?> See(long points);
+    Task<Refusal?> MarkPointsSeen(long points);
 }

@@ -24,7 +24,7 @@ public sealed class OwnStateRoutes : IRoutes
             "/me/own/drafts",
             async Task<Answer> (OwnDraftRequest request, HttpContext context, IGrainFactory grains) =>
                 Shape.Id(request.Place)
-                    ? Answers.Done(await Get(context, grains).Draft(request.Place, Shape.Short(request.Text)))
+                    ? Answers.Done(await Get(context, grains).SaveDraft(request.Place, Shape.Short(request.Text)))
                     : CommonRefusals.Invalid
         );
         api.MapLazyPost(
@@ -40,7 +40,7 @@ public sealed class OwnStateRoutes : IRoutes
             "/me/own/seen",
             async Task<Answer> (OwnSeenRequest request, HttpContext context, IGrainFactory grains) =>
                 request.Points is >= 0 and <= MaxPoints
-                    ? Answers.Done(await Get(context, grains).See(request.Points))
+                    ? Answers.Done(await Get(context, grains).MarkPointsSeen(request.Points))
                     : CommonRefusals.Invalid
         );
     }
@@ -54,12 +54,14 @@ public sealed class OwnStateRoutes : IRoutes
 
         var own = Get(context, grains);
         var marking =
-            request.Following == true ? own.Follow(request.Place, request.Seq) : own.Mark(request.Place, request.Seq);
+            request.Following == true
+                ? own.MarkReadInMemory(request.Place, request.Seq)
+                : own.MarkRead(request.Place, request.Seq);
         return Answers.Done(await marking);
     }
 
     private static IOwnStateGrain Get(HttpContext context, IGrainFactory grains) =>
-        grains.Known<IOwnStateGrain>(context.User.Member());
+        grains.GetCachedGrain<IOwnStateGrain>(context.User.Member());
 }
 
 /// <param name="Points">The last entry of the ledger that was shown.</param>

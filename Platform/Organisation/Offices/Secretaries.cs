@@ -47,7 +47,7 @@ public sealed class Secretaries(HubDatabase database, IJournal journal)
             .Then(await Appointment(database, member, node, now));
         return changes.Refusal
             ?? (
-                await journal.AppendAsync(changes.Facts("hub", null, now)) == Commit.Done
+                await journal.AppendAsync(changes.ToWrites("hub", null, now)) == Commit.Done
                     ? null
                     : CommonRefusals.Overtaken
             );

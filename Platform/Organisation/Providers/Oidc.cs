@@ -242,18 +242,18 @@ public sealed class Oidc(
             ? Parse(Base64UrlEncoder.Decode(valid.EncodedPayload))
             : throw OidcException.OfToken(verdict.Exception?.GetType().Name ?? "Invalid");
 
-        Task<TokenValidationResult> Check(Server by) =>
+        Task<TokenValidationResult> Check(Server signer) =>
             new JsonWebTokenHandler().ValidateTokenAsync(
                 token,
                 new TokenValidationParameters
                 {
                     IssuerValidator = (issuer, _, _) =>
-                        issuer == by.Issuer || (!isIdToken && string.IsNullOrEmpty(issuer))
-                            ? by.Issuer
+                        issuer == signer.Issuer || (!isIdToken && string.IsNullOrEmpty(issuer))
+                            ? signer.Issuer
                             : throw new SecurityTokenInvalidIssuerException(),
                     ValidAudience = _app.Client,
                     RequireAudience = isIdToken,
-                    IssuerSigningKeys = [.. by.Keys, new SymmetricSecurityKey(Encoding.UTF8.GetBytes(_app.Secret))],
+                    IssuerSigningKeys = [.. signer.Keys, new SymmetricSecurityKey(Encoding.UTF8.GetBytes(_app.Secret))],
                     LifetimeValidator = (_, expires, _, _) => !isIdToken || expires + Drift > clock.Now().UtcDateTime,
                 }
             );

@@ -11,8 +11,8 @@ public static class FirstCodes
     private const int Stride = 1_000;
 
     /// <param name="file">Takes one line a member: where it stands must be as safe as a password.</param>
-    /// <param name="told">Told the share of the members, 0–1.</param>
-    public static RosterPlan Issue(RosterPlan plan, TextWriter file, Action<double> told)
+    /// <param name="reportProgress">Told the share of the members, 0–1.</param>
+    public static RosterPlan Issue(RosterPlan plan, TextWriter file, Action<double> reportProgress)
     {
         file.WriteLine(Header);
         var members = new List<RosterMember>(plan.Members.Count);
@@ -21,11 +21,11 @@ public static class FirstCodes
             members.Add(member with { CredentialHash = Write(file, member.Number, member.Name), MustChange = true });
             if (members.Count % Stride == 0)
             {
-                told((double)members.Count / plan.Members.Count);
+                reportProgress((double)members.Count / plan.Members.Count);
             }
         }
 
-        told(1);
+        reportProgress(1);
         return plan with { Members = members };
     }
 

@@ -45,22 +45,22 @@ public sealed class ImportRoutes : IRoutes
         api.MapLazyGet("/imports/{id}", Fate);
     }
 
-    internal static Task<IResult> CheckAsync(HttpContext context, Importer by, int? region = null) =>
-        TakeAsync(context, by, region, (service, order, lines) =>
+    internal static Task<IResult> CheckAsync(HttpContext context, Importer importer, int? region = null) =>
+        TakeAsync(context, importer, region, (service, order, lines) =>
             service.CheckAsync(order, lines, context.RequestAborted)
         );
 
     internal static Task<IResult> ImportAsync(
         HttpContext context,
-        Importer by,
+        Importer importer,
         string? requestId,
         string? hash,
         string? tree,
         int? region = null
     ) =>
         requestId is not { Length: > 0 and <= MaxId } || hash is not { Length: 64 } || tree is not { Length: 64 }
-            ? TakeAsync(context, by, region, null)
-            : TakeAsync(context, by, region, (service, order, lines) =>
+            ? TakeAsync(context, importer, region, null)
+            : TakeAsync(context, importer, region, (service, order, lines) =>
                 service.ImportAsync(order, requestId, hash, tree, lines, context.RequestAborted)
             );
 
@@ -72,14 +72,14 @@ public sealed class ImportRoutes : IRoutes
 
     private static async Task<IResult> TakeAsync(
         HttpContext context,
-        Importer by,
+        Importer importer,
         int? region,
         Func<ImportService, ImportOrder, ImportLines, Task>? work
     )
     {
         // Asked before a byte of the body is read.
         var refusal =
-            by.Officer is { } officer && DataRights.Rolls(officer).Count == 0 ? RightRefusals.DataRolls
+            importer.Officer is { } officer && DataRights.Rolls(officer).Count == 0 ? RightRefusals.DataRolls
             : region is < 100_000 or > 999_999 ? ImportRefusals.Region
             : work is null ? CommonRefusals.Invalid
             : null;
@@ -99,17 +99,19 @@ public sealed class ImportRoutes : IRoutes
         try
         {
             var order = new ImportOrder(
-                by.Officer,
+                importer.Officer,
                 spool,
                 region ?? DefaultRegion,
                 choices with
                 {
-                    Under = by.Under ?? choices.Under,
+                    Under = importer.Under ?? choices.Under,
                 }
             )
             {
                 Session =
-                    by.Officer is null || context.Features.Get<ApiToken>() is not null ? null : context.User.Session(),
+                    importer.Officer is null || context.Features.Get<ApiToken>() is not null
+                        ? null
+                        : context.User.Session(),
             };
             await HeavyWork.Run(() => work!(context.RequestServices.GetRequiredService<ImportService>(), order, lines));
         }

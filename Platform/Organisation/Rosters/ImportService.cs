@@ -177,7 +177,7 @@ public sealed class ImportService(
     /// <summary>What an import added; null where none was done under this id.</summary>
     public async Task<ImportCounts?> FateAsync(string member, string requestId)
     {
-        var command = await commands.Recall(member, requestId);
+        var command = await commands.FindAndCompare(member, requestId);
         return
             command?.Subject == "import"
             && command.Result.Split(' ') is [var members, var nodes, var offices, var minted, .. var later]
@@ -198,7 +198,7 @@ public sealed class ImportService(
     {
         foreach (var node in plan.Roots().Take(MaxTold))
         {
-            grains.GetGrain<IBranchGrain>(node).Notice(new Notice("organisation", node)).Ignore();
+            grains.GetGrain<IBranchGrain>(node).PushNotice(new Notice("organisation", node)).Ignore();
         }
     }
 

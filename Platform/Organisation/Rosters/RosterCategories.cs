@@ -73,7 +73,7 @@ internal sealed class RosterCategories(SideColumns side, DateOnly today, Categor
             stated is not null
             || row.Plain(RosterColumn.Joined).Length > 0
             || TableText.IsYes(row.Plain(RosterColumn.InParty));
-        if (Told(row, isMember, joined) is { } told)
+        if (FindStatedCategory(row, isMember, joined) is { } told)
         {
             return (told, CategorySource.Told);
         }
@@ -93,7 +93,7 @@ internal sealed class RosterCategories(SideColumns side, DateOnly today, Categor
             : (Category.Full, isDoubted ? CategorySource.Unclear : CategorySource.Usual);
 
     /// <summary>By a cell that says it.</summary>
-    private Category? Told(TableRecord row, bool isMember, TableDate? joined)
+    private Category? FindStatedCategory(TableRecord row, bool isMember, TableDate? joined)
     {
         if (
             TableText.IsYes(row.Plain(RosterColumn.Probation))

@@ -53,16 +53,16 @@ public static class RosterCheck
     /// <summary>Progress is told this often, in records.</summary>
     private const int Stride = 1_000;
 
-    /// <param name="told">Told the share of the text that is read, 0–1.</param>
+    /// <param name="reportProgress">Told the share of the text that is read, 0–1.</param>
     public static RosterVerdict Run(
         string text,
         StoredRoster stored,
         RosterOptions options,
-        Action<double>? told = null
+        Action<double>? reportProgress = null
     )
     {
         using var file = TableFile.From(text);
-        return Run(file, stored, options, told);
+        return Run(file, stored, options, reportProgress);
     }
 
     /// <summary>The verdict on a file that has too many lines, which needs no book; null for any other.</summary>
@@ -72,12 +72,12 @@ public static class RosterCheck
             ? new RosterVerdict(null, reading.Problems, 0, 0, reading.Preview())
             : null;
 
-    /// <param name="told">Told the share of the file that is read, 0–1.</param>
+    /// <param name="reportProgress">Told the share of the file that is read, 0–1.</param>
     public static RosterVerdict Run(
         TableFile file,
         StoredRoster stored,
         RosterOptions options,
-        Action<double>? told = null
+        Action<double>? reportProgress = null
     )
     {
         var reading = new TableReading(file, RosterColumn.Roster, options.Choices);
@@ -112,7 +112,7 @@ public static class RosterCheck
 
             if (++rows % Stride == 0)
             {
-                told?.Invoke(reading.Share);
+                reportProgress?.Invoke(reading.Share);
             }
         }
 
@@ -127,7 +127,7 @@ public static class RosterCheck
         tree.Added.ForEach(node =>
             reading.Note("new-organisation", "新建 {n} 个组织", "New organisations: {n}", tree.PathOf(node))
         );
-        told?.Invoke(1);
+        reportProgress?.Invoke(1);
         var plan =
             problems.Count > 0
                 ? null

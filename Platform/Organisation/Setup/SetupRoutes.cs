@@ -67,7 +67,7 @@ public sealed class SetupRoutes : IRoutes
         await setup.Name(request) is { } refusal ? refusal : await ProgressAsync(setup);
 
     private static Task<IResult> Check(HttpContext context, SetupService setup) =>
-        IntoRootAsync(setup, by => ImportRoutes.CheckAsync(context, by));
+        IntoRootAsync(setup, importer => ImportRoutes.CheckAsync(context, importer));
 
     private static Task<IResult> Import(
         HttpContext context,
@@ -75,7 +75,7 @@ public sealed class SetupRoutes : IRoutes
         string? requestId = null,
         string? hash = null,
         string? tree = null
-    ) => IntoRootAsync(setup, by => ImportRoutes.ImportAsync(context, by, requestId, hash, tree));
+    ) => IntoRootAsync(setup, importer => ImportRoutes.ImportAsync(context, importer, requestId, hash, tree));
 
     private static async Task<IResult> IntoRootAsync(SetupService setup, Func<Importer, Task<IResult>> work) =>
         await setup.Root() is { } root

@@ -62,9 +62,11 @@ public sealed class SignInRoutes : IRoutes
         return Answers.Done(null);
     }
 
-    internal static string DeviceName(string? told, HttpRequest request)
+    internal static string DeviceName(string? givenName, HttpRequest request)
     {
-        var name = PlainText.Clean(told is { Length: > 0 } ? told : Guess(request.Headers.UserAgent.ToString()));
+        var name = PlainText.Clean(
+            givenName is { Length: > 0 } ? givenName : Guess(request.Headers.UserAgent.ToString())
+        );
         return string.Concat(name.EnumerateRunes().Take(DeviceCodePoints));
     }
 

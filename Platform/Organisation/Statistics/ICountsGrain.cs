@@ -11,16 +11,16 @@ public interface ICountsGrain : IGrainWithStringKey
     const string Key = "counts";
 
     /// <summary>The figures of a node and its direct children, or null if there is no such node.</summary>
-    [Alias("read"), AlwaysInterleave, ResponseTimeout(LongCalls.Max)]
+    [Alias("read"), AlwaysInterleave, ResponseTimeout(LongCalls.MaxDuration)]
     Task<NodeCounts?> Read(string node, Line line);
 
     /// <summary>Whether the node is one of these nodes, or a descendant of one in the given hierarchy.</summary>
-    [Alias("is-below"), AlwaysInterleave, ResponseTimeout(LongCalls.Max)]
+    [Alias("is-below"), AlwaysInterleave, ResponseTimeout(LongCalls.MaxDuration)]
     Task<bool> IsBelow(string node, string[] above, Line line);
 
     /// <summary>How far the change log has been applied, which bounds the age of the counts.</summary>
-    [Alias("where"), AlwaysInterleave, ResponseTimeout(LongCalls.Max)]
-    Task<CountsPosition> Where();
+    [Alias("where"), AlwaysInterleave, ResponseTimeout(LongCalls.MaxDuration)]
+    Task<CountsPosition> GetPosition();
 
     /// <summary>For 30 s, notifies viewers of the node's page of changes, at most once a second.</summary>
     [Alias("watch"), AlwaysInterleave]
@@ -32,14 +32,14 @@ public interface ICountsGrain : IGrainWithStringKey
 
     /// <summary>
     /// Starts a full recount, which is compared with the current counts and then replaces them. If one is running, it
-    /// returns that one. It returns at once; poll <see cref="Recounted"/> for progress.
+    /// returns that one. It returns at once; poll <see cref="GetRecountState"/> for progress.
     /// </summary>
     [Alias("recount"), AlwaysInterleave]
     Task<RecountState> Recount();
 
     /// <summary>The running or latest recount, or null if none has run in this activation.</summary>
     [Alias("recounted"), AlwaysInterleave]
-    Task<RecountState?> Recounted();
+    Task<RecountState?> GetRecountState();
 }
 
 /// <summary>A position in the log of changes.</summary>

@@ -143,7 +143,7 @@ public sealed class StatisticsRoutes : IRoutes
     ) =>
         await access.AuthorizeAsync(context, cancellation) is { } refusal
             ? refusal
-            : await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).Recounted() ?? RecountState.None;
+            : await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).GetRecountState() ?? RecountState.None;
 
     private static bool Named<T>(string? text, out T value)
         where T : struct, Enum

@@ -22,7 +22,7 @@ public interface INodeEnds
     /// The node ends without a successor: notices for those who lose something by it. They come before
     /// <see cref="Ends"/>.
     /// </summary>
-    Task<Changes> Farewells(string node, TreeEvent change) => Task.FromResult(new Changes());
+    Task<Changes> NotifyOfEnd(string node, TreeEvent change) => Task.FromResult(new Changes());
 
     /// <summary>
     /// The end of the node is taken back; its people and the nodes below it are back already. A feature may refuse.

@@ -177,7 +177,7 @@ public sealed class TreeService(
                 : await Reach(node) is not { Own: 0, Children: 0, SectorChildren: 0 } || await IsNeeded(id)
                     ? TreeRefusals.NotEmpty
                 : await ValidateEnd(id) is { } obstacle ? obstacle
-                : End(await Farewells(Touch(id, node.Parent), id, change), id, "dissolved", "", change)
+                : End(await NotifyOfEnd(Touch(id, node.Parent), id, change), id, "dissolved", "", change)
                     .Answer(OrganisationAnswer.Text(id, 1))
         );
 
@@ -366,8 +366,8 @@ public sealed class TreeService(
             it is not null
         );
 
-    private async Task<Changes> Farewells(Changes changes, string id, TreeEvent change) =>
-        (await Task.WhenAll(features.Select(feature => feature.Farewells(id, change)))).Aggregate(
+    private async Task<Changes> NotifyOfEnd(Changes changes, string id, TreeEvent change) =>
+        (await Task.WhenAll(features.Select(feature => feature.NotifyOfEnd(id, change)))).Aggregate(
             changes,
             static (all, own) => all.Then(own)
         );

@@ -19,10 +19,10 @@ public sealed class AuditVerifier(HubDatabase database)
     private const string HeadSql = "select id, hash from audit_head";
 
     /// <param name="expected">A head noted earlier: its row must still be in the chain. Null: not asked.</param>
-    /// <param name="told">Told the rows read so far.</param>
+    /// <param name="reportProgress">Told the rows read so far.</param>
     public async Task<AuditVerdict> RunAsync(
         string? expected = null,
-        Action<long>? told = null,
+        Action<long>? reportProgress = null,
         CancellationToken cancellation = default
     )
     {
@@ -50,7 +50,7 @@ public sealed class AuditVerifier(HubDatabase database)
                 }
             }
 
-            told?.Invoke(last);
+            reportProgress?.Invoke(last);
             if (page.Count < Page)
             {
                 break;

@@ -84,7 +84,7 @@ public sealed class JobSchedulerTests : IAsyncLifetime
         Func<Task> bad = how switch
         {
             "throws" => static () => Throw(default),
-            "throws beside" => static () => JobTurn.Beside(static () => Throw(default), "key"),
+            "throws beside" => static () => JobTurn.RunInBackground(static () => Throw(default), "key"),
             _ => () => _hub.Get<CommandRunner>().Run(new Changes().Must($"insert into part_off (part) values (null)")),
         };
         Func<Task>[] items = [bad, () => Task.FromResult(++done)];
@@ -202,7 +202,8 @@ public sealed class JobSchedulerTests : IAsyncLifetime
         }
     }
 
-    private async Task<JobLine> LineAsync(JobInfo job) => (await _hub.Get<JobMonitor>().Read()).Single(it => it.Id == job.Id);
+    private async Task<JobLine> LineAsync(JobInfo job) =>
+        (await _hub.Get<JobMonitor>().Read()).Single(it => it.Id == job.Id);
 
     private async Task<IEnumerable<string>> AlarmsAsync() =>
         (await _hub.Get<JobMonitor>().Troubles(_hub.Clock.Now(), default)).Select(static it => it.Key);

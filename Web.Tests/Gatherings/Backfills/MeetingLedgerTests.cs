@@ -164,7 +164,7 @@ public sealed partial class MeetingLedgerTests(HubServer hub) : IClassFixture<Hu
         Assert.All(ledger.EnumerateArray(), static it => Assert.True(it.GetProperty("valid").GetBoolean()));
         var duties = $"{await hub.ReadAsync(Secretary!, $"/api/nodes/{_by.Node}/duties?year=2026")}";
         Assert.Empty(await Get<MinutesRoll>().GetAll(meeting));
-        Assert.Empty(await Get<AttendanceQueries>().Own(_by.Member));
+        Assert.Empty(await Get<AttendanceQueries>().GetOwnHistory(_by.Member));
         using (var word = await WordFile.GetAsync(hub, Secretary!, $"/api/gatherings/{id}/minutes.docx"))
         {
             Assert.Contains("时　间|2026年12月17日（星期四）", word.Rows);

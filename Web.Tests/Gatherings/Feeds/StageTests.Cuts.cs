@@ -120,7 +120,7 @@ public sealed partial class StageTests
         {
             var traits = nth % keyEvery == 0 ? FrameTraits.Key : FrameTraits.None;
             var header = new FrameHeader(traits, 0, (uint)nth + 1, PageSide, PageSide, 0, 0);
-            await SendAccepted(Chair, id, feed, header.Before(stream.AsSpan(starts[nth]..starts[nth + 1])));
+            await SendAccepted(Chair, id, feed, header.WithPayload(stream.AsSpan(starts[nth]..starts[nth + 1])));
             hub.Clock.Elapse(TimeSpan.FromSeconds(3));
             await Hall(id).Tick();
         }

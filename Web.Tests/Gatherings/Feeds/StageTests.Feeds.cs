@@ -23,7 +23,7 @@ public sealed partial class StageTests
                     1080,
                     0x19000000001,
                     0
-                ).Before([0, 0, 1, 0x65])
+                ).WithPayload([0, 0, 1, 0x65])
             )
         );
 
@@ -93,7 +93,7 @@ public sealed partial class StageTests
 
         await seat.InvokeAsync("Join", $"\"{id}\"", "null", "null");
         var groups = await Hall(id)
-            .Split(chair, new SplitRequest(SplitBy.Branch, null, "先补哪一条？", 10), preview: false);
+            .SplitIntoGroups(chair, new SplitRequest(SplitBy.Branch, null, "先补哪一条？", 10), preview: false);
         Assert.Null(groups.Refusal);
         Assert.Equal("feed.closed", (await SendFrame(Chair, id, feed, Frame(2))).Rule);
         Assert.Equal(0, await staying.UntilListOfAsync(0));
@@ -134,7 +134,10 @@ public sealed partial class StageTests
     public async Task Four_cameras_are_open_at_most_and_the_chair_always_gets_one()
     {
         var chair = await hub.ActorAsync(Chair);
-        var guests = Enumerable.Range(0, 5).Select(static nth => Guests.New($"token-{nth}", $"来宾{nth}")!).ToArray();
+        var guests = Enumerable
+            .Range(0, 5)
+            .Select(static nth => Guests.CreateGuest($"token-{nth}", $"来宾{nth}")!)
+            .ToArray();
         var open = TestGatherings.NewId();
         await Do(
             Chair,
@@ -157,7 +160,7 @@ public sealed partial class StageTests
         Assert.Equal([null, null, null, null, "feed.cameras", null], answers.Select(static it => it.Refusal?.Rule));
         var displaced = await hub
             .GrainFactory.GetGrain<IFeedGrain>(open)
-            .Show(guests[0].Member, (int)answers[0].Seq, []);
+            .SendFrame(guests[0].Member, (int)answers[0].Seq, []);
         Assert.Equal(FeedRefusals.Closed, displaced.Refusal);
     }
 
@@ -175,7 +178,7 @@ public sealed partial class StageTests
         if (rule == "feed.too-fast")
         {
             var feeds = hub.GrainFactory.GetGrain<IFeedGrain>(id);
-            var flood = Enumerable.Range(0, 1_000).Select(_ => feeds.Show(Member.Id, camera, [])).ToArray();
+            var flood = Enumerable.Range(0, 1_000).Select(_ => feeds.SendFrame(Member.Id, camera, [])).ToArray();
             Assert.Contains(rule, (await Task.WhenAll(flood)).Select(static it => it.Refusal?.Rule));
         }
         else
@@ -270,7 +273,7 @@ public sealed partial class StageTests
     }
 
     private static byte[] Frame(uint number, bool isKey = false, int bytes = 100) =>
-        new FrameHeader(isKey ? FrameTraits.Key : FrameTraits.None, 0, number, 1280, 720, 0, 0).Before([
+        new FrameHeader(isKey ? FrameTraits.Key : FrameTraits.None, 0, number, 1280, 720, 0, 0).WithPayload([
             0,
             0,
             1,

@@ -462,7 +462,7 @@ public sealed partial class MeetingRecordTests
         Assert.Equal(
             RightRefusals.OfficerOnly,
             MeetingPapers.AuthorizeChange(
-                (await hub.Services.GetRequiredService<GatheringQueries>().One(planned))!,
+                (await hub.Services.GetRequiredService<GatheringQueries>().Find(planned))!,
                 await As(Above)
             )
         );
@@ -556,7 +556,7 @@ public sealed partial class MeetingRecordTests
 
     private async Task<int> PointsFor(string id, Person person)
     {
-        var due = await hub.Services.GetRequiredService<IGatheringStore>().Due(id, 100, default);
+        var due = await hub.Services.GetRequiredService<IGatheringStore>().GetDueAwards(id, 100, default);
         await hub.GrainFactory.GetGrain<IMemberGrain>(person.Id).Award([.. due.Where(it => it.Member == person.Id)]);
         return (
             await Database.Query<int>($"select points from ledger where member = {person.Id} and source = {id}")

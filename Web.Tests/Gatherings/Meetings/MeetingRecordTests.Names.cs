@@ -73,9 +73,11 @@ public sealed partial class MeetingRecordTests
         );
         var room = hub.GrainFactory.GetGrain<IGatheringGrain>(id);
         Assert.Null(
-            (await room.Conduct(chair, new EnterCount("v-paper", new(new(3, 3, 3, 0), [new(3, 0, 0)], [])))).Refusal
+            (
+                await room.RunVoteOrder(chair, new EnterCount("v-paper", new(new(3, 3, 3, 0), [new(3, 0, 0)], [])))
+            ).Refusal
         );
-        var version = (await room.Votes(await hub.ActorAsync(other)))!.Entered!.Version;
+        var version = (await room.GetVotes(await hub.ActorAsync(other)))!.Entered!.Version;
         await Do(hider, $"{id}/votes/v-paper/confirm", new { version });
         await Do(other, $"{id}/votes/v-paper/confirm", new { version });
         await hub.SubmitAsync(id, new Close(chair));

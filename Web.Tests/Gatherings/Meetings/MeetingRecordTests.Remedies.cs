@@ -216,7 +216,7 @@ public sealed partial class MeetingRecordTests
         var motion = new VoteRequest("v-1", Motions.Resolution, VoteMethod.Open, Title: "年度计划");
         foreach (var order in new VoteOrder[] { new OpenVote(motion), new CloseVote("v-1") })
         {
-            Assert.Null((await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Conduct(chair, order)).Refusal);
+            Assert.Null((await hub.GrainFactory.GetGrain<IGatheringGrain>(id).RunVoteOrder(chair, order)).Refusal);
         }
 
         await hub.SubmitAsync(id, new Close(chair));
@@ -302,7 +302,7 @@ public sealed partial class MeetingRecordTests
 
     private async Task<int> PointsFrom(string id, Person person)
     {
-        var due = await hub.Services.GetRequiredService<IGatheringStore>().Due(id, 100, default);
+        var due = await hub.Services.GetRequiredService<IGatheringStore>().GetDueAwards(id, 100, default);
         await hub.GrainFactory.GetGrain<IMemberGrain>(person.Id).Award([.. due.Where(it => it.Member == person.Id)]);
         return await Database.First<int>(
             $"""

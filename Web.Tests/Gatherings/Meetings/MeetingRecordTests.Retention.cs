@@ -63,7 +63,7 @@ public sealed partial class MeetingRecordTests
         await DeleteAt(Now.AddYears(1).AddDays(1));
         Assert.Null(await store.FindAsync(picture.Id));
         Assert.Equal(1, await Database.First<int>(moments));
-        var meeting = (await hub.Services.GetRequiredService<GatheringQueries>().One(id))!;
+        var meeting = (await hub.Services.GetRequiredService<GatheringQueries>().Find(id))!;
         var line = (
             await hub.Services.GetRequiredService<AttendanceQueries>().Roster(meeting, 0, 50, null)
         ).Lines.Single(it => it.Line.Member == Member.Id);

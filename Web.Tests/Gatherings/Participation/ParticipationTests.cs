@@ -148,7 +148,7 @@ public sealed class ParticipationTests(HubServer hub) : IClassFixture<HubServer>
             """{"node":"b-two","name":"第二支部","expected":2,"present":1,"inside":1,"excused":0}""",
             unit.GetRawText()
         );
-        var roster = await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Roster(0, 100, null);
+        var roster = await hub.GrainFactory.GetGrain<IGatheringGrain>(id).GetRoster(0, 100, null);
         Assert.Equal(
             [Tenant.OffRoster.Id],
             roster.Lines.Where(static it => it.RemindedAt is not null).Select(static it => it.Line.Member)

@@ -32,7 +32,7 @@ public sealed class ClosedTests(HubServer hub) : IClassFixture<HubServer>
         await socket.StartAsync("Join", $"\"{gathering}\"", "null", "null");
 
         Assert.Equal("ok", HubSocket.OutcomeOf(await socket.InvokeAsync("Leave", $"\"{gathering}\"")));
-        var roster = await hub.GrainFactory.GetGrain<IGatheringGrain>(gathering).Roster(0, 50, Presence.Present);
+        var roster = await hub.GrainFactory.GetGrain<IGatheringGrain>(gathering).GetRoster(0, 50, Presence.Present);
         Assert.False(roster.Lines.Single(static it => it.Line.Member == Tenant.Member.Id).Inside);
     }
 }

@@ -122,12 +122,12 @@ public sealed class LeavingTests(HubServer hub) : IClassFixture<HubServer>
         // Commands keep their order, and this one changes nothing.
         await hub
             .Services.GetRequiredService<RelayDirectory>()
-            .Gate(gathering)
+            .GetBatcher(gathering)
             .Submit(new Exit(seated.Actor, "none", Lost: true));
     }
 
     private async Task<bool> IsInsideAsync(string gathering) =>
-        (await hub.GrainFactory.GetGrain<IGatheringGrain>(gathering).Roster(0, 50, Presence.Present))
+        (await hub.GrainFactory.GetGrain<IGatheringGrain>(gathering).GetRoster(0, 50, Presence.Present))
             .Lines.Single(static it => it.Line.Member == Member.Id)
             .Inside;
 }

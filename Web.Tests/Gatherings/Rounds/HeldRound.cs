@@ -77,5 +77,5 @@ internal sealed record HeldRound(HubServer Hub, string Gathering, int Number, Ac
         PostAsync(by, $"rounds/opinions/{opinion}/{step}", body, refused);
 
     private static async Task<Proceedings> ProceedingsOf(HubServer hub, string gathering) =>
-        (await hub.Services.GetRequiredService<GatheringQueries>().One(gathering))!.Terms.Proceedings;
+        (await hub.Services.GetRequiredService<GatheringQueries>().Find(gathering))!.Terms.Proceedings;
 }

@@ -45,7 +45,7 @@ public sealed partial class RoundTests
 
     private async Task<bool> IsListedForAmendment(HeldRound round)
     {
-        var meeting = await hub.Services.GetRequiredService<GatheringQueries>().One(round.Gathering);
+        var meeting = await hub.Services.GetRequiredService<GatheringQueries>().Find(round.Gathering);
         var gap = await hub.Services.GetRequiredService<HandbookGaps>().OfRecord(meeting!);
         var isListed = gap?.Doubts?.Contains(RecordDoubtKind.RoundOrder) == true;
         Assert.Equal(isListed, await WaitsFor(Chair, WorkItemKind.RoundOrder, round));

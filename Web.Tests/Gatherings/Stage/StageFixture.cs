@@ -114,7 +114,9 @@ public sealed record StageFixture(
         await hub.SubmitAsync(hall, new Enter(member, "d-member"));
         var request = new SplitRequest(SplitBy.Branch, null, Question, 10);
         Assert.Null(
-            (await hub.GrainFactory.GetGrain<IGatheringGrain>(hall).Split(officer, request, preview: false)).Refusal
+            (
+                await hub.GrainFactory.GetGrain<IGatheringGrain>(hall).SplitIntoGroups(officer, request, preview: false)
+            ).Refusal
         );
         var group = (await hub.SubmitAsync(hall, new FindGroup(member)))[0].Group!;
         Assert.Null(

@@ -69,7 +69,7 @@ public sealed partial class StageTests
             "groups.no-vote"
         );
         await Do(Chair, $"{await SplitInPairs("lesson", Four)}/recording", new { on = true }, "groups.out");
-        Assert.Equal(5, (await Hall(id).Roster(0, 10, null)).Lines.Count(static it => it.Inside));
+        Assert.Equal(5, (await Hall(id).GetRoster(0, 10, null)).Lines.Count(static it => it.Inside));
 
         await Do(Chair, $"{id}/breakouts/end", new { });
         (await Get(Member, $"/api/breakouts/{group}/log")).Expect(HttpStatusCode.NotFound);

@@ -95,7 +95,7 @@ public sealed partial class StageTests
     }
 
     private async Task<Proceedings> ProceedingsOf(string id) =>
-        (await hub.Services.GetRequiredService<GatheringQueries>().One(id))!.Terms.Proceedings;
+        (await hub.Services.GetRequiredService<GatheringQueries>().Find(id))!.Terms.Proceedings;
 
     private async Task<string[]> SpeakersIn(string id) =>
         [

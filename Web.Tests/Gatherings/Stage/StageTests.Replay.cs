@@ -28,7 +28,7 @@ public sealed partial class StageTests
         var answers = await Hall(id)
             .Submit("test", [new Enter(member, Device), new OpenMicrophone(member, Device, "t-1", Resume: true)]);
         Assert.Equal(VoiceRefusals.Closed, answers[1].Refusal);
-        await Hall(id).Sound(Member.Id, DemoVoice.Packets("group", microphone).First());
+        await Hall(id).PlaySound(Member.Id, DemoVoice.Packets("group", microphone).First());
         await hub.SubmitAsync(id, new Close(await hub.ActorAsync(Chair)));
         Assert.Equal("replay.none", (await Get(Chair, $"{id}/replay")).Rule);
     }
@@ -40,7 +40,7 @@ public sealed partial class StageTests
         var (id, chair) = (await Open("branchMeeting"), await hub.ActorAsync(Chair));
         AgendaItem[] agenda =
         [
-            .. (await hub.Services.GetRequiredService<GatheringQueries>().One(id))!.Terms.Proceedings.Agenda,
+            .. (await hub.Services.GetRequiredService<GatheringQueries>().Find(id))!.Terms.Proceedings.Agenda,
             new("讨论某同志的入党申请", AboutPerson: true),
         ];
         await hub.SubmitAsync(id, new SetAgenda(chair, agenda, Edits.Was(new { items = agenda[..^1] })));
@@ -192,7 +192,7 @@ public sealed partial class StageTests
         var open = new OpenMicrophone(await hub.ActorAsync(person), Device, "t-1", Resume: false);
         var microphone = (int)(await hub.SubmitAsync(id, open))[0].Seq;
         await Hall(id)
-            .Sound(person.Id, [.. DemoVoice.Packets(recording, microphone).Take(50).SelectMany(static it => it)]);
+            .PlaySound(person.Id, [.. DemoVoice.Packets(recording, microphone).Take(50).SelectMany(static it => it)]);
         return microphone;
     }
 

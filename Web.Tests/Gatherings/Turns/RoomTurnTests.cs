@@ -85,7 +85,7 @@ public sealed class RoomTurnTests(FaultyHub hub) : IClassFixture<FaultyHub>
 
         var answers = await SayAsync(room, member, "a-1", "a-2", "a-bad", "a-3");
 
-        Assert.Equal([null, null, TurnRefusals.Fault.Rule, null], answers.Select(static it => it.Refusal?.Rule));
+        Assert.Equal([null, null, TurnRefusals.Unexpected.Rule, null], answers.Select(static it => it.Refusal?.Rule));
         Assert.Equal(
             [("a-1", answers[0].Seq), ("a-2", answers[0].Seq + 1), ("a-3", answers[0].Seq + 2)],
             (await StoredAsync(room, "a-")).Select(static it => (it.Key, it.Single()))
@@ -107,7 +107,7 @@ public sealed class RoomTurnTests(FaultyHub hub) : IClassFixture<FaultyHub>
         var answers = await SubmitAsync(room, [ballot, new Close(chair)]);
         await hub.SubmitAsync(room, ballot, new ClosePoll(chair, "p-1"));
 
-        Assert.Equal([null, TurnRefusals.Fault.Rule], answers.Select(static it => it.Refusal?.Rule));
+        Assert.Equal([null, TurnRefusals.Unexpected.Rule], answers.Select(static it => it.Refusal?.Rule));
         Assert.Equal(["b-1"], await Database.Query<string>($"select id from ballot where gathering = {room}"));
         var log = await hub.Services.GetRequiredService<IGatheringStore>().Entries(room, 0, 100, default);
         Assert.Equal([0, 1], Assert.Single(log, static it => it.Kind == EntryKind.PollClosed).Tally!);
@@ -123,7 +123,7 @@ public sealed class RoomTurnTests(FaultyHub hub) : IClassFixture<FaultyHub>
         var opened = await speaker.Hub.Ask("OpenMicrophone", room, "t-1", false);
         hub.ThrowIn(room, static (_, command) => command is Post { ClientId: "bad" });
 
-        Assert.Equal(TurnRefusals.Fault.Rule, HubSocket.OutcomeOf(await other.PostAsync("bad", "不算")));
+        Assert.Equal(TurnRefusals.Unexpected.Rule, HubSocket.OutcomeOf(await other.PostAsync("bad", "不算")));
         var held = await speaker.Hub.Ask("OpenMicrophone", room, "t-1", true);
         await other.PostAsync("good", "算");
 
@@ -150,7 +150,7 @@ public sealed class RoomTurnTests(FaultyHub hub) : IClassFixture<FaultyHub>
 
         await using var member = await RoomClient.EnterAsync(hub, Tenant.Member, room);
 
-        var terms = (await hub.Services.GetRequiredService<GatheringQueries>().One(room))!.Terms;
+        var terms = (await hub.Services.GetRequiredService<GatheringQueries>().Find(room))!.Terms;
         var shown = member.Snapshots[0].GetProperty("gathering").GetProperty("closesAt").GetInt64();
         Assert.Equal(terms.OpenedAt + RoomLimits.DefaultLength, DateTimeOffset.FromUnixTimeMilliseconds(shown));
     }

@@ -73,7 +73,7 @@ public sealed class AdmissionQueueTests
     public async Task Other_work_does_not_starve_the_queue()
     {
         var crowd = Come(Lane.New, 100);
-        _clock.Advance(40 * AdmissionQueue.Slowest);
+        _clock.Advance(40 * AdmissionQueue.MaxPassInterval);
 
         await TurnAsync();
 

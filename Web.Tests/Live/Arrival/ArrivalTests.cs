@@ -114,7 +114,7 @@ public sealed class ArrivalTests(CrowdedHub hub) : IClassFixture<CrowdedHub>
             hub.Clock.Elapse(TimeSpan.FromSeconds(passed));
             return hub
                 .Services.GetRequiredService<EntranceWaits>()
-                .Note(room, member, hub.Clock.GetUtcNow().AddSeconds(-waited));
+                .RecordWait(room, member, hub.Clock.GetUtcNow().AddSeconds(-waited));
         }
     }
 
@@ -137,7 +137,7 @@ public sealed class ArrivalTests(CrowdedHub hub) : IClassFixture<CrowdedHub>
                         return database.Task;
                     })),
         ];
-        Assert.Equal(VouchedLine.AtOnce, begun);
+        Assert.Equal(VouchedLine.MaxConcurrentSignIns, begun);
 
         hub.Clock.Elapse(TimeSpan.FromSeconds(30));
         database.SetResult(default!);

@@ -86,17 +86,17 @@ public sealed class FeedFanTests : IDisposable
         for (var step = 0; step < 2_500; step++)
         {
             _meter.Round(0, VoiceBytesPerStep, 0, 0);
-            while (_fan.Part() == RoundStep.More) { }
+            while (_fan.SendPart() == RoundStep.More) { }
             sent.Add(viewers.Sum(static it => it.Bytes) + (step * (long)VoiceBytesPerStep));
             _clock.Advance(Step);
-            _ = step % 100 == 0 ? _fan.Audience() : null;
+            _ = step % 100 == 0 ? _fan.MeasureAudience() : null;
         }
 
         var peakMbit = sent.Zip(sent.Skip(500), static (first, last) => last - first).Max() * 8 / 5e6;
         Assert.InRange(peakMbit, 170, _options.UplinkMegabits);
         Assert.All(viewers, static viewer => Assert.Contains(viewer.Got, static it => it.Feed == Screen));
         Assert.InRange(viewers.Count(static viewer => viewer.Got.Exists(static it => it.Feed == Camera)), 0, 200);
-        Assert.InRange(_fan.Audience().ScreenRate, 8_000, 8_300);
+        Assert.InRange(_fan.MeasureAudience().ScreenRate, 8_000, 8_300);
     }
 
     [Fact]
@@ -105,11 +105,11 @@ public sealed class FeedFanTests : IDisposable
         Show(Screen, 190_000, isKey: true);
         Show(Screen, 900_000);
         var crowd = Enumerable.Range(0, 2_000).Select(nth => Add($"v-{nth}")).ToArray();
-        Assert.Contains(Screen, _fan.Audience().WantedKeys);
+        Assert.Contains(Screen, _fan.MeasureAudience().WantedKeys);
 
         Show(Screen, 190_000, isKey: true);
 
-        var audience = _fan.Audience();
+        var audience = _fan.MeasureAudience();
         Assert.DoesNotContain(Screen, audience.WantedKeys);
         Assert.InRange(audience.Backlog.TotalSeconds, 16, 18);
         Round();
@@ -126,11 +126,11 @@ public sealed class FeedFanTests : IDisposable
         _options.UplinkMegabits = 1;
         Add("m-2");
         Show(Screen, 900_000, isKey: true);
-        Assert.Equal(0, _fan.Audience().CameraRate);
+        Assert.Equal(0, _fan.MeasureAudience().CameraRate);
 
         _clock.Advance(TimeSpan.FromSeconds(20));
 
-        Assert.InRange(_fan.Audience().CameraRate, 100_000, 112_500);
+        Assert.InRange(_fan.MeasureAudience().CameraRate, 100_000, 112_500);
     }
 
     [Fact]
@@ -154,7 +154,7 @@ public sealed class FeedFanTests : IDisposable
         var viewers = Enumerable.Range(0, 200).Select(nth => Add($"v-{nth}")).ToArray();
         var film = 0L;
         Run(2, Download);
-        Assert.Equal(56_250, _fan.Audience().ScreenRate);
+        Assert.Equal(56_250, _fan.MeasureAudience().ScreenRate);
 
         film = 0;
         Show(Screen, 100_000, isKey: true);
@@ -207,7 +207,7 @@ public sealed class FeedFanTests : IDisposable
         Show(Screen, 100, isKey: true);
         Run(1);
 
-        _fan.Take(new FrameHeader(FrameTraits.Key | traits, Screen, 2, 16, 16, 0, 0).Before(new byte[60_000]));
+        _fan.Take(new FrameHeader(FrameTraits.Key | traits, Screen, 2, 16, 16, 0, 0).WithPayload(new byte[60_000]));
         Run(3);
 
         Assert.Contains(viewers, static it => it.Got.Count == 1);
@@ -247,7 +247,7 @@ public sealed class FeedFanTests : IDisposable
         {
             _clock.Advance(Step);
             before?.Invoke();
-            _ = step % 100 == 0 ? _fan.Audience() : null;
+            _ = step % 100 == 0 ? _fan.MeasureAudience() : null;
             Round();
         }
     }
@@ -267,15 +267,21 @@ public sealed class FeedFanTests : IDisposable
 
     private void Show(int feed, int bytes, bool isKey = false) =>
         _fan.Take(
-            new FrameHeader(isKey ? FrameTraits.Key : FrameTraits.None, feed, ++_numbers[feed], 16, 16, 0, 0).Before(
-                new byte[bytes]
-            )
+            new FrameHeader(
+                isKey ? FrameTraits.Key : FrameTraits.None,
+                feed,
+                ++_numbers[feed],
+                16,
+                16,
+                0,
+                0
+            ).WithPayload(new byte[bytes])
         );
 
     private void Round()
     {
         _fan.BeginRound();
-        while (_fan.Part() == RoundStep.More) { }
+        while (_fan.SendPart() == RoundStep.More) { }
     }
 
     private sealed class CountingViewer(FeedPass pass) : FeedViewer(pass)

@@ -151,7 +151,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
 
         async Task AssertReadsAsync(string room, bool may)
         {
-            foreach (var part in new[] { "log", type.Votes() ? "votes" : "stage" })
+            foreach (var part in new[] { "log", type.HoldsVotes() ? "votes" : "stage" })
             {
                 (await former.GetAsync($"/api/gatherings/{room}/{part}")).Expect(
                     may ? HttpStatusCode.OK : HttpStatusCode.NotFound
@@ -331,7 +331,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
                 "WatchRoster" => secretary.DoAsync("Excuse", room, Tenant.Member.Id, words),
                 "WatchBranch" => Hub
                     .GrainFactory.GetGrain<IBranchGrain>(Tenant.Branch)
-                    .Notice(new Notice("desk", words)),
+                    .PushNotice(new Notice("desk", words)),
                 _ => (Task)
                     secretary.DoAsync("Post", item.Length > 0 ? item : room, new { clientId = words, text = words }),
             }

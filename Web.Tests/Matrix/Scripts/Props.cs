@@ -31,7 +31,12 @@ internal sealed class Props(Setting on)
                 on.File = [0, 1, 0, 1, 1, 0x78];
                 break;
             case "Frame":
-                on.File = new FrameHeader(FrameTraits.Key, 0, 1, 1280, 720, 0, 0).Before([0, 0, 1, .. new byte[100]]);
+                on.File = new FrameHeader(FrameTraits.Key, 0, 1, 1280, 720, 0, 0).WithPayload([
+                    0,
+                    0,
+                    1,
+                    .. new byte[100],
+                ]);
                 break;
             case "Lesson":
                 on.Given["lesson"] = await LessonFixture.SendAsync(on.Hub);

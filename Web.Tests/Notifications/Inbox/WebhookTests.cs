@@ -71,7 +71,9 @@ public sealed class WebhookTests(HubServer hub) : IClassFixture<HubServer>, IAsy
         var gathering = await hub.OpenAsync("换届选举");
         var officer = await hub.ActorAsync(Tenant.Officer);
         await hub.SubmitAsync(gathering, new Close(officer));
-        Assert.Null((await hub.GrainFactory.GetGrain<IGatheringGrain>(gathering).Sign(officer, 1, "", null)).Refusal);
+        Assert.Null(
+            (await hub.GrainFactory.GetGrain<IGatheringGrain>(gathering).SignMinutes(officer, 1, "", null)).Refusal
+        );
         await hub.Services.GetRequiredService<Webhooks>().Round();
 
         Assert.Equal(

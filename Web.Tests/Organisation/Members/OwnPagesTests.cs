@@ -143,8 +143,8 @@ public sealed class OwnPagesTests(HubServer hub) : IClassFixture<HubServer>
         using var caller = hub.Anonymous();
         var rules = (await caller.GetAsync("/api/rules")).Expect(HttpStatusCode.OK).Json;
         Assert.Equal(HubModules.Refusals.Count, rules.GetArrayLength());
-        Assert.Equal(500, TurnRefusals.Fault.Status);
-        Assert.All(HubModules.Refusals.Except([TurnRefusals.Fault]), static rule =>
+        Assert.Equal(500, TurnRefusals.Unexpected.Status);
+        Assert.All(HubModules.Refusals.Except([TurnRefusals.Unexpected]), static rule =>
             Assert.Contains(rule.Status, new[] { 400, 401, 403, 404, 409, 413, 415, 429, 503 })
         );
     }

@@ -90,7 +90,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
             )
         );
         await ConductAsync(_secretary, new EnterCount("v-paper", new(new(3, 3, 3, 0), [new(3, 0, 0)], [])));
-        var confirm = new ConfirmCount("v-paper", (await room.Votes(await hub.ActorAsync(_peer)))!.Entered!.Version);
+        var confirm = new ConfirmCount("v-paper", (await room.GetVotes(await hub.ActorAsync(_peer)))!.Entered!.Version);
         await ConductAsync(_owner, confirm, RightRefusals.ResetAccount);
         await ConfirmAsync(_peer, check);
         await ConductAsync(_owner, confirm);
@@ -98,7 +98,7 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
         static RoomCommand Ballot(Actor actor) => new CastBallot(actor, "v-open", Moves.Request(), [Choice.Aye], []);
 
         async Task ConductAsync(Person by, VoteOrder order, Refusal? refused = null) =>
-            Assert.Equal(refused, (await room.Conduct(await hub.ActorAsync(by), order)).Refusal);
+            Assert.Equal(refused, (await room.RunVoteOrder(await hub.ActorAsync(by), order)).Refusal);
     }
 
     [Fact]

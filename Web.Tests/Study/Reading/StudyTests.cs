@@ -275,13 +275,13 @@ public sealed partial class StudyTests(HubServer hub) : IClassFixture<HubServer>
         await Task.WhenAll(new[] { member, stranger }.Select(it => it.InvokeAsync("Reading", $"\"{item}\"", "false")));
         // A watch of its own, because the node's may not have taken its first look yet.
         var watch = ActivatorUtilities.CreateInstance<StudyWatch>(hub.Services);
-        await watch.Look();
+        await watch.PushChanges();
 
         Assert.Null(await Study.Urgent(writer, item, new StepWhy(Moves.Request(), 1, "台风今晚登陆，请马上回站")));
-        await watch.Look();
+        await watch.PushChanges();
         Assert.Equal("urgent", await NextAsync(member));
         await WithdrawAsync(item);
-        await watch.Look();
+        await watch.PushChanges();
         Assert.Equal("gone", await NextAsync(stranger));
 
         async Task<string?> NextAsync(HubSocket socket) =>

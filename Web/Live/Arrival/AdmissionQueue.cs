@@ -53,7 +53,7 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
     /// However busy the node is, each core admits one client this often. An admission step costs less than half of this
     /// time.
     /// </summary>
-    public static readonly TimeSpan Slowest = TimeSpan.FromMilliseconds(10);
+    public static readonly TimeSpan MaxPassInterval = TimeSpan.FromMilliseconds(10);
 
     /// <summary>The largest batch per core, so that no burst follows a stall.</summary>
     public const int MaxPasses = 48;
@@ -69,18 +69,18 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
 
     /// <summary>Pages may pass in a burst of this many seconds' worth of their rate.</summary>
     private const double BurstSeconds = 0.1;
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(2);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(2);
 
     private readonly Lock _gate = new();
     private readonly Queue<Waiter>[] _lanes = [.. Enum.GetValues<Lane>().Select(static _ => new Queue<Waiter>())];
-    private bool _isTurning;
+    private bool _isAdmitting;
     private bool _wasReturning;
     private double _pagesSpent;
     private long _filledAt = time.GetTimestamp();
 
     public int Waiting => _lanes.Sum(static lane => lane.Count);
 
-    public static AdmissionQueue OfThisNode(LiveOptions options, Pace pace) =>
+    public static AdmissionQueue CreateForThisNode(LiveOptions options, Pace pace) =>
         new(options, TimeProvider.System, Environment.ProcessorCount, () => AfterOtherWorkAsync(pace));
 
     /// <summary>Completes when it is the caller's turn, and never fails.</summary>
@@ -93,18 +93,18 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
         lock (_gate)
         {
             _lanes[(int)lane].Enqueue(waiter);
-            if (_isTurning)
+            if (_isAdmitting)
             {
                 return waiter.Task;
             }
 
-            _isTurning = true;
+            _isAdmitting = true;
         }
 
         // The loop serves everybody, and must not keep the first caller's request alive.
         using (ExecutionContext.SuppressFlow())
         {
-            _ = TurnAsync();
+            _ = AdmitUntilEmptyAsync();
         }
 
         return waiter.Task;
@@ -120,20 +120,20 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
         // queue.
         while (
             (ThreadPool.PendingWorkItemCount > 0 || pace.IsSoundLate)
-            && Stopwatch.GetElapsedTime(began) < Slowest * PassesPerCore
+            && Stopwatch.GetElapsedTime(began) < MaxPassInterval * PassesPerCore
         )
         {
-            await Task.Delay(Glance);
+            await Task.Delay(PollInterval);
         }
     }
 
-    private async Task TurnAsync()
+    private async Task AdmitUntilEmptyAsync()
     {
         for (var owed = 0.0; LetSomePass((int)Math.Clamp(owed, PassesPerCore, MaxPasses) * cores) is { } passed; )
         {
             var began = time.GetTimestamp();
-            await (passed > 0 ? afterOtherWork() : Task.Delay(Slowest, time));
-            owed = time.GetElapsedTime(began) / Slowest;
+            await (passed > 0 ? afterOtherWork() : Task.Delay(MaxPassInterval, time));
+            owed = time.GetElapsedTime(began) / MaxPassInterval;
         }
     }
 
@@ -144,7 +144,7 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
         {
             if (Waiting == 0)
             {
-                _isTurning = false;
+                _isAdmitting = false;
                 return null;
             }
 

@@ -29,7 +29,7 @@ public sealed class ArrivalService(
     {
         var actor = await actors.Get(caller);
         var missed = request?.PointsSeq is { } seq and >= 0 ? await grains.Member(caller.Member).Replay(seq) : [];
-        return new Welcome(actor, time.GetUtcNow(), missed, await running.For(actor))
+        return new Welcome(actor, time.GetUtcNow(), missed, await running.GetForMember(actor))
         {
             Calm = connections.IsCalm,
             HasPulse = options.IsInCluster,
@@ -39,7 +39,7 @@ public sealed class ArrivalService(
     /// <summary>Waits for the caller's turn in a crowd, and then greets, joins and starts the sound as requested.</summary>
     public Task<IHubAnswer> Arrive(LiveConnection caller, string? gathering, ArriveRequest? request) =>
         Shape.Id(gathering) && RequestShape.IsSoundForm(request?.Listen)
-            ? caller.Move(() => WaitAndEnter(caller, gathering, request))
+            ? caller.RunJoinOrLeave(() => WaitAndEnter(caller, gathering, request))
             : Task.FromResult<IHubAnswer>(new Joined { Refusal = CommonRefusals.Invalid });
 
     /// <summary>Joins a room. A client that reconnects passes the epoch and sequence number that it has reached.</summary>
@@ -49,16 +49,16 @@ public sealed class ArrivalService(
         string? epoch,
         long? lastSeq,
         bool watching
-    ) => caller.Move(() => Enter(caller, gathering, epoch, lastSeq, watching));
+    ) => caller.RunJoinOrLeave(() => Enter(caller, gathering, epoch, lastSeq, watching));
 
     public Task<IHubAnswer> Leave(LiveConnection caller, string? gathering) =>
-        caller.Move(() => Exit(caller, gathering));
+        caller.RunJoinOrLeave(() => Exit(caller, gathering));
 
     private async Task<IHubAnswer> WaitAndEnter(LiveConnection caller, string gathering, ArriveRequest? request)
     {
         if (!caller.Gone)
         {
-            await line.TurnOf(caller.Actor, gathering, Lane.Seat);
+            await line.WaitForTurn(caller.Actor, gathering, Lane.Seat);
         }
 
         if (caller.Gone)
@@ -74,7 +74,7 @@ public sealed class ArrivalService(
             return answer;
         }
 
-        pace.Arrived();
+        pace.RecordArrival();
         var hasVoice = joined.Snapshot?.State.Proceedings.Voice is not null;
         return joined with
         {
@@ -108,7 +108,7 @@ public sealed class ArrivalService(
 
         var actor = await actors.Get(caller);
         var entered = await relays
-            .Gate(gathering)
+            .GetBatcher(gathering)
             .Submit(new Enter(actor, caller.Id, watching) { IsProgram = caller.IsProgram, Session = caller.Session });
         if (entered.Refusal is not null || entered.Entrance is not { } entrance)
         {
@@ -126,8 +126,8 @@ public sealed class ArrivalService(
             if (await relay.Join(caller, entrance, epoch, lastSeq, watching, withheld) is { } joined)
             {
                 // The member's rights may have changed while there was no seat to review.
-                joined.Seat!.GivenTo = actor;
-                relay.Review.Follow(joined.Seat);
+                joined.Seat!.CheckedActor = actor;
+                relay.Review.ReviewIfRightsChanged(joined.Seat);
                 // If the client disconnected meanwhile, the disconnect did not see this seat.
                 if (caller.Gone)
                 {
@@ -159,7 +159,7 @@ public sealed class ArrivalService(
         }
 
         relays.Find(gathering)?.Leave(seat);
-        await relays.Gate(gathering).Submit(new Exit(caller.Actor, caller.Id, Lost: false));
+        await relays.GetBatcher(gathering).Submit(new Exit(caller.Actor, caller.Id, Lost: false));
         return new Done();
     }
 

@@ -46,7 +46,7 @@ public sealed class EntranceRoutes : IRoutes
             return CommonRefusals.NotSignedIn;
         }
 
-        var turn = line.TurnOf(actor, id, Lane.Page, HandshakeWait.Take(context));
+        var turn = line.WaitForTurn(actor, id, Lane.Page, HandshakeWait.Take(context));
         await turn.WaitAsync(MaxHeld, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!turn.IsCompleted)
         {

@@ -13,9 +13,9 @@ namespace Web.Live;
 /// </summary>
 public sealed class VouchedLine(EntranceWaits waits, TimeProvider time) : IVouchedLine, IDisposable
 {
-    public const int AtOnce = 4;
+    public const int MaxConcurrentSignIns = 4;
 
-    private readonly SemaphoreSlim _places = new(AtOnce);
+    private readonly SemaphoreSlim _places = new(MaxConcurrentSignIns);
 
     public async Task<SignInOutcome> InTurnAsync(
         HttpContext context,
@@ -35,7 +35,7 @@ public sealed class VouchedLine(EntranceWaits waits, TimeProvider time) : IVouch
             _places.Release();
             if (place.Split('/', '?', '#') is ["", "room", var gathering, ..] && Shape.Id(gathering))
             {
-                waits.Note(gathering, member, since).Ignore();
+                waits.RecordWait(gathering, member, since).Ignore();
             }
         }
     }

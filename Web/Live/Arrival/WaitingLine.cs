@@ -13,7 +13,7 @@ public sealed class WaitingLine(AdmissionQueue admission, RelayDirectory relays,
 
     /// <summary>Completes when the member may go on.</summary>
     /// <param name="waited">How long the connection had waited before the member was identified.</param>
-    public Task TurnOf(Actor actor, string gathering, Lane lane, TimeSpan waited = default)
+    public Task WaitForTurn(Actor actor, string gathering, Lane lane, TimeSpan waited = default)
     {
         var since = time.GetUtcNow() - waited;
         if (relays.Find(gathering)?.Room is { } room && Leads(actor, room))
@@ -36,7 +36,7 @@ public sealed class WaitingLine(AdmissionQueue admission, RelayDirectory relays,
         async Task NoteAfter(Task turn)
         {
             await turn;
-            waits.Note(gathering, actor.Member, since).Ignore();
+            waits.RecordWait(gathering, actor.Member, since).Ignore();
         }
     }
 

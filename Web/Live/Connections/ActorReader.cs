@@ -13,10 +13,10 @@ namespace Web.Live;
 /// </summary>
 public sealed class ActorReader(IOrganisationStore store, LiveOptions options, TimeProvider time) : IRecentActors
 {
-    private readonly ConcurrentDictionary<string, Held> _held = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Held> _cache = new(StringComparer.Ordinal);
     private readonly GatheredReads<Actor> _reads = new(members => store.Actors(members, CancellationToken.None));
 
-    public bool IsEmpty => _held.IsEmpty;
+    public bool IsEmpty => _cache.IsEmpty;
 
     /// <summary>Returns the connection's actor, reloaded if it is too old.</summary>
     public async ValueTask<Actor> Get(LiveConnection connection)
@@ -34,7 +34,7 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
     {
         var now = time.Milliseconds();
         if (
-            _held.TryGetValue(member, out var held)
+            _cache.TryGetValue(member, out var held)
             && now - held.At < (long)options.ActorTrust.TotalMilliseconds
             // An unconfirmed member is always reloaded, because they try again as soon as they have been confirmed.
             && await held.Actor is var known and not { AwaitsConfirmation: true }
@@ -45,19 +45,19 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
         }
 
         var read = new Held(now, _reads.OfAsync(member));
-        _held[member] = read;
+        _cache[member] = read;
         try
         {
             return await read.Actor;
         }
         catch (Exception) when (held is { Actor.IsCompletedSuccessfully: true })
         {
-            _held[member] = held with { At = now };
+            _cache[member] = held with { At = now };
             return await held.Actor;
         }
         catch (Exception)
         {
-            _held.TryRemove(KeyValuePair.Create(member, read));
+            _cache.TryRemove(KeyValuePair.Create(member, read));
             throw;
         }
     }
@@ -65,26 +65,26 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
     public Task<Actor?> Now(string member, CancellationToken cancellation) => _reads.OfAsync(member, cancellation);
 
     /// <summary>Reloads the member's actor although it has not expired, because it is known to have changed.</summary>
-    public ValueTask<Actor?> Again(string member)
+    public ValueTask<Actor?> Reload(string member)
     {
         Forget(member);
         return Find(member);
     }
 
     /// <summary>Drops the member's cached actor, which may have just changed.</summary>
-    public void Forget(string member) => _held.TryRemove(member, out _);
+    public void Forget(string member) => _cache.TryRemove(member, out _);
 
-    public void ForgetAll() => _held.Clear();
+    public void ForgetAll() => _cache.Clear();
 
     /// <summary>Drops the expired entries of members who are not connected to this node.</summary>
     public void Sweep(Func<string, bool> connected)
     {
         var now = time.Milliseconds();
-        foreach (var (member, held) in _held)
+        foreach (var (member, held) in _cache)
         {
             if (now - held.At >= (long)options.ActorTrust.TotalMilliseconds && !connected(member))
             {
-                _held.TryRemove(KeyValuePair.Create(member, held));
+                _cache.TryRemove(KeyValuePair.Create(member, held));
             }
         }
     }

@@ -20,9 +20,9 @@ public sealed class ErrorBudget(TimeProvider time)
 
     public bool IsSpent { get; private set; }
 
-    public bool Error() => Add(errors: 1, messages: 0);
+    public bool CountError() => Add(errors: 1, messages: 0);
 
-    public bool Message() => Add(errors: 0, messages: 1);
+    public bool CountMessage() => Add(errors: 0, messages: 1);
 
     /// <summary>Adds to the counts, and returns whether the budget is spent.</summary>
     private bool Add(int errors, int messages)

@@ -31,7 +31,7 @@ public sealed partial class HubConnections(
     public const long StuckMilliseconds = 10_000;
 
     /// <summary>The time for a <c>bye</c> event to reach the client before its connection is aborted.</summary>
-    public const long FarewellMilliseconds = 500;
+    public const long ByeMilliseconds = 500;
 
     /// <summary>Twice the maximum age of loaded data that a page keeps when <see cref="IsCalm"/> is true.</summary>
     public const long CalmMilliseconds = 10_000;
@@ -49,7 +49,7 @@ public sealed partial class HubConnections(
     public event Action<LiveConnection, bool>? MemberChanged;
 
     /// <summary>Raised when any device connects, but not for a program with an API token.</summary>
-    public event Action<LiveConnection>? DeviceCame;
+    public event Action<LiveConnection>? DeviceConnected;
 
     /// <summary>Raised when a connection has ended.</summary>
     public event Action<LiveConnection>? Left;
@@ -88,7 +88,7 @@ public sealed partial class HubConnections(
         }
     }
 
-    public bool Holds(string member)
+    public bool IsConnected(string member)
     {
         lock (_gate)
         {
@@ -119,7 +119,7 @@ public sealed partial class HubConnections(
                     IsWebSocket = connection.Features.Get<SocketConnection>() is not null,
                 };
                 connection.Protocol = new WatchedProtocol(connection.Protocol, live, spent =>
-                    Farewell(spent, ByeCode.TooManyErrors)
+                    CloseWithBye(spent, ByeCode.TooManyErrors)
                 );
                 caller.Connection = live;
                 Add(live);
@@ -175,7 +175,7 @@ public sealed partial class HubConnections(
         meter.Connection(1);
         if (!live.IsProgram)
         {
-            DeviceCame?.Invoke(live);
+            DeviceConnected?.Invoke(live);
         }
 
         if (first)
@@ -185,12 +185,12 @@ public sealed partial class HubConnections(
 
         if (oldest is not null)
         {
-            Farewell(oldest, ByeCode.TooManyConnections);
+            CloseWithBye(oldest, ByeCode.TooManyConnections);
         }
 
         if (Volatile.Read(ref _drain) is > 0 and var within)
         {
-            Farewell(live, ByeCode.Draining, within);
+            CloseWithBye(live, ByeCode.Draining, within);
         }
     }
 
@@ -203,16 +203,16 @@ public sealed partial class HubConnections(
         Volatile.Write(ref _drain, within);
         foreach (var live in _all.Values)
         {
-            Farewell(live, ByeCode.Draining, within);
+            CloseWithBye(live, ByeCode.Draining, within);
         }
     }
 
     /// <summary>Closes all connections with a short reconnect delay, so that the clients move to other nodes.</summary>
-    public void SendOn()
+    public void MoveAllToOtherNodes()
     {
         foreach (var live in Each)
         {
-            Farewell(live, ByeCode.Draining, FarewellMilliseconds, ReconnectDelay.Soon());
+            CloseWithBye(live, ByeCode.Draining, ByeMilliseconds, ReconnectDelay.Soon());
         }
     }
 
@@ -220,7 +220,7 @@ public sealed partial class HubConnections(
     /// Sends a <c>bye</c> event with the reason. The connection is aborted after <paramref name="within"/> milliseconds
     /// unless it has left.
     /// </summary>
-    public void Farewell(LiveConnection live, ByeCode code, long within = FarewellMilliseconds, int? returnAfter = null)
+    public void CloseWithBye(LiveConnection live, ByeCode code, long within = ByeMilliseconds, int? returnAfter = null)
     {
         if (live.TryCutAt(time.Milliseconds() + within))
         {
@@ -247,12 +247,12 @@ public sealed partial class HubConnections(
 
         if (now >= _stuckFrom)
         {
-            SendOffStuck(now);
+            CloseStuck(now);
         }
     }
 
     /// <summary>Also notes the earliest time at which another scan can find a stuck write.</summary>
-    private void SendOffStuck(long now)
+    private void CloseStuck(long now)
     {
         _stuckFrom = now + StuckMilliseconds;
         foreach (var live in Each.Where(static live => live.CutAt == 0))
@@ -267,7 +267,7 @@ public sealed partial class HubConnections(
                 // ends it.
                 LogSlow(live.Id);
                 meter.Slow();
-                Farewell(live, ByeCode.Slow);
+                CloseWithBye(live, ByeCode.Slow);
             }
         }
     }
@@ -278,7 +278,7 @@ public sealed partial class HubConnections(
         foreach (var seat in live.Seats.TakeAll())
         {
             relays.Find(seat.Gathering)?.Leave(seat);
-            _ = relays.Gate(seat.Gathering).Submit(new Exit(live.Actor, live.Id, Lost: true));
+            _ = relays.GetBatcher(seat.Gathering).Submit(new Exit(live.Actor, live.Id, Lost: true));
         }
     }
 
@@ -314,7 +314,7 @@ public sealed partial class HubConnections(
             try
             {
                 await outlet.WriteAsync(Events.Bye(code, ReconnectDelay.ReturnAfter(code)));
-                await Task.Delay((int)FarewellMilliseconds);
+                await Task.Delay((int)ByeMilliseconds);
             }
             finally
             {

@@ -84,7 +84,7 @@ public sealed class LiveConnection
     /// Runs a join or leave after the previous one has finished. Hub calls run concurrently, and a leave must not
     /// overtake its join.
     /// </summary>
-    public async Task<T> Move<T>(Func<Task<T>> move)
+    public async Task<T> RunJoinOrLeave<T>(Func<Task<T>> move)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await Interlocked.Exchange(ref _lastMove, done.Task);
@@ -140,7 +140,7 @@ public sealed class LiveConnection
     }
 
     /// <summary>Marks the seat as ready for frames once the answer to Join has been sent.</summary>
-    public void Seat(RelaySeat seat) => _outlet.Seat(seat);
+    public void MarkReadyAfterFlush(RelaySeat seat) => _outlet.MarkReadyAfterFlush(seat);
 
     /// <summary>Plans the abort, or returns false if one is planned already.</summary>
     public bool TryCutAt(long at) => Interlocked.CompareExchange(ref _cutAt, at, 0) == 0;

@@ -19,7 +19,7 @@ public abstract class Outlet
     public abstract ValueTask WriteAsync(ReadyMessage message);
 
     /// <summary>Marks a room's seat as ready for frames once the answer to Join has been sent.</summary>
-    public virtual void Seat(RelaySeat seat) => seat.Ready = true;
+    public virtual void MarkReadyAfterFlush(RelaySeat seat) => seat.Ready = true;
 
     /// <summary>Ends the connection after what was written has been sent.</summary>
     public abstract void Abort();
@@ -39,7 +39,7 @@ public sealed class HubOutlet(HubConnectionContext connection) : Outlet
 
     public override ValueTask WriteAsync(ReadyMessage message) => _frames.SendAsync(message);
 
-    public override void Seat(RelaySeat seat) => _frames.AfterFlush(() => seat.Ready = true);
+    public override void MarkReadyAfterFlush(RelaySeat seat) => _frames.AfterFlush(() => seat.Ready = true);
 
     public override void Abort() => connection.Abort();
 

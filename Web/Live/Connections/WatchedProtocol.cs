@@ -28,7 +28,7 @@ public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connectio
         inner.WriteMessage(message, output);
         if (message is CompletionMessage { Result: Joined { Seat: { } seat } })
         {
-            connection.Seat(seat);
+            connection.MarkReadyAfterFlush(seat);
         }
     }
 
@@ -43,7 +43,10 @@ public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connectio
             return false;
         }
 
-        if (connection.Errors.Message() || (message is InvocationBindingFailureMessage && connection.Errors.Error()))
+        if (
+            connection.Errors.CountMessage()
+            || (message is InvocationBindingFailureMessage && connection.Errors.CountError())
+        )
         {
             spent(connection);
         }
@@ -56,7 +59,7 @@ public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connectio
             && connection.Voice is { } voice
         )
         {
-            voice.Listening?.Ear?.Confirm(bytes);
+            voice.Listening?.Listener?.Confirm(bytes);
             message = PingMessage.Instance;
         }
 

@@ -25,7 +25,7 @@ public sealed class FeedAccess(
     public FeedPass? ForMember(string id, HttpContext context)
     {
         var (member, session) = (context.User.Member(), context.User.Session());
-        return RoomId.IsMeeting(id) ? new FeedPass(id, member, FindSeat, Ask) : null;
+        return RoomId.IsMeeting(id) ? new FeedPass(id, member, FindSeat, Authorize) : null;
 
         RelaySeat? FindSeat() =>
             connections
@@ -35,7 +35,7 @@ public sealed class FeedAccess(
                 .FirstOrDefault(static seat => seat is not null);
 
         // In a cluster their seat may be on another node.
-        async Task<Refusal?> Ask() =>
+        async Task<Refusal?> Authorize() =>
             await sessions.FindAsync(session, CancellationToken.None) is null
             || await actors.Find(member) is not { } actor
                 ? CommonRefusals.NotFound

@@ -100,7 +100,7 @@ internal sealed class FeedCache(Feed feed)
     /// of a screen.
     /// </summary>
     /// <param name="rate">Bytes a second that each viewer can be sent.</param>
-    public bool SkipsFrom(CachedFrame[] frames, int next, bool isNewcomer, int rate, long now)
+    public bool ShouldAwaitKeyFrame(CachedFrame[] frames, int next, bool isNewcomer, int rate, long now)
     {
         var keyBytes = frames[0].Message.Payload.Length;
         var behind = frames[^1].Through - frames[Math.Max(0, next - 1)].Through;

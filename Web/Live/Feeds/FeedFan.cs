@@ -58,7 +58,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         viewer.SentAt = viewer.CameAt = time.Milliseconds();
         // A polling viewer whose last poll was marked as behind is still behind.
         viewer.LacksSince =
-            _list is { } list && viewer.Told == list.Behind.Tag ? viewer.CameAt - BehindMilliseconds : null;
+            _list is { } list && viewer.SentListTag == list.Behind.Tag ? viewer.CameAt - BehindMilliseconds : null;
         FeedViewer[] own;
         lock (_gate)
         {
@@ -119,7 +119,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     /// Measures the viewers and the rate that each can be sent, as a report for the grain. Call it only from the thread
     /// that runs the rounds.
     /// </summary>
-    public FeedAudience Audience()
+    public FeedAudience MeasureAudience()
     {
         _rate = budget.RatesOf(room)?.ForPictures(_viewers.Length) ?? int.MaxValue;
         lock (_gate)
@@ -145,9 +145,9 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         _behind.Clear();
         foreach (var viewer in _viewers)
         {
-            var lacks = screen is not null && screen.HasChangedSince(viewer.LastOf(screen.Feed));
+            var lacks = screen is not null && screen.HasChangedSince(viewer.GetLastFrame(screen.Feed));
             viewer.LacksSince = lacks ? viewer.LacksSince ?? now : null;
-            if (now - viewer.LacksSince >= BehindMilliseconds && viewer.Told != _list?.Behind.Tag)
+            if (now - viewer.LacksSince >= BehindMilliseconds && viewer.SentListTag != _list?.Behind.Tag)
             {
                 _behind.Enqueue(viewer);
             }
@@ -162,7 +162,9 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
             return TimeSpan.Zero;
         }
 
-        var seen = viewers.Where(it => it.IsReady(now) && it.Pass.Holds(now)).Select(it => it.LastOf(screen.Feed));
+        var seen = viewers
+            .Where(it => it.IsReady(now) && it.Pass.IsValid(now))
+            .Select(it => it.GetLastFrame(screen.Feed));
         var backlog = TimeSpan.FromSeconds((double)screen.Backlog(seen, viewers.Length) / viewers.Length / _rate);
         return backlog < MinBacklog ? TimeSpan.Zero : backlog;
     }
@@ -174,7 +176,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     /// Sends the next part of the round. Hall screens go first, then notices to viewers who are behind, then
     /// latecomers, then the rest.
     /// </summary>
-    public RoundStep Part()
+    public RoundStep SendPart()
     {
         var (viewers, now, cost) = (_viewers, time.Milliseconds(), 0L);
         foreach (var hall in _halls)
@@ -245,7 +247,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
                     return false;
                 }
 
-                if (!feed.HasChangedSince(viewer.LastOf(feed.Feed)))
+                if (!feed.HasChangedSince(viewer.GetLastFrame(feed.Feed)))
                 {
                     viewer.LacksSince = null;
                     Notify(viewer, list, now, ref cost);
@@ -263,9 +265,9 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     private bool Serve(FeedViewer viewer, FeedCache feed, Traffic kind, long now, ref long cost)
     {
         var frames = feed.Frames;
-        var seen = viewer.LastOf(feed.Feed);
+        var seen = viewer.GetLastFrame(feed.Feed);
         var next = FeedCache.Next(frames, seen);
-        if (next == frames.Length || feed.SkipsFrom(frames, next, isNewcomer: seen is null, _rate, now))
+        if (next == frames.Length || feed.ShouldAwaitKeyFrame(frames, next, isNewcomer: seen is null, _rate, now))
         {
             if (seen is null && next < frames.Length && _awaitingKey.Count < MaxAwaitingKey)
             {
@@ -292,12 +294,12 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     private void Notify(FeedViewer viewer, FeedList open, long now, ref long cost)
     {
         var list = now - viewer.LacksSince >= BehindMilliseconds ? open.Behind : open;
-        if (viewer.Told == list.Tag && now - viewer.SentAt < KeepAliveMilliseconds)
+        if (viewer.SentListTag == list.Tag && now - viewer.SentAt < KeepAliveMilliseconds)
         {
             return;
         }
 
-        viewer.Told = list.Tag;
+        viewer.SentListTag = list.Tag;
         Send(viewer, list.Message, now, ref cost);
         foreach (var closed in viewer.Seen.Keys.Where(seen => !Array.Exists(_feeds, it => it.Feed.Number == seen)))
         {
@@ -306,7 +308,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     }
 
     private static bool MayBeSent(FeedViewer viewer, long now) =>
-        !viewer.IsOver && viewer.IsReady(now) && viewer.Pass.Holds(now);
+        !viewer.IsOver && viewer.IsReady(now) && viewer.Pass.IsValid(now);
 
     private static void Send(FeedViewer viewer, ReadyMessage message, long now, ref long cost)
     {

@@ -37,6 +37,6 @@ internal sealed class FeedList(OpenFeeds feeds, bool camerasPaused, bool isBehin
             Behind = isBehind ? true : (bool?)null,
         };
         var header = default(FrameHeader) with { Traits = FrameTraits.List };
-        return ReadyMessage.FromBytes(header.Before(JsonSerializer.SerializeToUtf8Bytes(list, ApiJson.Options)));
+        return ReadyMessage.FromBytes(header.WithPayload(JsonSerializer.SerializeToUtf8Bytes(list, ApiJson.Options)));
     }
 }

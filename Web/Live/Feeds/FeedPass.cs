@@ -6,8 +6,8 @@ namespace Web.Live;
 /// </summary>
 /// <param name="holder">The id of the member, the guest or the screen.</param>
 /// <param name="findSeat">Returns the holder's seat on this node, or null.</param>
-/// <param name="ask">Returns null if the holder may watch now, or else the refusal.</param>
-public sealed class FeedPass(string gathering, string holder, Func<RelaySeat?> findSeat, Func<Task<Refusal?>> ask)
+/// <param name="authorize">Returns null if the holder may watch now, or else the refusal.</param>
+public sealed class FeedPass(string gathering, string holder, Func<RelaySeat?> findSeat, Func<Task<Refusal?>> authorize)
 {
     private const long RenewMilliseconds = 1_500;
     private const long LapseMilliseconds = 2_800;
@@ -21,10 +21,10 @@ public sealed class FeedPass(string gathering, string holder, Func<RelaySeat?> f
     /// <summary>Whether it is for the screen in the meeting hall, which is served first.</summary>
     public bool IsHall { get; init; }
 
-    public bool Holds(long now) =>
+    public bool IsValid(long now) =>
         _seat is { } seat ? IsTaken(seat) : now - Volatile.Read(ref _confirmedAt) < LapseMilliseconds;
 
-    public bool IsDue(long now) =>
+    public bool NeedsRenewal(long now) =>
         _seat is { } seat ? !IsTaken(seat) : now - Volatile.Read(ref _confirmedAt) >= RenewMilliseconds;
 
     /// <summary>Checks the permission again. Returns null if it is still valid, or else the refusal.</summary>
@@ -38,7 +38,7 @@ public sealed class FeedPass(string gathering, string holder, Func<RelaySeat?> f
         }
 
         _seat = null;
-        var refusal = await ask();
+        var refusal = await authorize();
         Volatile.Write(ref _confirmedAt, refusal is null ? now : now - LapseMilliseconds);
         return refusal;
     }

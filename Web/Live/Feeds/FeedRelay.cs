@@ -22,10 +22,10 @@ internal sealed class FeedRelay(
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(200);
     private const long LeaseMilliseconds = 1_000;
 
-    private TaskCompletionSource _woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private TaskCompletionSource _signal = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Task _leasing = Task.CompletedTask;
     private long _leasedAt = -LeaseMilliseconds;
-    private int[] _askedKeys = [];
+    private int[] _requestedKeys = [];
     private long _checkedAt;
 
     public FeedFan Fan { get; } = new(gathering, budget, time);
@@ -33,18 +33,18 @@ internal sealed class FeedRelay(
     public Task Changed(OpenFeeds feeds)
     {
         Fan.Take(feeds);
-        Wake();
+        SignalLoop();
         return Task.CompletedTask;
     }
 
     public Task Frame(byte[] frame)
     {
         Fan.Take(frame);
-        Wake();
+        SignalLoop();
         return Task.CompletedTask;
     }
 
-    public void Wake() => Volatile.Read(ref _woken).TrySetResult();
+    public void SignalLoop() => Volatile.Read(ref _signal).TrySetResult();
 
     /// <summary>Runs until <paramref name="isDone"/> says so.</summary>
     public async Task RunAsync(Func<bool> isDone)
@@ -61,7 +61,7 @@ internal sealed class FeedRelay(
                 log.Fault(fault, $"A round of pictures in {gathering}");
             }
 
-            await _woken.Task.WaitAsync(Tick, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await _signal.Task.WaitAsync(Tick, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         grains.DeleteObjectReference<IFeedObserver>(observer);
@@ -74,13 +74,13 @@ internal sealed class FeedRelay(
         do
         {
             // A frame arrived during a long round. Extend the round, so that the viewers already visited get it too.
-            if (_woken.Task.IsCompleted)
+            if (_signal.Task.IsCompleted)
             {
                 BeginRound();
             }
 
-            step = Fan.Part();
-            KeepUp(observer);
+            step = Fan.SendPart();
+            RenewWhatIsDue(observer);
             if (step == RoundStep.OutOfBudget)
             {
                 await Task.Delay(TrafficBudget.Retry, time);
@@ -94,22 +94,22 @@ internal sealed class FeedRelay(
 
     private void BeginRound()
     {
-        if (_woken.Task.IsCompleted)
+        if (_signal.Task.IsCompleted)
         {
-            Volatile.Write(ref _woken, new(TaskCreationOptions.RunContinuationsAsynchronously));
+            Volatile.Write(ref _signal, new(TaskCreationOptions.RunContinuationsAsynchronously));
         }
 
         Fan.BeginRound();
     }
 
     /// <summary>Renews the lease if it is due or a key frame is wanted, and the passes that are due.</summary>
-    private void KeepUp(IFeedObserver observer)
+    private void RenewWhatIsDue(IFeedObserver observer)
     {
         var (now, wanted) = (time.Milliseconds(), Fan.WantedKeys);
-        _askedKeys = [.. _askedKeys.Intersect(wanted)];
-        if (_leasing.IsCompleted && (now - _leasedAt >= LeaseMilliseconds || wanted.Length > _askedKeys.Length))
+        _requestedKeys = [.. _requestedKeys.Intersect(wanted)];
+        if (_leasing.IsCompleted && (now - _leasedAt >= LeaseMilliseconds || wanted.Length > _requestedKeys.Length))
         {
-            (_leasedAt, _askedKeys) = (now, wanted);
+            (_leasedAt, _requestedKeys) = (now, wanted);
             _leasing = LeaseAsync(observer);
         }
 
@@ -121,7 +121,7 @@ internal sealed class FeedRelay(
         _checkedAt = now;
         foreach (var viewer in Fan.Viewers)
         {
-            if (viewer.Renewal.IsCompleted && viewer.Pass.IsDue(now))
+            if (viewer.Renewal.IsCompleted && viewer.Pass.NeedsRenewal(now))
             {
                 viewer.Renewal = RenewAsync(viewer, now);
             }
@@ -132,7 +132,7 @@ internal sealed class FeedRelay(
     {
         try
         {
-            var asking = grains.GetGrain<IFeedGrain>(gathering).Watch(node, observer, Fan.Audience());
+            var asking = grains.GetGrain<IFeedGrain>(gathering).Watch(node, observer, Fan.MeasureAudience());
             if (await asking.WaitAsync(CommandBatcher.MaxAttempt) is { } open)
             {
                 await Changed(open);

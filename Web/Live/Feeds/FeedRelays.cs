@@ -43,7 +43,7 @@ public sealed class FeedRelays(
             return Results.Empty;
         }
 
-        var viewer = new PollViewer(pass!) { Told = list };
+        var viewer = new PollViewer(pass!) { SentListTag = list };
         if (!viewer.TryStartAfter(after))
         {
             return Answers.Refused(CommonRefusals.Invalid);
@@ -103,7 +103,7 @@ public sealed class FeedRelays(
             var relay = isNew ? new FeedRelay(id, options.Node, grains, budget, time, log) : held.Relay;
             _relays[id] = (relay, time.Milliseconds());
             relay.Fan.Add(viewer);
-            relay.Wake();
+            relay.SignalLoop();
             if (isNew)
             {
                 // The relay outlives the request, and must not keep its context in memory.

@@ -17,7 +17,7 @@ internal abstract class FeedViewer(FeedPass pass)
     public Dictionary<int, uint> Seen { get; } = [];
 
     /// <summary>The tag of the last feed list that it was sent.</summary>
-    public string? Told { get; set; }
+    public string? SentListTag { get; set; }
 
     /// <summary>When it started to watch, in monotonic milliseconds.</summary>
     public long CameAt { get; set; }
@@ -33,7 +33,7 @@ internal abstract class FeedViewer(FeedPass pass)
 
     public bool IsOver => _isOver;
 
-    public uint? LastOf(Feed feed) => Seen.TryGetValue(feed.Number, out var number) ? number : null;
+    public uint? GetLastFrame(Feed feed) => Seen.TryGetValue(feed.Number, out var number) ? number : null;
 
     /// <summary>False while it has not consumed what it was sent before.</summary>
     public abstract bool IsReady(long now);

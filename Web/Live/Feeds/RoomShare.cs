@@ -20,7 +20,7 @@ internal sealed class RoomShare(double earned)
     public double LeftForHall { get; set; } = HallBurst;
 
     /// <summary>When the room last had something to send, in monotonic milliseconds.</summary>
-    public long AskedAt { get; set; }
+    public long LastUsedAt { get; set; }
 
     /// <summary>The room's recent bytes a second, and how much of that was music or a film's sound.</summary>
     public (double All, double Sound) Rate { get; private set; }

@@ -45,7 +45,7 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
     private readonly Dictionary<string, RoomShare> _rooms = new(StringComparer.Ordinal);
 
     /// <summary>The last waiter in the queue of each room and kind.</summary>
-    private readonly Dictionary<(string Room, Traffic Kind), Task> _lines = [];
+    private readonly Dictionary<(string Room, Traffic Kind), Task> _queues = [];
     private double _left;
     private double _earnedByEach;
     private double _liveDebt;
@@ -115,8 +115,8 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
         Task before;
         lock (_gate)
         {
-            before = _lines.GetValueOrDefault((room, kind), Task.CompletedTask);
-            _lines[(room, kind)] = turn.Task;
+            before = _queues.GetValueOrDefault((room, kind), Task.CompletedTask);
+            _queues[(room, kind)] = turn.Task;
         }
 
         try
@@ -132,9 +132,9 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
         {
             lock (_gate)
             {
-                if (_lines[(room, kind)] == turn.Task)
+                if (_queues[(room, kind)] == turn.Task)
                 {
-                    _lines.Remove((room, kind));
+                    _queues.Remove((room, kind));
                 }
             }
 
@@ -149,7 +149,7 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
             _rooms[room] = share = new RoomShare(_earnedByEach);
         }
 
-        share.AskedAt = time.Milliseconds();
+        share.LastUsedAt = time.Milliseconds();
         share.Fill(_earnedByEach, Rate * BurstSeconds / _rooms.Count);
         return share;
     }
@@ -177,7 +177,7 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
         foreach (var (room, share) in _rooms)
         {
             share.Measure(seconds);
-            if (time.Milliseconds() - share.AskedAt >= IdleMilliseconds)
+            if (time.Milliseconds() - share.LastUsedAt >= IdleMilliseconds)
             {
                 _rooms.Remove(room);
             }

@@ -58,7 +58,7 @@ public sealed class BranchWatches(
     }
 
     /// <summary>Reloads the watched branches' paths in the organisation tree, which decide who may watch.</summary>
-    public async Task Locate()
+    public async Task ReloadPaths()
     {
         foreach (var node in _watchers.Keys)
         {

@@ -80,7 +80,7 @@ public sealed class GatewayListener(
     {
         // Clear the cache first, so that a connection made from now on reloads it, and an earlier one gets the push
         // below.
-        running.Forget();
+        running.Invalidate();
         var only = news.Only is { } some ? new HashSet<string>(some, StringComparer.Ordinal) : null;
         var invited = await running.Invited(news.Gathering.Info, connections.All.Select(static it => it.Member));
         var encoded = new Dictionary<Mine, ReadyMessage>();
@@ -134,7 +134,7 @@ public sealed class GatewayListener(
     {
         try
         {
-            if (await actors.Again(member) is { } actor)
+            if (await actors.Reload(member) is { } actor)
             {
                 foreach (var device in devices)
                 {

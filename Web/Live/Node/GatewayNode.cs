@@ -39,16 +39,16 @@ public sealed class GatewayNode(
     ILogger<GatewayNode> logger
 ) : BackgroundService
 {
-    public static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(250);
-    public const int TurnsASecond = 4;
-    public const int TurnsARenewal = 40;
+    public static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(250);
+    public const int TicksPerSecond = 4;
+    public const int TicksPerRenewal = 40;
     private static readonly TimeSpan MaxDrain = TimeSpan.FromSeconds(10);
 
     /// <summary>
     /// From this many sockets on, the heap is so large that a blocking garbage collection is heard as a gap in the
     /// sound.
     /// </summary>
-    private const int Crowd = 1_000;
+    private const int MinSocketsForLowLatency = 1_000;
 
     /// <summary>
     /// From this many seats on, heavy background work is told of the live rooms. Fewer need only the half core that
@@ -61,7 +61,7 @@ public sealed class GatewayNode(
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         _listener = grains.Observe<IGatewayObserver>(listener);
-        connections.DeviceCame += visits.Came;
+        connections.DeviceConnected += visits.RecordConnection;
         connections.MemberChanged += online.Changed;
         connections.Left += branches.Unwatch;
         connections.Left += reflections.Unwatch;
@@ -73,31 +73,35 @@ public sealed class GatewayNode(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Turn, time);
-        var (slow, checking, reading, below) = (
+        using var timer = new PeriodicTimer(TickInterval, time);
+        var (slow, checkingSessions, checkingStudy, checkingReflections) = (
             Task.CompletedTask,
             Task.CompletedTask,
             Task.CompletedTask,
             Task.CompletedTask
         );
-        var (routing, following) = (Task.CompletedTask, Task.CompletedTask);
-        for (var turn = 0L; ; turn++)
+        var (routing, checkingRights) = (Task.CompletedTask, Task.CompletedTask);
+        for (var tick = 0L; ; tick++)
         {
             // Heavy work takes only what the rooms leave, so it is no reason to slow them.
             pace.Adjust(Environment.CpuUsage.TotalTime - HeavyWork.Processor, admission.Waiting);
             Try("sweep", connections.Sweep);
             // New study items and reflections (comments) reach their readers within a second. Checking the latter may
             // cost a send to thousands.
-            below = below.IsCompleted && turn % 3 == 0 ? Try("reflections", reflections.Look) : below;
-            reading = reading.IsCompleted && turn % 2 == 0 ? Try("study", study.Look) : reading;
-            if (turn % (TurnsASecond * sockets.HeartbeatSeconds) == 0)
+            checkingReflections =
+                checkingReflections.IsCompleted && tick % 3 == 0
+                    ? Try("reflections", reflections.PushChanges)
+                    : checkingReflections;
+            checkingStudy =
+                checkingStudy.IsCompleted && tick % 2 == 0 ? Try("study", study.PushChanges) : checkingStudy;
+            if (tick % (TicksPerSecond * sockets.HeartbeatSeconds) == 0)
             {
                 Try("beat", sockets.SendHeartbeats);
                 pace.Encrypted = sockets.Encrypted;
-                AvoidLongCollections(sockets.Count >= Crowd);
+                AvoidLongCollections(sockets.Count >= MinSocketsForLowLatency);
             }
 
-            if (turn % TurnsASecond == 0)
+            if (tick % TicksPerSecond == 0)
             {
                 Try("polls", polls.CheckHeartbeats);
                 if (relays.All.Sum(static relay => relay.Fan.Members) >= LiveSeats)
@@ -107,10 +111,10 @@ public sealed class GatewayNode(
 
                 routing = routing.IsCompleted ? Try("poll router", polls.Register) : routing;
                 // This runs apart from the duties that call grains, because ending a session must not wait for a silo.
-                checking = checking.IsCompleted ? Try("sessions", sessions.Check) : checking;
-                following = following.IsCompleted ? Try("rights", rights.Check) : following;
+                checkingSessions = checkingSessions.IsCompleted ? Try("sessions", sessions.Check) : checkingSessions;
+                checkingRights = checkingRights.IsCompleted ? Try("rights", rights.Check) : checkingRights;
                 // A duty that hangs must not be started over and over, nor hold up the sweep.
-                slow = slow.IsCompleted ? Duties(turn % TurnsARenewal == 0) : slow;
+                slow = slow.IsCompleted ? RunGrainDuties(tick % TicksPerRenewal == 0) : slow;
                 _ = Try("readers", () => readers.Report());
             }
 
@@ -151,7 +155,7 @@ public sealed class GatewayNode(
         }
     }
 
-    private async Task Duties(bool renewal)
+    private async Task RunGrainDuties(bool renewal)
     {
         await Try("online", () => online.Report(renewal));
         await Try("relays", relays.Sweep);
@@ -160,7 +164,7 @@ public sealed class GatewayNode(
         if (renewal)
         {
             await Try("branches", branches.Renew);
-            Try("actors", () => actors.Sweep(connections.Holds));
+            Try("actors", () => actors.Sweep(connections.IsConnected));
         }
     }
 

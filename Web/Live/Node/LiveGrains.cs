@@ -32,18 +32,19 @@ public interface ILiveGrains
 public sealed class LiveGrains(IGrainFactory factory) : ILiveGrains
 {
     public IRoomGrain Room(string id) =>
-        RoomId.IsChat(id) ? factory.Known<IChatGrain>(id)
-        : RoomId.IsGroup(id) ? factory.Known<IBreakoutGrain>(id)
-        : factory.Known<IGatheringGrain>(id);
+        RoomId.IsChat(id) ? factory.GetCachedGrain<IChatGrain>(id)
+        : RoomId.IsGroup(id) ? factory.GetCachedGrain<IBreakoutGrain>(id)
+        : factory.GetCachedGrain<IGatheringGrain>(id);
 
-    public IReflectionsGrain Reflections(string item) => factory.Known<IReflectionsGrain>(item);
+    public IReflectionsGrain Reflections(string item) => factory.GetCachedGrain<IReflectionsGrain>(item);
 
-    public IMemberGrain Member(string id) => factory.Known<IMemberGrain>(id);
+    public IMemberGrain Member(string id) => factory.GetCachedGrain<IMemberGrain>(id);
 
-    public IBranchGrain Branch(string node) => factory.Known<IBranchGrain>(node);
+    public IBranchGrain Branch(string node) => factory.GetCachedGrain<IBranchGrain>(node);
 
-    public IGatewayDirectoryGrain Directory => factory.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key);
-    public IOperationsGrain Operations => factory.Known<IOperationsGrain>(IOperationsGrain.Key);
+    public IGatewayDirectoryGrain Directory =>
+        factory.GetCachedGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key);
+    public IOperationsGrain Operations => factory.GetCachedGrain<IOperationsGrain>(IOperationsGrain.Key);
 
     public T Observe<T>(IGrainObserver observer)
         where T : IGrainObserver => factory.CreateObjectReference<T>(observer);

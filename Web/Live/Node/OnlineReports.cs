@@ -13,17 +13,17 @@ namespace Web.Live;
 public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogger<OnlineReports> logger)
 {
     /// <summary>Reports are sent in groups of this size, so that the calls share network packets.</summary>
-    private const int AtOnce = 64;
+    private const int MaxConcurrentReports = 64;
 
     private readonly Dictionary<string, Branch> _branches = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, HashSet<string>> _places = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, HashSet<string>> _organisationsByMember = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
 
     public void Changed(LiveConnection connection, bool online)
     {
         lock (_gate)
         {
-            Place(connection.Member, online ? PlacesOf(connection.Actor) : []);
+            SetOrganisations(connection.Member, online ? GetOrganisations(connection.Actor) : []);
         }
     }
 
@@ -32,16 +32,16 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
     {
         lock (_gate)
         {
-            if (_places.ContainsKey(actor.Member))
+            if (_organisationsByMember.ContainsKey(actor.Member))
             {
-                Place(actor.Member, PlacesOf(actor));
+                SetOrganisations(actor.Member, GetOrganisations(actor));
             }
         }
     }
 
-    private void Place(string member, HashSet<string> now)
+    private void SetOrganisations(string member, HashSet<string> now)
     {
-        var before = _places.GetValueOrDefault(member) ?? [];
+        var before = _organisationsByMember.GetValueOrDefault(member) ?? [];
         foreach (var node in before.Where(node => !now.Contains(node)))
         {
             Changed(node, member, online: false);
@@ -54,15 +54,15 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
 
         if (now.Count == 0)
         {
-            _places.Remove(member);
+            _organisationsByMember.Remove(member);
         }
         else
         {
-            _places[member] = now;
+            _organisationsByMember[member] = now;
         }
     }
 
-    private static HashSet<string> PlacesOf(Actor actor) =>
+    private static HashSet<string> GetOrganisations(Actor actor) =>
         [
             .. actor
                 .Memberships.Select(static m => m.Path)
@@ -86,7 +86,7 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
             due = [.. _branches.Where(it => all || it.Value.Moved is not null || !it.Value.IsKnown)];
         }
 
-        foreach (var some in due.Chunk(AtOnce))
+        foreach (var some in due.Chunk(MaxConcurrentReports))
         {
             await Task.WhenAll(some.Select(it => Report(it.Key, it.Value)));
         }
@@ -96,8 +96,8 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
     {
         try
         {
-            branch.IsKnown = branch.IsKnown && await Amend(node, branch);
-            await (branch.IsKnown ? Task.CompletedTask : Whole(node, branch));
+            branch.IsKnown = branch.IsKnown && await ReportChanges(node, branch);
+            await (branch.IsKnown ? Task.CompletedTask : ReportAllMembers(node, branch));
             branch.IsKnown = true;
             lock (_gate)
             {
@@ -111,17 +111,19 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
         }
     }
 
-    private Task<bool> Amend(string node, Branch branch)
+    private Task<bool> ReportChanges(string node, Branch branch)
     {
         lock (_gate)
         {
             var moved = (branch.Moved ?? []).ToLookup(branch.Online.Contains);
             branch.Moved = null;
-            return grains.Branch(node).Amend(options.Node, [.. moved[true]], [.. moved[false]], branch.Online.Count);
+            return grains
+                .Branch(node)
+                .ReportChanges(options.Node, [.. moved[true]], [.. moved[false]], branch.Online.Count);
         }
     }
 
-    private Task Whole(string node, Branch branch)
+    private Task ReportAllMembers(string node, Branch branch)
     {
         lock (_gate)
         {

@@ -11,15 +11,15 @@ public sealed class OpenPages(HubConnections connections) : IWebFeature
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(400);
 
     /// <summary>The notices that are in their pause, and whether each was repeated meanwhile.</summary>
-    private readonly Dictionary<Notice, bool> _again = [];
+    private readonly Dictionary<Notice, bool> _paused = [];
 
     public async Task Notify(Notice notice)
     {
-        lock (_again)
+        lock (_paused)
         {
-            if (!_again.TryAdd(notice, false))
+            if (!_paused.TryAdd(notice, false))
             {
-                _again[notice] = true;
+                _paused[notice] = true;
                 return;
             }
         }
@@ -28,7 +28,7 @@ public sealed class OpenPages(HubConnections connections) : IWebFeature
         {
             Push(notice);
             await Task.Delay(Pause);
-        } while (IsAgain(notice));
+        } while (WasRepeated(notice));
     }
 
     private void Push(Notice notice)
@@ -40,11 +40,11 @@ public sealed class OpenPages(HubConnections connections) : IWebFeature
         }
     }
 
-    private bool IsAgain(Notice notice)
+    private bool WasRepeated(Notice notice)
     {
-        lock (_again)
+        lock (_paused)
         {
-            return _again.Remove(notice, out var again) && again && _again.TryAdd(notice, false);
+            return _paused.Remove(notice, out var again) && again && _paused.TryAdd(notice, false);
         }
     }
 }

@@ -33,7 +33,7 @@ public sealed class PageService(
 
         var live = await branches.Watch(caller, await actors.Get(caller), node);
         // Cached rights may be stale right after a member founds or joins a branch, so reload them.
-        if (live is null && OutsideTree.IsId(node) && await actors.Again(caller.Member) is { } fresh)
+        if (live is null && OutsideTree.IsId(node) && await actors.Reload(caller.Member) is { } fresh)
         {
             live = await branches.Watch(caller, caller.Actor = fresh, node);
         }

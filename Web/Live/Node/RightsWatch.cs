@@ -54,7 +54,7 @@ public sealed class RightsWatch(
         await Task.WhenAll(concerned.Select(Refresh));
         if (changed.Anybody)
         {
-            await FollowTree();
+            await ApplyTreeMoves();
         }
 
         foreach (var seat in concerned.SelectMany(static connection => connection.Seats.All))
@@ -63,7 +63,7 @@ public sealed class RightsWatch(
             // check.
             relays
                 .Find(seat.Gathering)
-                ?.Review.Follow(
+                ?.Review.ReviewIfRightsChanged(
                     seat,
                     RoomId.IsChat(seat.Gathering) && changed.Members.Contains(seat.Connection.Member)
                 );
@@ -80,7 +80,7 @@ public sealed class RightsWatch(
     {
         if (await actors.Find(connection.Member) is not { } actor)
         {
-            connections.Farewell(connection, ByeCode.SignedOut);
+            connections.CloseWithBye(connection, ByeCode.SignedOut);
             return;
         }
 
@@ -95,9 +95,9 @@ public sealed class RightsWatch(
         connection.Actor = actor;
     }
 
-    private async Task FollowTree()
+    private async Task ApplyTreeMoves()
     {
-        await branches.Locate();
+        await branches.ReloadPaths();
         foreach (var rooms in relays.All.GroupBy(static relay => relay.Room.Info!.Node))
         {
             if (await organisation.Node(rooms.Key, CancellationToken.None) is not { } node)
@@ -107,7 +107,7 @@ public sealed class RightsWatch(
 
             foreach (var relay in rooms)
             {
-                relay.Review.FollowTree(node.Path);
+                relay.Review.ReviewIfMoved(node.Path);
             }
         }
     }

@@ -27,12 +27,12 @@ public sealed class RunningGatheringsCache(
     private long _readAt;
 
     /// <summary>Returns the member's gatherings, with live counts if the room is relayed on this node.</summary>
-    public async ValueTask<IReadOnlyList<LiveBrief>> For(Actor actor)
+    public async ValueTask<IReadOnlyList<LiveBrief>> GetForMember(Actor actor)
     {
         // If a full page of gatherings is running, the shared list may be incomplete, so query the member's own.
         var live = await Read() is { Count: < Paging.Max } all
             ? all
-            : await Briefs(gatherings.OfMember(actor.Member, GatheringScope.Live, count: Paging.Max));
+            : await Briefs(gatherings.ListForMember(actor.Member, GatheringScope.Live, count: Paging.Max));
         var mine = new List<LiveBrief>();
         foreach (var brief in live)
         {
@@ -66,7 +66,7 @@ public sealed class RunningGatheringsCache(
     }
 
     /// <summary>Clears the cache, including a read in progress, which may have missed the latest news.</summary>
-    public void Forget()
+    public void Invalidate()
     {
         lock (_gate)
         {
@@ -90,7 +90,7 @@ public sealed class RunningGatheringsCache(
             if (_reading is null || (_reading.IsCompleted && now - _readAt >= TrustMilliseconds))
             {
                 _readAt = now;
-                _reading = Briefs(gatherings.OfSubtree(Everything, GatheringScope.Live, count: Paging.Max));
+                _reading = Briefs(gatherings.ListInSubtree(Everything, GatheringScope.Live, count: Paging.Max));
             }
 
             reading = _reading;

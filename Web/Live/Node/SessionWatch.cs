@@ -53,7 +53,7 @@ public sealed class SessionWatch(
         {
             if (Array.IndexOf(ended, connection.Session) >= 0)
             {
-                connections.Farewell(connection, ByeCode.SignedOut);
+                connections.CloseWithBye(connection, ByeCode.SignedOut);
             }
         }
     }
@@ -85,7 +85,7 @@ public sealed class SessionWatch(
                 sessions.Forget(suspects.Select(static it => it.Session));
             }
 
-            await Compare(doubtful, at);
+            await VerifySessions(doubtful, at);
             Volatile.Write(ref _confirmedAt, at.ToUnixTimeMilliseconds());
         }
         catch (Exception fault)
@@ -105,7 +105,7 @@ public sealed class SessionWatch(
         return _server == before ? listed : null;
     }
 
-    private async Task Compare(LiveConnection[] doubtful, DateTimeOffset now)
+    private async Task VerifySessions(LiveConnection[] doubtful, DateTimeOffset now)
     {
         var ids = doubtful.ToLookup(static it => it.IsProgram, static it => it.Session);
         var open = await ends.Expiries(ids[false], now);
@@ -118,7 +118,7 @@ public sealed class SessionWatch(
             }
             else if (!connection.IsProgram || endedTokens.Contains(connection.Session))
             {
-                connections.Farewell(connection, ByeCode.SignedOut);
+                connections.CloseWithBye(connection, ByeCode.SignedOut);
             }
         }
     }

@@ -21,7 +21,7 @@ public sealed class Visits(
     /// The most reports in flight. Thousands at once would take the database away from the people who are entering a
     /// room.
     /// </summary>
-    public const int AtOnce = 64;
+    public const int MaxConcurrentReports = 64;
 
     /// <summary>More arrivals than this in <see cref="RushSpan"/> are a rush, as after a restart. Visits wait for its end.</summary>
     private const int Rush = 100;
@@ -30,15 +30,15 @@ public sealed class Visits(
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10);
 
     /// <summary>The longest that a report is put off while a crowd is joining a gathering.</summary>
-    private static readonly TimeSpan MaxCrowd = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan MaxWaitInCrowd = TimeSpan.FromMinutes(5);
 
-    private readonly SemaphoreSlim _places = new(AtOnce);
+    private readonly SemaphoreSlim _places = new(MaxConcurrentReports);
     private readonly ConcurrentDictionary<string, DateOnly> _seen = new(StringComparer.Ordinal);
     private int _arrived;
     private long _countedAt,
         _rushAt;
 
-    public void Came(LiveConnection connection)
+    public void RecordConnection(LiveConnection connection)
     {
         var today = calendar.DateOf(time.GetUtcNow());
         if (_seen.GetValueOrDefault(connection.Member) != today)
@@ -82,7 +82,7 @@ public sealed class Visits(
             (
                 Stopwatch.GetElapsedTime(Volatile.Read(ref _rushAt)) < RushSpan
                 && Stopwatch.GetElapsedTime(came) < MaxWait
-            ) || (pace is { IsRush: true } && Stopwatch.GetElapsedTime(came) < MaxCrowd)
+            ) || (pace is { IsRush: true } && Stopwatch.GetElapsedTime(came) < MaxWaitInCrowd)
         )
         {
             await Task.Delay(RushSpan);

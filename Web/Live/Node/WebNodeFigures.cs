@@ -28,7 +28,7 @@ public sealed class WebNodeFigures(
     {
         var seconds = Math.Max(0.001, time.GetElapsedTime(_readAt).TotalSeconds);
         _readAt = time.GetTimestamp();
-        double Rate(string name, double unit = 1) => Math.Round(Since(name) / unit / seconds, 1);
+        double Rate(string name, double unit = 1) => Math.Round(GetIncrease(name) / unit / seconds, 1);
         var sample = new NodeSample(
             options.Node,
             time.Now(),
@@ -38,9 +38,9 @@ public sealed class WebNodeFigures(
             Rate(LiveMeter.Refusals),
             Rate(LiveMeter.Frames),
             Rate(LiveMeter.FrameBytes, 1024),
-            Slowest(LiveMeter.PostDuration),
-            Slowest(JournalMetrics.DurationName),
-            Slowest(LiveMeter.Lag),
+            GetP99(LiveMeter.PostDuration),
+            GetP99(JournalMetrics.DurationName),
+            GetP99(LiveMeter.Lag),
             (int)metrics.Total(JournalMetrics.QueueName),
             Rate(LiveMeter.BehindName),
             Rate(LiveMeter.Resyncs),
@@ -68,7 +68,7 @@ public sealed class WebNodeFigures(
         return grains.Operations.Report(new NodeReport(sample, [.. rooms]));
     }
 
-    private double Since(string name)
+    private double GetIncrease(string name)
     {
         var total = metrics.Total(name);
         var before = _totals.GetValueOrDefault(name);
@@ -79,7 +79,7 @@ public sealed class WebNodeFigures(
     /// <summary>
     /// Upper end of the bucket of the 99th percentile since the last report; 0 where nothing was recorded.
     /// </summary>
-    private double Slowest(string name)
+    private double GetP99(string name)
     {
         var (bounds, buckets) = metrics.Buckets(name);
         var before = _buckets.GetValueOrDefault(name);

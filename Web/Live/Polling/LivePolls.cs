@@ -31,10 +31,10 @@ public sealed class LivePolls(
 
     /// <summary>A negotiated id is valid this long, as a client may first try a WebSocket in vain.</summary>
     private const long OfferMilliseconds = 120_000;
-    private static readonly TimeSpan RouterPatience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan RouterTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>Longer than another node holds a poll.</summary>
-    private static readonly TimeSpan AnswerPatience = TimeSpan.FromSeconds(25);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(25);
 
     private readonly string _name = RandomNumberGenerator.GetHexString(NameLength, lowercase: true);
     private readonly ConcurrentDictionary<string, (PollCaller Caller, long At)> _offers = new(StringComparer.Ordinal);
@@ -44,7 +44,7 @@ public sealed class LivePolls(
     private long _lastTicket;
 
     private IPollHost Reference => field ??= grains.CreateObjectReference<IPollHost>(this);
-    private IPollRouterGrain Router => grains.Known<IPollRouterGrain>(IPollRouterGrain.Key);
+    private IPollRouterGrain Router => grains.GetCachedGrain<IPollRouterGrain>(IPollRouterGrain.Key);
 
     /// <summary>Returns the id under which the first poll opens a connection.</summary>
     public async Task<string> OfferAsync(PollCaller caller)
@@ -52,7 +52,7 @@ public sealed class LivePolls(
         var id = _name + RandomNumberGenerator.GetHexString(IdLength - NameLength, lowercase: true);
         _offers[id] = (caller, Environment.TickCount64);
         // Ignore a failure, because a client that goes on to use a WebSocket needs no router.
-        await Register().WaitAsync(RouterPatience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Register().WaitAsync(RouterTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return id;
     }
 
@@ -70,7 +70,7 @@ public sealed class LivePolls(
         try
         {
             return await Router.Forward(node, request, Reference, ticket)
-                ? await answer.Task.WaitAsync(AnswerPatience, lifetime.ApplicationStopping)
+                ? await answer.Task.WaitAsync(AnswerTimeout, lifetime.ApplicationStopping)
                 : LongPollAnswer.Unknown;
         }
         catch (Exception fault) when (fault is OrleansException or TimeoutException or OperationCanceledException)

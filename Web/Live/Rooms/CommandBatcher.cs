@@ -38,7 +38,7 @@ public sealed class CommandBatcher(
 
     /// <summary>
     /// A batcher that pauses between batches aims to use at most this share of the grain's time, within
-    /// <see cref="MaxRest"/>.
+    /// <see cref="MaxPause"/>.
     /// </summary>
     private const double BusyShare = 0.1;
 
@@ -46,9 +46,9 @@ public sealed class CommandBatcher(
     private Queue<Waiter> _waiting = new();
     private BatchId _last = new(Guid.NewGuid(), 0);
     private bool _running;
-    private Action? _answered;
+    private Action? _afterAnswers;
 
-    private TimeSpan MaxRest { get; init; }
+    private TimeSpan MaxPause { get; init; }
 
     public bool IsIdle
     {
@@ -65,7 +65,8 @@ public sealed class CommandBatcher(
     /// Creates a second batcher to the same room, for costly commands. It pauses between batches, so that messages do
     /// not wait behind them.
     /// </summary>
-    public CommandBatcher Beside(TimeSpan maxRest) => new(gathering, node, submit, logger) { MaxRest = maxRest };
+    public CommandBatcher CreateThrottled(TimeSpan maxPause) =>
+        new(gathering, node, submit, logger) { MaxPause = maxPause };
 
     public Task<RoomAnswer> Submit(RoomCommand command)
     {
@@ -97,7 +98,7 @@ public sealed class CommandBatcher(
         {
             if (_running)
             {
-                _answered = act;
+                _afterAnswers = act;
             }
 
             return _running;
@@ -108,27 +109,27 @@ public sealed class CommandBatcher(
     {
         // Yield, so that commands submitted at the same moment join the first batch.
         await Task.Yield();
-        while (Next() is { } batch)
+        while (TakeBatch() is { } batch)
         {
             var started = Stopwatch.GetTimestamp();
             var answers = await Send(batch);
             // A pool thread runs its most recently queued work first, so work that this queues runs after the answers
             // below.
-            Interlocked.Exchange(ref _answered, null)?.Invoke();
+            Interlocked.Exchange(ref _afterAnswers, null)?.Invoke();
             for (var i = 0; i < batch.Length; i++)
             {
                 batch[i].SetResult(i < answers.Length ? answers[i] : new RoomAnswer(CommonRefusals.Busy));
             }
 
-            if (MaxRest > TimeSpan.Zero)
+            if (MaxPause > TimeSpan.Zero)
             {
                 var rest = Stopwatch.GetElapsedTime(started) / BusyShare;
-                await Task.Delay(rest < MaxRest ? rest : MaxRest, TimeProvider.System);
+                await Task.Delay(rest < MaxPause ? rest : MaxPause, TimeProvider.System);
             }
         }
 
         // An action may have been registered between the last answers and the end of the loop.
-        Interlocked.Exchange(ref _answered, null)?.Invoke();
+        Interlocked.Exchange(ref _afterAnswers, null)?.Invoke();
     }
 
     private async Task<RoomAnswer[]> Send(Waiter[] batch)
@@ -139,11 +140,11 @@ public sealed class CommandBatcher(
         var commands = Array.ConvertAll(batch, static w => w.Command);
         _last = _last with { Number = _last.Number + 1 };
         string? faultId = null;
-        foreach (var patience in Attempts)
+        foreach (var timeout in Attempts)
         {
             try
             {
-                var answers = await submit(node, commands, _last).WaitAsync(patience);
+                var answers = await submit(node, commands, _last).WaitAsync(timeout);
                 if (!RoomAnswer.AreOvertaken(answers))
                 {
                     return answers;
@@ -170,7 +171,7 @@ public sealed class CommandBatcher(
     private static IEnumerable<ActivityLink> Links(Waiter[] batch) =>
         batch.Skip(1).Where(static w => w.Trace is not null).Select(static w => new ActivityLink(w.Trace!.Value));
 
-    private Waiter[]? Next()
+    private Waiter[]? TakeBatch()
     {
         lock (_gate)
         {

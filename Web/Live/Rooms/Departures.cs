@@ -20,16 +20,18 @@ public sealed class Departures(RelayDirectory relays, ActorReader actors, Visite
     }
 
     /// <summary>Applies a leave that was made offline. Returns null if the session held a seat.</summary>
-    public async Task<Refusal?> LeaveAsync(LiveConnection by, string gathering)
+    public async Task<Refusal?> LeaveAsync(LiveConnection connection, string gathering)
     {
-        if (by.IsProgram || !(await visited.GetAll(by.Member)).Contains(gathering))
+        if (connection.IsProgram || !(await visited.GetAll(connection.Member)).Contains(gathering))
         {
             return GatheringRefusals.NotInside;
         }
 
-        return (await Submit(gathering, by.Actor, new Departure([by.Session], SignedOut: false))).Refusal;
+        return (
+            await Submit(gathering, connection.Actor, new Departure([connection.Session], SignedOut: false))
+        ).Refusal;
     }
 
     private Task<RoomAnswer> Submit(string gathering, Actor actor, Departure departure) =>
-        relays.Gate(gathering).Submit(new Exit(actor, Device: "", Lost: false) { Departure = departure });
+        relays.GetBatcher(gathering).Submit(new Exit(actor, Device: "", Lost: false) { Departure = departure });
 }

@@ -99,7 +99,7 @@ public sealed class FrameWriter(string gathering)
                     continue;
                 }
 
-                if (reader is null && ring.Discreet(seq) is { } subject)
+                if (reader is null && ring.GetPrivateSubject(seq) is { } subject)
                 {
                     (own ??= new HashSet<string>(StringComparer.Ordinal)).Add(subject);
                     officers = true;
@@ -119,8 +119,8 @@ public sealed class FrameWriter(string gathering)
             writer.WriteEndArray();
             if (leftOut)
             {
-                Runs(writer, ring, after, last, reader?.Member);
-                RepliesLeftOut(writer, ring, after, last, reader?.Member);
+                WriteLeftOutRanges(writer, ring, after, last, reader?.Member);
+                WriteLeftOutReplies(writer, ring, after, last, reader?.Member);
             }
         }
 
@@ -132,7 +132,13 @@ public sealed class FrameWriter(string gathering)
     }
 
     // Writes [[reply, the entry that it answers], …], so that clients count replies that they are not shown.
-    private static void RepliesLeftOut(Utf8JsonWriter writer, RelayRing ring, long after, long last, string? reader)
+    private static void WriteLeftOutReplies(
+        Utf8JsonWriter writer,
+        RelayRing ring,
+        long after,
+        long last,
+        string? reader
+    )
     {
         var isBegun = false;
         for (var seq = after + 1; seq <= last; seq++)
@@ -161,7 +167,7 @@ public sealed class FrameWriter(string gathering)
     }
 
     // Writes [[first, last], …], the ranges of entries that the display cap left out.
-    private static void Runs(Utf8JsonWriter writer, RelayRing ring, long after, long last, string? reader)
+    private static void WriteLeftOutRanges(Utf8JsonWriter writer, RelayRing ring, long after, long last, string? reader)
     {
         writer.WriteStartArray("x"u8);
         for (var seq = after + 1; seq <= last; seq++)

@@ -12,7 +12,7 @@ namespace Web.Live;
 public sealed partial class GatheringRelay
 {
     private readonly Lock _reads = new();
-    private Task? _reaching;
+    private Task? _loadingOlder;
 
     /// <summary>
     /// Gives a seat to a connection that the grain has admitted, and returns the entries that it missed or else a
@@ -31,28 +31,28 @@ public sealed partial class GatheringRelay
         // subscription, and may have missed that.
         if (Room.IsClosed && await Subscribe())
         {
-            await Heal();
+            await FillGap();
         }
 
         var seat = new RelaySeat(connection, _gathering, you.Officer, watching, you.From) { Unnamed = unnamed };
         var joined =
-            lastSeq is { } last && await Knows(epoch, last) && await Reach(last)
-                ? Resume(seat, you, last) ?? Fresh(seat, you)
-                : Fresh(seat, you);
+            lastSeq is { } last && await IsValidPosition(epoch, last) && await LoadBackTo(last)
+                ? Resume(seat, you, last) ?? StartFromSnapshot(seat, you)
+                : StartFromSnapshot(seat, you);
         if (connection.Seats.Put(seat) is { } old)
         {
             Leave(old);
         }
 
         Fan.Add(seat);
-        Wake();
+        SignalLoop();
         return Ended ? null : joined;
     }
 
     /// <summary>Returns the entries after a position, or null if they are too old to be replayed from memory.</summary>
     public async Task<Replayed?> Replay(RelaySeat seat, long after, int count)
     {
-        if (after < 0 || !await Reach(after))
+        if (after < 0 || !await LoadBackTo(after))
         {
             return null;
         }
@@ -80,7 +80,7 @@ public sealed partial class GatheringRelay
         }
 
         Fan.Remove();
-        Wake();
+        SignalLoop();
     }
 
     private Joined? Resume(RelaySeat seat, EntranceView you, long last)
@@ -102,7 +102,7 @@ public sealed partial class GatheringRelay
         };
     }
 
-    private Joined Fresh(RelaySeat seat, EntranceView you)
+    private Joined StartFromSnapshot(RelaySeat seat, EntranceView you)
     {
         var (snapshot, generation) = Room.Snapshot(seat.Reader.From, seat.Unnamed);
         (seat.Cursor, seat.Generation) = (snapshot.State.Head, generation);
@@ -118,20 +118,20 @@ public sealed partial class GatheringRelay
 
     // A client that comes from another node may hold an entry that has not arrived here yet. Read the log before
     // rejecting its position.
-    private async Task<bool> Knows(string? epoch, long last)
+    private async Task<bool> IsValidPosition(string? epoch, long last)
     {
         if (Room.IsBehind(epoch, last))
         {
-            Room.Expect();
-            await Heal();
+            Room.ExpectMoreEntries();
+            await FillGap();
         }
 
-        return Room.Knows(epoch, last);
+        return Room.IsValidPosition(epoch, last);
     }
 
     // Loads older entries into the ring, a page at a time, until it covers the position. Returns false if that is too
     // far back or a read fails.
-    private async Task<bool> Reach(long after)
+    private async Task<bool> LoadBackTo(long after)
     {
         while (Room.Missing(after) is > 0 and var missing)
         {
@@ -143,7 +143,7 @@ public sealed partial class GatheringRelay
             Task reading;
             lock (_reads)
             {
-                reading = _reaching ??= ReadBefore(after);
+                reading = _loadingOlder ??= ReadBefore(after);
             }
 
             await reading;
@@ -176,23 +176,23 @@ public sealed partial class GatheringRelay
         {
             lock (_reads)
             {
-                _reaching = null;
+                _loadingOlder = null;
             }
         }
     }
 
     /// <summary>Reads the announced entries that this node lacks, or joins the read in progress.</summary>
-    private Task Heal()
+    private Task FillGap()
     {
         lock (_reads)
         {
-            return _healing = _healing.IsCompleted ? Task.Run(HealOnce) : _healing;
+            return _fillingGap = _fillingGap.IsCompleted ? Task.Run(ReadMissingEntries) : _fillingGap;
         }
     }
 
-    private async Task HealOnce()
+    private async Task ReadMissingEntries()
     {
-        while (Room.Target > Room.Head && !_stop.IsCancellationRequested)
+        while (Room.AnnouncedHead > Room.Head && !_stop.IsCancellationRequested)
         {
             var after = Room.Head;
             try
@@ -208,11 +208,11 @@ public sealed partial class GatheringRelay
 
             if (Room.Head == after)
             {
-                Room.Settle();
+                Room.StopExpectingEntries();
                 return;
             }
 
-            Wake();
+            SignalLoop();
         }
     }
 }

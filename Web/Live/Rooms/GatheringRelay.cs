@@ -30,33 +30,33 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     /// The longest pause between batches of a round of opinions. They are costly, because each batch stores the
     /// round's whole state again.
     /// </summary>
-    private static readonly TimeSpan RoundRest = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MaxRoundPause = TimeSpan.FromMilliseconds(100);
 
     private readonly string _gathering;
     private readonly RelayServices _services;
-    private readonly CommandBatcher _gate;
+    private readonly CommandBatcher _batcher;
     private readonly ILogger _logger;
     private readonly IRelayObserver _listener;
     private readonly CancellationTokenSource _stop = new();
-    private readonly SemaphoreSlim _wake = new(0);
+    private readonly SemaphoreSlim _signal = new(0);
     private readonly ITimer _timer;
     private Task _loop = Task.CompletedTask;
-    private Task _healing = Task.CompletedTask;
+    private Task _fillingGap = Task.CompletedTask;
     private Task? _renewing;
-    private int _woken;
+    private int _isSignalled;
     private long _heardAt;
     private long _renewedAt;
 
     public GatheringRelay(string gathering, CommandBatcher batcher, RelayServices services)
     {
-        (_gathering, _gate, _services, _logger) = (gathering, batcher, services, services.Logger);
+        (_gathering, _batcher, _services, _logger) = (gathering, batcher, services, services.Logger);
         Room = new RelayRoom(gathering, services.Time, new DisplayCap(services.Options));
         Fan = new RelayFan(gathering, Room, services.Time, services.Meter, services.Pace);
         Review = new SeatReview(this, batcher, services.Grains);
-        RoundGate = batcher.Beside(RoundRest);
+        RoundBatcher = batcher.CreateThrottled(MaxRoundPause);
         _listener = services.Grains.Observe<IRelayObserver>(this);
         _timer = services.Time.CreateTimer(
-            static relay => ((GatheringRelay)relay!).Wake(),
+            static relay => ((GatheringRelay)relay!).SignalLoop(),
             this,
             Timeout.InfiniteTimeSpan,
             Timeout.InfiniteTimeSpan
@@ -68,7 +68,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     public SeatReview Review { get; }
 
     /// <summary>The batcher for commands in a round of opinions (大家说, "everybody speaks").</summary>
-    public CommandBatcher RoundGate { get; }
+    public CommandBatcher RoundBatcher { get; }
 
     /// <summary>When the relay was last in use, in monotonic milliseconds.</summary>
     public long EmptySince { get; private set; }
@@ -116,19 +116,19 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         switch (Room.Take(frame))
         {
             case FrameOutcome.Gap:
-                _ = Heal();
+                _ = FillGap();
                 break;
             case FrameOutcome.OtherHistory:
                 Renew();
                 break;
         }
 
-        Review.FollowRecorder();
+        Review.ReviewFormerRecorder();
         // In a large room, answer the poster before sending to everybody. Otherwise each step of the answer's way back
         // from the grain would wait behind a part of the send round.
-        if (Fan.Members <= RelayFan.MaxPart || !_gate.AfterAnswers(Wake))
+        if (Fan.Members <= RelayFan.MaxPart || !_batcher.AfterAnswers(SignalLoop))
         {
-            Wake();
+            SignalLoop();
         }
 
         return Task.CompletedTask;
@@ -138,23 +138,23 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     public Task Play(SoundRun run)
     {
         Fan.Voice.Add(run);
-        if (Fan.HasEars)
+        if (Fan.HasListeners)
         {
-            Wake();
+            SignalLoop();
         }
 
         return Task.CompletedTask;
     }
 
     /// <summary>Keeps the relay alive for a listener without a seat: the hall's screen or a guest.</summary>
-    public void Keep() => EmptySince = _services.Time.Milliseconds();
+    public void KeepAlive() => EmptySince = _services.Time.Milliseconds();
 
     /// <summary>Makes the loop run now instead of at its next timer.</summary>
-    public void Wake()
+    public void SignalLoop()
     {
-        if (!Ended && Interlocked.Exchange(ref _woken, 1) == 0)
+        if (!Ended && Interlocked.Exchange(ref _isSignalled, 1) == 0)
         {
-            _wake.Release();
+            _signal.Release();
         }
     }
 
@@ -162,13 +162,13 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     /// One pass of the loop: renews the subscription if needed and sends what is due. Returns the milliseconds until
     /// the next pass.
     /// </summary>
-    public long Turn()
+    public long RunDueWork()
     {
         // An empty chat does not renew, and its grain sends nothing. The next join signals the loop, which notices the
         // silence and subscribes again.
         if (IsEmpty && RoomId.IsChat(_gathering))
         {
-            return Fan.Round() == 0 ? 0 : RelayDirectory.EmptyMilliseconds;
+            return Fan.SendDue() == 0 ? 0 : RelayDirectory.EmptyMilliseconds;
         }
 
         var now = _services.Time.Milliseconds();
@@ -180,13 +180,13 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         }
 
         EmptySince = IsEmpty ? EmptySince : now;
-        return Fan.Round();
+        return Fan.SendDue();
     }
 
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        _wake.Release();
+        _signal.Release();
         await _loop;
         await _timer.DisposeAsync();
         _services.Meter.Relay(-1);
@@ -209,7 +209,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
             try
             {
                 long wait;
-                while ((wait = Turn()) == 0)
+                while ((wait = RunDueWork()) == 0)
                 {
                     // Let queued work, above all the sockets, run first. If nothing is queued, yielding would only wake
                     // another thread.
@@ -228,8 +228,8 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
                 _timer.Change(TimeSpan.FromSeconds(1), Timeout.InfiniteTimeSpan);
             }
 
-            await _wake.WaitAsync();
-            Volatile.Write(ref _woken, 0);
+            await _signal.WaitAsync();
+            Volatile.Write(ref _isSignalled, 0);
         }
     }
 
@@ -248,23 +248,23 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
             if (before != 0)
             {
                 // The room has ended and this node missed the frame that said so. Read the end from the log.
-                Room.Expect();
-                _ = Heal();
+                Room.ExpectMoreEntries();
+                _ = FillGap();
             }
 
             return false;
         }
 
         Room.Start(snapshot);
-        Review.FollowRecorder();
+        Review.ReviewFormerRecorder();
         if (before != 0 && before != snapshot.Incarnation)
         {
             Review.ReviewAll();
         }
 
-        if (Room.Target > Room.Head)
+        if (Room.AnnouncedHead > Room.Head)
         {
-            _ = Heal();
+            _ = FillGap();
         }
 
         return true;
@@ -290,7 +290,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
                 _logger.Fault(fault, $"Renewing the lease on {_gathering}", LogLevel.Warning);
             }
 
-            Wake();
+            SignalLoop();
         });
     }
 }

@@ -9,7 +9,8 @@ namespace Web.Live;
 /// </summary>
 public sealed class LiveRooms(RelayDirectory relays, HubConnections connections) : IWebFeature, ILiveRooms
 {
-    public Task<RoomAnswer> Submit(string gathering, RoomCommand command) => relays.Gate(gathering).Submit(command);
+    public Task<RoomAnswer> Submit(string gathering, RoomCommand command) =>
+        relays.GetBatcher(gathering).Submit(command);
 
     public async Task<(GatheringInfo Charter, RoomState State)?> Read(string gathering) =>
         await relays.Open(gathering) is { Room: { Info: { } info } room } ? (info, room.State()) : null;
@@ -27,7 +28,7 @@ public sealed class LiveRooms(RelayDirectory relays, HubConnections connections)
             return null;
         }
 
-        relay.Keep();
+        relay.KeepAlive();
         var voice = relay.Fan.Voice;
         // This node may be slightly behind the node that answered the previous poll.
         var last = Math.Max(after, voice.Head);

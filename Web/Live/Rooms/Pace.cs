@@ -78,11 +78,11 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         LateForMilliseconds = 20;
 
     private readonly Lock _gate = new();
-    private readonly Trend _wanted = new(time.Milliseconds());
-    private readonly Trend _other = new(time.Milliseconds());
-    private readonly Trend _sound = new(time.Milliseconds());
-    private readonly Trend _sent = new(time.Milliseconds());
-    private readonly Trend _newcomers = new(time.Milliseconds());
+    private readonly MovingRate _wanted = new(time.Milliseconds());
+    private readonly MovingRate _other = new(time.Milliseconds());
+    private readonly MovingRate _sound = new(time.Milliseconds());
+    private readonly MovingRate _sent = new(time.Milliseconds());
+    private readonly MovingRate _newcomers = new(time.Milliseconds());
     private volatile bool _isRush;
     private long _lateUntil = long.MinValue;
     private TimeSpan? _processor;
@@ -108,8 +108,8 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     public long Interval(int members, double rate)
     {
         // One room is sent by one thread, however many cores the node has.
-        var fill = Math.Max(Volatile.Read(ref _fill), Between(members * rate * Cost, SendingEasy, SendingFull));
-        var longest = Longest(members);
+        var fill = Math.Max(Volatile.Read(ref _fill), FractionBetween(members * rate * Cost, SendingEasy, SendingFull));
+        var longest = MaxInterval(members);
         var forFrames = Math.Max(MinBriskFrames, BriskShare - (rate * EntrySeconds));
         var brisk = Math.Min(longest, Math.Max(MinBriskMilliseconds, members * Cost / forFrames * 1_000));
         return (long)Math.Round(fill * double.Lerp(brisk, longest, Volatile.Read(ref _strain)));
@@ -118,7 +118,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// <summary>
     /// The interval on a full node. People notice a quarter of a second; only very large rooms wait longer.
     /// </summary>
-    public static long Longest(int members) =>
+    public static long MaxInterval(int members) =>
         members switch
         {
             <= SmallRoom => SmallMilliseconds,
@@ -148,7 +148,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         };
 
     /// <summary>Records that a room with this many connections played sound for this long.</summary>
-    public void Played(int members, long milliseconds)
+    public void RecordSound(int members, long milliseconds)
     {
         lock (_gate)
         {
@@ -166,7 +166,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     }
 
     /// <summary>Records that somebody has joined a gathering.</summary>
-    public void Arrived()
+    public void RecordArrival()
     {
         lock (_gate)
         {
@@ -175,7 +175,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     }
 
     /// <summary>Records a send round's entries, connections and socket writes.</summary>
-    public void Told(long entries, int members, int sends)
+    public void RecordRound(long entries, int members, int sends)
     {
         lock (_gate)
         {
@@ -196,18 +196,23 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             var now = time.Milliseconds();
             _isRush = _newcomers.Update(now) / cores >= (_isRush ? RushFrom / 2 : RushFrom) || waiting >= RushQueue;
             var (wanted, other) = (_wanted.Update(now) / cores, _other.Update(now) / cores);
-            var full = Between(wanted + other + (_sound.Update(now) / cores), NodeEasy, NodeFull);
-            Volatile.Write(ref _fill, Math.Max(Between(wanted, SendingEasy, SendingFull), full));
+            var full = FractionBetween(wanted + other + (_sound.Update(now) / cores), NodeEasy, NodeFull);
+            Volatile.Write(ref _fill, Math.Max(FractionBetween(wanted, SendingEasy, SendingFull), full));
             Volatile.Write(ref _soundFill, full);
             var sent = _sent.Update(now) / cores;
             Volatile.Write(
                 ref _strain,
-                _isRush ? 1 : Math.Max(Between(sent, SentEasy, SentFull), Between(sent + other, NodeEasy, NodeFull))
+                _isRush
+                    ? 1
+                    : Math.Max(
+                        FractionBetween(sent, SentEasy, SentFull),
+                        FractionBetween(sent + other, NodeEasy, NodeFull)
+                    )
             );
         }
     }
 
     /// <summary>Where a share lies between the two limits, from 0 to 1.</summary>
-    private static double Between(double share, double easy, double full) =>
+    private static double FractionBetween(double share, double easy, double full) =>
         Math.Clamp((share - easy) / (full - easy), 0, 1);
 }

@@ -14,10 +14,10 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatche
     public const long EmptyMilliseconds = 30_000;
 
     private readonly ConcurrentDictionary<string, Lazy<Task<GatheringRelay?>>> _relays = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, CommandBatcher> _gates = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, CommandBatcher> _batchers = new(StringComparer.Ordinal);
 
-    public CommandBatcher Gate(string gathering) =>
-        _gates.GetOrAdd(
+    public CommandBatcher GetBatcher(string gathering) =>
+        _batchers.GetOrAdd(
             gathering,
             static (id, s) =>
                 new CommandBatcher(
@@ -82,9 +82,9 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatche
             )
             {
                 await relay.DisposeAsync();
-                if (_gates.TryGetValue(gathering, out var batcher) && batcher.IsIdle)
+                if (_batchers.TryGetValue(gathering, out var batcher) && batcher.IsIdle)
                 {
-                    _gates.TryRemove(KeyValuePair.Create(gathering, batcher));
+                    _batchers.TryRemove(KeyValuePair.Create(gathering, batcher));
                 }
             }
         }
@@ -103,7 +103,7 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatche
 
     private async Task<GatheringRelay?> Start(string gathering)
     {
-        var relay = new GatheringRelay(gathering, Gate(gathering), services);
+        var relay = new GatheringRelay(gathering, GetBatcher(gathering), services);
         return await relay.Start() ? relay : null;
     }
 }

@@ -13,7 +13,7 @@ namespace Web.Live;
 public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvider time, LiveMeter meter, Pace pace)
 {
     /// <summary>A heartbeat with the head (the newest sequence number) follows this long after the last news.</summary>
-    public const long BeatMilliseconds = 1_000;
+    public const long HeartbeatMilliseconds = 1_000;
 
     /// <summary>
     /// The heartbeat interval in a silent room: short enough to keep the connection alive, long enough to let a phone
@@ -36,27 +36,27 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private readonly List<RelaySeat> _seats = [];
     private readonly Dictionary<(long After, bool Merged, bool Counts), EncodedFrame> _frames = [];
     private readonly Dictionary<(bool Officer, bool Muted, long From), ReadyMessage> _resyncs = [];
-    private readonly Trend _entries = new(time.Milliseconds());
+    private readonly MovingRate _entries = new(time.Milliseconds());
     private long _nextAt;
     private long _lateAt;
-    private long _beatAt;
+    private long _heartbeatAt;
     private long _countsAt;
     private long _rosterAt;
-    private long _toldHead;
-    private long _toldCounts = -1;
-    private bool _late;
+    private long _sentHead;
+    private long _sentCountsVersion = -1;
+    private bool _hasLateSeats;
     private bool _silent;
     private (long Head, long First, int Generation, long CountsVersion) _round;
 
     /// <summary>The last entry that this part of the round carries.</summary>
     private long _newest;
     private bool _countsDue;
-    private bool _beatDue;
+    private bool _heartbeatDue;
     private long _now;
     private long _bytes;
     private long _leftOut;
     private int _sent;
-    private int _at;
+    private int _nextSeat;
 
     public int Members { get; private set; }
 
@@ -73,7 +73,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         {
             _coming.Add(seat);
             Members++;
-            _late = true;
+            _hasLateSeats = true;
         }
     }
 
@@ -87,7 +87,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     }
 
     /// <summary>Returns a copy of the current seats.</summary>
-    public RelaySeat[] Snapshot()
+    public RelaySeat[] GetSeats()
     {
         lock (_gate)
         {
@@ -99,20 +99,20 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     /// Sends what is due and returns the milliseconds until the next call. Zero means that the round is unfinished, and
     /// should go on once the sockets have had their turn.
     /// </summary>
-    public long Round()
+    public long SendDue()
     {
-        if (_at < _seats.Count && !SendSome())
+        if (_nextSeat < _seats.Count && !SendSome())
         {
             return 0;
         }
 
         _now = time.Milliseconds();
-        _round = room.Round();
+        _round = room.PrepareRound();
         _entries.Update(_now);
-        _countsDue = _toldCounts != _round.CountsVersion && _now - _countsAt >= CountsMilliseconds;
-        _beatDue = _now - _beatAt >= BeatEvery;
-        var hasNews = _round.Head != _toldHead || IsVoiceDue;
-        var due = _countsDue || _beatDue || (hasNews && _now >= _nextAt) || (_late && _now >= _lateAt);
+        _countsDue = _sentCountsVersion != _round.CountsVersion && _now - _countsAt >= CountsMilliseconds;
+        _heartbeatDue = _now - _heartbeatAt >= HeartbeatInterval;
+        var hasNews = _round.Head != _sentHead || IsVoiceDue;
+        var due = _countsDue || _heartbeatDue || (hasNews && _now >= _nextAt) || (_hasLateSeats && _now >= _lateAt);
         if (due)
         {
             Begin();
@@ -124,26 +124,26 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
         SendRoster();
         var next =
-            room.Head != _toldHead || IsVoiceDue ? OverdueAt
-            : _late ? _lateAt
-            : _beatAt + BeatEvery;
-        if (_toldCounts != room.CountsVersion)
+            room.Head != _sentHead || IsVoiceDue ? OverdueAt
+            : _hasLateSeats ? _lateAt
+            : _heartbeatAt + HeartbeatInterval;
+        if (_sentCountsVersion != room.CountsVersion)
         {
             next = Math.Min(next, _countsAt + CountsMilliseconds);
         }
 
-        return Math.Clamp(next - time.Milliseconds(), 1, BeatMilliseconds);
+        return Math.Clamp(next - time.Milliseconds(), 1, HeartbeatMilliseconds);
     }
 
-    private long BeatEvery => _silent ? SilentMilliseconds : BeatMilliseconds;
+    private long HeartbeatInterval => _silent ? SilentMilliseconds : HeartbeatMilliseconds;
 
     private void Begin()
     {
         // Clear the late flag before taking in new seats. A seat added just afterwards then sets it again, and need not
         // wait for the next heartbeat.
-        (_late, _bytes, _sent, _at, _newest) = (false, 0, 0, 0, _round.Head);
+        (_hasLateSeats, _bytes, _sent, _nextSeat, _newest) = (false, 0, 0, 0, _round.Head);
         BeginVoice();
-        Seat();
+        UpdateSeats();
         _frames.Clear();
         _resyncs.Clear();
     }
@@ -152,20 +152,20 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     // of writes without a pause would keep answers and acknowledgements waiting for a whole round.
     private bool SendSome()
     {
-        TakeNewestAlong();
+        IncludeNewEntries();
         BeginSoundPart();
-        var until = Math.Min(_seats.Count, _at + MaxPart);
+        var until = Math.Min(_seats.Count, _nextSeat + MaxPart);
         using (SendBatch.Gather())
         {
-            while (_at < until)
+            while (_nextSeat < until)
             {
-                var some = CollectionsMarshal.AsSpan(_seats)[_at..Math.Min(until, _at + LookAhead)];
-                _at += some.Length;
+                var some = CollectionsMarshal.AsSpan(_seats)[_nextSeat..Math.Min(until, _nextSeat + LookAhead)];
+                _nextSeat += some.Length;
                 Send(some);
             }
         }
 
-        if (_at < _seats.Count)
+        if (_nextSeat < _seats.Count)
         {
             if (_isSoundRound)
             {
@@ -176,21 +176,21 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         }
 
         // Entries from before this node subscribed do not count as load.
-        var entries = Math.Max(0, _round.Head - Math.Max(_toldHead, _round.First - 1));
+        var entries = Math.Max(0, _round.Head - Math.Max(_sentHead, _round.First - 1));
         _entries.Add(entries);
         // Entries that travel with sound cost no writes of their own.
-        pace.Told(_isSoundRound ? 0 : entries, _seats.Count, _sent);
-        var news = _countsDue || _round.Head != _toldHead;
-        if (_beatDue || news)
+        pace.RecordRound(_isSoundRound ? 0 : entries, _seats.Count, _sent);
+        var news = _countsDue || _round.Head != _sentHead;
+        if (_heartbeatDue || news)
         {
-            (_beatAt, _silent) = (_now, !news);
+            (_heartbeatAt, _silent) = (_now, !news);
         }
 
-        var told = _round.Head != _toldHead ? room.Age(_toldHead, time.Milliseconds()) : 0;
-        _toldHead = _round.Head;
+        var delay = _round.Head != _sentHead ? room.Age(_sentHead, time.Milliseconds()) : 0;
+        _sentHead = _round.Head;
         if (_countsDue)
         {
-            (_toldCounts, _countsAt) = (_round.CountsVersion, _now);
+            (_sentCountsVersion, _countsAt) = (_round.CountsVersion, _now);
         }
 
         // A slow round delays the next one, so that the relay never takes more than half of the time.
@@ -198,8 +198,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         // Sound may take more than half, because a late frame would lengthen every listener's buffer.
         _nextAt = _now + (_isSoundRound ? Math.Max(EndSoundRound(), 5 * took / 4) : Math.Max(Interval, 2 * took));
         // Newcomers and slow readers get the slowest pace: otherwise each of them would set off one round after another.
-        _lateAt = Math.Max(_nextAt, _now + Pace.Longest(_seats.Count));
-        meter.Round(_sent, _bytes, took, told);
+        _lateAt = Math.Max(_nextAt, _now + Pace.MaxInterval(_seats.Count));
+        meter.Round(_sent, _bytes, took, delay);
         meter.LeftOut(room.LeftOut - _leftOut);
         _leftOut = room.LeftOut;
         return true;
@@ -207,11 +207,11 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
     // Includes entries that arrived during the round. Otherwise the last seats of a large room would wait for the rest
     // of this round and for the whole of the next.
-    private void TakeNewestAlong()
+    private void IncludeNewEntries()
     {
         if (
-            _at > 0
-            && room.Round() is var (head, _, generation, _)
+            _nextSeat > 0
+            && room.PrepareRound() is var (head, _, generation, _)
             && generation == _round.Generation
             && head > _newest
         )
@@ -235,7 +235,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         {
             if (open[i] && !seats[i].Left)
             {
-                _sent += seats[i].Ear is { } ear ? SendWithSound(seats[i], ear) : Send(seats[i]);
+                _sent += seats[i].Listener is { } listener ? SendWithSound(seats[i], listener) : Send(seats[i]);
             }
         }
     }
@@ -247,7 +247,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         seat.NeedsCounts |= _countsDue;
         if (!seat.Ready || connection.IsBusy)
         {
-            _late = true;
+            _hasLateSeats = true;
             return 0;
         }
 
@@ -257,11 +257,11 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         }
 
         var sent = 0;
-        var behind = seat.Cursor < _toldHead;
+        var behind = seat.Cursor < _sentHead;
         if (behind && !seat.Probed && room.Age(seat.Cursor, _now) > BehindMilliseconds)
         {
             seat.Probed = true;
-            _late = true;
+            _hasLateSeats = true;
             meter.Behind();
             return Write(seat, entries: 0, merged: true) ? 1 : 0;
         }
@@ -270,20 +270,20 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         {
             if (!Write(seat, entries: 1, merged: behind))
             {
-                _late = true;
+                _hasLateSeats = true;
                 return sent;
             }
 
             sent++;
             if (connection.IsBusy)
             {
-                _late |= seat.Cursor < _newest;
+                _hasLateSeats |= seat.Cursor < _newest;
                 return sent;
             }
         }
 
         seat.Probed = false;
-        return sent == 0 && (_beatDue || seat.NeedsCounts) && Write(seat, entries: 1, merged: false) ? 1 : sent;
+        return sent == 0 && (_heartbeatDue || seat.NeedsCounts) && Write(seat, entries: 1, merged: false) ? 1 : sent;
     }
 
     /// <summary>
@@ -347,7 +347,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             _resyncs.Add((seat.Reader.Officer, muted, seat.Reader.From), message);
         }
 
-        _late = true;
+        _hasLateSeats = true;
         if (!seat.Connection.TryWrite(message, _now))
         {
             return 0;
@@ -359,7 +359,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     }
 
     // Adds the seats that have joined and drops those that have left.
-    private void Seat()
+    private void UpdateSeats()
     {
         lock (_gate)
         {

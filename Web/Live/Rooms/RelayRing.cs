@@ -15,9 +15,9 @@ public sealed class RelayRing
     public const int MaxBytes = 4 * 1024 * 1024;
     public static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(5);
 
-    private const int Smallest = 64;
+    private const int MinSlots = 64;
     private readonly Retractions _retractions = new();
-    private Slot[] _slots = new Slot[Smallest];
+    private Slot[] _slots = new Slot[MinSlots];
     private int _start;
     private int _count;
     private long _bytes;
@@ -45,16 +45,16 @@ public sealed class RelayRing
     public bool Add(Entry entry, long now, bool leftOut = false)
     {
         MakeRoom();
-        At(_count) = New(entry, now, leftOut);
+        At(_count) = CreateSlot(entry, now, leftOut);
         _count++;
         Head = entry.Seq;
-        var otherwise = _retractions.Note(entry);
-        foreach (var seq in otherwise)
+        var changed = _retractions.Note(entry);
+        foreach (var seq in changed)
         {
-            Again(seq);
+            Reencode(seq);
         }
 
-        return otherwise.Count > 0;
+        return changed.Count > 0;
     }
 
     /// <summary>
@@ -72,7 +72,7 @@ public sealed class RelayRing
         {
             MakeRoom();
             _start = (_start - 1 + _slots.Length) & (_slots.Length - 1);
-            _slots[_start] = New(entries[i], now, leftOut: false);
+            _slots[_start] = CreateSlot(entries[i], now, leftOut: false);
             _count++;
         }
     }
@@ -96,23 +96,23 @@ public sealed class RelayRing
 
         if (slot.Entry.Calls(reader.Member))
         {
-            return EntryJson.EncodeForCalled(_retractions.Told(slot.Entry));
+            return EntryJson.EncodeForCalled(_retractions.ApplyTo(slot.Entry));
         }
 
         return
-            slot.Entry.IsDiscreet || seq <= reader.From || (slot.Entry.Repeats > 0 && slot.Entry.Repeats <= reader.From)
+            slot.Entry.IsPrivate || seq <= reader.From || (slot.Entry.Repeats > 0 && slot.Entry.Repeats <= reader.From)
             ? EntryJson.Encode(
-                _retractions.Told(slot.Entry).For(reader.Member, reader.Officer, reader.From),
+                _retractions.ApplyTo(slot.Entry).For(reader.Member, reader.Officer, reader.From),
                 hidden: false
             )
             : slot.Json;
     }
 
     /// <summary>Returns the entry's subject if only they and the officers may see it, or else null.</summary>
-    public string? Discreet(long seq)
+    public string? GetPrivateSubject(long seq)
     {
         ref var slot = ref At((int)(seq - First));
-        return slot.Entry.IsDiscreet ? slot.Entry.Subject : null;
+        return slot.Entry.IsPrivate ? slot.Entry.Subject : null;
     }
 
     /// <summary>The sequence number of the earlier entry whose text this one repeats, or 0.</summary>
@@ -145,7 +145,7 @@ public sealed class RelayRing
     /// Returns the last sequence number of the run that starts after <paramref name="after"/> and fits both limits. The
     /// run has at least one entry, if any exists.
     /// </summary>
-    public long Run(long after, int entries, int bytes)
+    public long FindRunEnd(long after, int entries, int bytes)
     {
         var last = after;
         var left = bytes;
@@ -163,7 +163,7 @@ public sealed class RelayRing
         return last;
     }
 
-    private void Again(long seq)
+    private void Reencode(long seq)
     {
         if (seq < First || seq > Head)
         {
@@ -172,12 +172,12 @@ public sealed class RelayRing
 
         ref var slot = ref At((int)(seq - First));
         _bytes -= slot.Json.Length;
-        slot = New(slot.Entry, slot.AddedAt, slot.LeftOut);
+        slot = CreateSlot(slot.Entry, slot.AddedAt, slot.LeftOut);
     }
 
-    private Slot New(Entry entry, long now, bool leftOut)
+    private Slot CreateSlot(Entry entry, long now, bool leftOut)
     {
-        var json = EntryJson.Encode(_retractions.Told(entry).For(reader: null, officer: false), hidden: false);
+        var json = EntryJson.Encode(_retractions.ApplyTo(entry).For(reader: null, officer: false), hidden: false);
         _bytes += json.Length;
         return new Slot(entry, json, now, leftOut);
     }

@@ -33,7 +33,7 @@ public sealed partial class RelayRoom
     }
 
     /// <summary>Whether a client's position is in the current epoch (version of the log) and exists.</summary>
-    public bool Knows(string? epoch, long seq)
+    public bool IsValidPosition(string? epoch, long seq)
     {
         lock (_gate)
         {
@@ -68,7 +68,7 @@ public sealed partial class RelayRoom
                 return null;
             }
 
-            var last = _ring.Run(after, max, CatchUpBytes);
+            var last = _ring.FindRunEnd(after, max, CatchUpBytes);
             if (whole && last < _ring.Head)
             {
                 return null;
@@ -101,7 +101,13 @@ public sealed partial class RelayRoom
             {
                 var whole = _fold!.ToState();
                 return (
-                    Own(whole with { Proceedings = UnnamedParts.In(whole.Proceedings, unnamed) }, from),
+                    CreatePersonalSnapshot(
+                        whole with
+                        {
+                            Proceedings = UnnamedParts.In(whole.Proceedings, unnamed),
+                        },
+                        from
+                    ),
                     Generation
                 );
             }
@@ -115,7 +121,7 @@ public sealed partial class RelayRoom
             if (changed && stale)
             {
                 var state = _fold!.ToState();
-                _snapshot = SharedSnapshot.From(_charter!, Terms(state), state, Counts);
+                _snapshot = SharedSnapshot.From(_info!, Terms(state), state, Counts);
                 (_snapshotAt, _snapshotCounts) = (now, Counts);
                 SnapshotsEncoded++;
             }
@@ -128,11 +134,11 @@ public sealed partial class RelayRoom
                         m.Entry.Seq <= from || (m.Entry.Repeats > 0 && m.Entry.Repeats <= from)
                     )
                 );
-            return (shared ? _snapshot! : Own(_fold!.ToState(), from), Generation);
+            return (shared ? _snapshot! : CreatePersonalSnapshot(_fold!.ToState(), from), Generation);
         }
     }
 
-    private SharedSnapshot Own(RoomState state, long from)
+    private SharedSnapshot CreatePersonalSnapshot(RoomState state, long from)
     {
         var later = state with
         {
@@ -143,7 +149,7 @@ public sealed partial class RelayRoom
                     .Select(m => m with { Entry = m.Entry.For(reader: null, officer: false, from) }),
             ],
         };
-        return SharedSnapshot.From(_charter!, Terms(later), later, Counts);
+        return SharedSnapshot.From(_info!, Terms(later), later, Counts);
     }
 
     /// <summary>How often a snapshot was encoded.</summary>

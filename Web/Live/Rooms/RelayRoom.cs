@@ -39,13 +39,13 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     private readonly RosterChanges _roster = new();
     private readonly SortedList<long, RoomFrame> _early = [];
     private RoomFold? _fold;
-    private GatheringInfo? _charter;
+    private GatheringInfo? _info;
     private DateTimeOffset? _openedAt;
     private DateTimeOffset? _closedAt;
     private long _countsHead;
 
     public string Gathering { get; } = gathering;
-    public GatheringInfo? Info => _charter;
+    public GatheringInfo? Info => _info;
     public string Epoch { get; private set; } = "";
     public long Incarnation { get; private set; }
 
@@ -64,7 +64,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     /// The highest sequence number that the grain has announced. If it is above <see cref="Head"/>, entries are
     /// missing.
     /// </summary>
-    public long Target { get; private set; }
+    public long AnnouncedHead { get; private set; }
     public bool IsClosed => _fold?.State is GatheringState.Closed or GatheringState.Signed;
     public Proceedings? Proceedings => _fold?.Proceedings;
 
@@ -83,7 +83,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     {
         lock (_gate)
         {
-            (Incarnation, _charter) = (snapshot.Incarnation, snapshot.Info);
+            (Incarnation, _info) = (snapshot.Incarnation, snapshot.Info);
             if (_fold is null || snapshot.Epoch != Epoch || snapshot.State.Head - _ring.Head > RelayRing.MaxEntries)
             {
                 Generation++;
@@ -92,17 +92,17 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
                 _openedAt = snapshot.Info.OpensAt;
                 _ring.Reset(snapshot.State.Head);
                 _snapshot = null;
-                LastRetraction = Target = snapshot.State.Head;
+                LastRetraction = AnnouncedHead = snapshot.State.Head;
                 SetCounts(snapshot.Counts, snapshot.State.Head);
             }
 
-            Target = Math.Max(Target, snapshot.State.Head);
+            AnnouncedHead = Math.Max(AnnouncedHead, snapshot.State.Head);
             TakeEarly();
         }
     }
 
     /// <summary>Records that the room's organisation has moved to another path in the organisation tree.</summary>
-    public void Move(string path) => _charter = _charter! with { NodePath = path };
+    public void Move(string path) => _info = _info! with { NodePath = path };
 
     public FrameOutcome Take(RoomFrame frame)
     {
@@ -126,7 +126,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
                 return FrameOutcome.OtherHistory;
             }
 
-            Target = Math.Max(Target, frame.Head);
+            AnnouncedHead = Math.Max(AnnouncedHead, frame.Head);
             TakeCounts(frame);
             TakeRoster(frame.Roster);
             TakeEntries(frame.Entries);
@@ -136,7 +136,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
             }
 
             TakeEarly();
-            return Target > _ring.Head ? FrameOutcome.Gap : FrameOutcome.Applied;
+            return AnnouncedHead > _ring.Head ? FrameOutcome.Gap : FrameOutcome.Applied;
         }
     }
 
@@ -160,25 +160,25 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     }
 
     /// <summary>Assumes that there is one more entry than was announced, so that the relay reads the log.</summary>
-    public void Expect()
+    public void ExpectMoreEntries()
     {
         lock (_gate)
         {
-            Target = Math.Max(Target, _ring.Head + 1);
+            AnnouncedHead = Math.Max(AnnouncedHead, _ring.Head + 1);
         }
     }
 
     /// <summary>Stops expecting entries that the database lacks, until a frame announces them again.</summary>
-    public void Settle()
+    public void StopExpectingEntries()
     {
         lock (_gate)
         {
-            Target = _ring.Head;
+            AnnouncedHead = _ring.Head;
         }
     }
 
     /// <summary>Drops expired entries from the ring, and returns the positions that a send round needs.</summary>
-    public (long Head, long First, int Generation, long CountsVersion) Round()
+    public (long Head, long First, int Generation, long CountsVersion) PrepareRound()
     {
         lock (_gate)
         {
@@ -201,7 +201,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
                 return null;
             }
 
-            var last = entries == 0 ? after : _ring.Run(after, entries, bytes);
+            var last = entries == 0 ? after : _ring.FindRunEnd(after, entries, bytes);
             return _frames.Encode(_ring, Epoch, after, last, counts ? Counts : null, time.GetUtcNow(), reader);
         }
     }
@@ -289,7 +289,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
             _early.RemoveAt(0);
             if (frame.Epoch == Epoch)
             {
-                Target = Math.Max(Target, frame.Head);
+                AnnouncedHead = Math.Max(AnnouncedHead, frame.Head);
                 TakeCounts(frame);
                 TakeEntries(frame.Entries);
             }
@@ -322,10 +322,10 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     }
 
     /// <summary>Whether the actor may read the roster's reasons for absence. False until the room is loaded.</summary>
-    public bool ReadsReasons(Actor actor) => _charter is { } info && RosterScope.ReadsReasons(info, actor);
+    public bool ReadsReasons(Actor actor) => _info is { } info && RosterScope.ReadsReasons(info, actor);
 
     public Refusal? AuthorizeRoster(Actor actor) =>
-        _charter is { } info ? RosterScope.AuthorizeRoster(info, actor) : RightRefusals.OfficerOnly;
+        _info is { } info ? RosterScope.AuthorizeRoster(info, actor) : RightRefusals.OfficerOnly;
 
     private void TakeRoster(RosterStatus[] lines)
     {

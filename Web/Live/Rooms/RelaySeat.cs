@@ -29,7 +29,7 @@ public sealed class RelaySeat(
     private volatile bool _ready;
     private volatile bool _left;
     private volatile bool _watchesRoster;
-    private volatile Ear? _ear;
+    private volatile SoundListener? _listener;
 
     public LiveConnection Connection { get; } = connection;
     public string Gathering { get; } = gathering;
@@ -45,7 +45,7 @@ public sealed class RelaySeat(
     public bool Officer { get; set; } = officer;
 
     /// <summary>The member's rights when the room last checked this seat.</summary>
-    public Actor GivenTo { get; set; } = connection.Actor;
+    public Actor CheckedActor { get; set; } = connection.Actor;
 
     /// <summary>Whether the device has yet to be notified that its permissions have changed.</summary>
     public bool IsOutdated { get; set; }
@@ -82,10 +82,10 @@ public sealed class RelaySeat(
     }
 
     /// <summary>Null unless the client has asked for sound.</summary>
-    public Ear? Ear
+    public SoundListener? Listener
     {
-        get => _ear;
-        set => _ear = value;
+        get => _listener;
+        set => _listener = value;
     }
 
     public bool WatchesRoster

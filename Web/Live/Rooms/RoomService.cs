@@ -46,7 +46,7 @@ public sealed class RoomService(
 
         using var activity = LiveMeter.Source.StartActivity("command");
         var command = create(await actors.Get(caller));
-        var answer = await relays.Gate(gathering).Submit(command);
+        var answer = await relays.GetBatcher(gathering).Submit(command);
         // A new activation of the grain may not know of the seat yet, so report the seat and retry once.
         if (
             answer.Refusal?.Rule == GatheringRefusals.NotInside.Rule
@@ -54,8 +54,8 @@ public sealed class RoomService(
             && relays.FindSeat(caller, gathering) is ({ Watching: false } seat, var relay)
         )
         {
-            await relay.Review.Remind(seat);
-            answer = await relays.Gate(gathering).Submit(command);
+            await relay.Review.EnterAgain(seat);
+            answer = await relays.GetBatcher(gathering).Submit(command);
         }
 
         activity
@@ -92,10 +92,10 @@ public sealed class RoomService(
         }
 
         if (
-            !RequestShape.Picture(message.Picture)
-            || !RequestShape.Clip(message.Clip)
-            || !RequestShape.Meant(gathering, message.Meant)
-            || !RequestShape.Extras(gathering, message)
+            !RequestShape.IsValidPicture(message.Picture)
+            || !RequestShape.IsValidClip(message.Clip)
+            || !RequestShape.AreValidMentions(gathering, message.Meant)
+            || !RequestShape.AreValidExtras(gathering, message)
         )
         {
             return new Ack(CommonRefusals.Invalid, ClientId: message.ClientId);
@@ -217,7 +217,7 @@ public sealed class RoomService(
             return new GroupFound(GatheringRefusals.NotInside, null);
         }
 
-        var answer = await relays.Gate(gathering).Submit(new FindGroup(await actors.Get(caller)));
+        var answer = await relays.GetBatcher(gathering).Submit(new FindGroup(await actors.Get(caller)));
         return new GroupFound(answer.Refusal, answer.Group);
     }
 }

@@ -19,16 +19,16 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
 
     /// <summary>Checks the seat again if the person's rights have changed since its last check.</summary>
     /// <param name="always">Forces the check, after a change that the cached rights may not show.</param>
-    public void Follow(RelaySeat seat, bool always = false)
+    public void ReviewIfRightsChanged(RelaySeat seat, bool always = false)
     {
-        if (always || !seat.Connection.Actor.HasRightsOf(seat.GivenTo))
+        if (always || !seat.Connection.Actor.HasRightsOf(seat.CheckedActor))
         {
             Review(seat).Ignore();
         }
     }
 
     /// <summary>Checks all seats again if the room's organisation has moved to this path in the tree.</summary>
-    public void FollowTree(string path)
+    public void ReviewIfMoved(string path)
     {
         if (path != relay.Room.Info!.NodePath)
         {
@@ -42,7 +42,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
     /// Checks the former minute-taker (记录人) after a change, because that role may have been their only right to be
     /// here.
     /// </summary>
-    public void FollowRecorder()
+    public void ReviewFormerRecorder()
     {
         var recorder = relay.Room.Proceedings?.Recorder?.Member;
         if (Interlocked.Exchange(ref _recorder, recorder) is { } former && former != recorder)
@@ -57,14 +57,14 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
     /// <summary>Checks all seats, which also introduces their devices to a new grain activation.</summary>
     public void ReviewAll()
     {
-        foreach (var seat in relay.Fan.Snapshot())
+        foreach (var seat in relay.Fan.GetSeats())
         {
             Review(seat).Ignore();
         }
     }
 
     /// <summary>Enters one seat again, as its command may reach a new activation before the review does.</summary>
-    public Task Remind(RelaySeat seat) => Review(seat);
+    public Task EnterAgain(RelaySeat seat) => Review(seat);
 
     /// <summary>Repeats the checks for which the grain could not be reached.</summary>
     public void Retry()
@@ -87,13 +87,13 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
     {
         var device = seat.Connection;
         var isOfficer = !RoomId.IsGroup(Id) && RosterScope.IsOfficer(relay.Room.Info!, device.Actor);
-        var hasOtherRights = !device.Actor.HasRightsOf(seat.GivenTo);
+        var hasOtherRights = !device.Actor.HasRightsOf(seat.CheckedActor);
         seat.IsOutdated |= isOfficer != seat.Officer;
-        (seat.Officer, seat.GivenTo) = (isOfficer, device.Actor);
+        (seat.Officer, seat.CheckedActor) = (isOfficer, device.Actor);
         // A failure can be ignored: a grain that misses a move is fenced out by it, and its successor causes another
         // review of all seats.
         await _moving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var refusal = await device.Move(() => Enter(seat));
+        var refusal = await device.RunJoinOrLeave(() => Enter(seat));
         if (refusal?.Status == StatusCodes.Status503ServiceUnavailable)
         {
             _unanswered.Enqueue(seat);
@@ -155,5 +155,5 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
     }
 
     private IEnumerable<RelaySeat> SeatsOf(string member) =>
-        relay.Fan.Snapshot().Where(seat => seat.Connection.Member == member);
+        relay.Fan.GetSeats().Where(seat => seat.Connection.Member == member);
 }

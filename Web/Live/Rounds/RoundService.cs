@@ -20,12 +20,12 @@ public sealed class RoundService(RelayDirectory relays, ActorReader actors, Roun
         }
 
         var move = create(await actors.Get(caller));
-        var answer = await relay.RoundGate.Submit(move);
+        var answer = await relay.RoundBatcher.Submit(move);
         // A new activation of the grain may not know of the seat yet, so report the seat and retry once.
         if (answer.Refusal?.Rule == GatheringRefusals.NotInside.Rule && !caller.IsProgram && !seat.Watching)
         {
-            await relay.Review.Remind(seat);
-            answer = await relay.RoundGate.Submit(move);
+            await relay.Review.EnterAgain(seat);
+            answer = await relay.RoundBatcher.Submit(move);
         }
 
         return new Dealt(answer.Refusal, answer.Hand);

@@ -9,17 +9,17 @@ namespace Web.Live;
 public sealed class ReadingReports(Readership readers, LessonPlayback lessons, IGrainFactory grains, TimeProvider clock)
     : IWebFeature
 {
-    private readonly ReadingHeartbeats _beats = new();
+    private readonly ReadingHeartbeats _heartbeats = new();
 
     public async ValueTask RecordHeartbeat(LiveConnection page, string item, bool heard)
     {
         var isLesson = LessonRules.IsId(item) && await lessons.RecordHeartbeat(page.Actor, item, heard);
         if (
-            !_beats.RecordHeartbeat(page.Member, page.Session, item, heard, clock.Now())
+            !_heartbeats.RecordHeartbeat(page.Member, page.Session, item, heard, clock.Now())
             && (isLesson || await readers.IsCounted(page.Actor, item))
         )
         {
-            _beats.Open(page.Member, page.Session, item, clock.Now());
+            _heartbeats.Open(page.Member, page.Session, item, clock.Now());
         }
     }
 
@@ -28,9 +28,9 @@ public sealed class ReadingReports(Readership readers, LessonPlayback lessons, I
     {
         lessons.Sweep();
         return Task.WhenAll(
-            _beats
+            _heartbeats
                 .Take(clock.Now(), all)
-                .Select(reader => grains.Known<IReadingGrain>(reader.Member).Add(reader.Stretches))
+                .Select(reader => grains.GetCachedGrain<IReadingGrain>(reader.Member).Add(reader.Stretches))
         );
     }
 }

@@ -12,7 +12,7 @@ namespace Web.Live;
 public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
 {
     /// <summary>Only the latest reflections are pushed. The others appear when the page reloads.</summary>
-    private const int MaxTold = 20;
+    private const int MaxPushed = 20;
 
     private readonly Lock _gate = new();
     private readonly ConcurrentDictionary<string, Watched> _items = new(StringComparer.Ordinal);
@@ -59,7 +59,7 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
         }
     }
 
-    public async Task Look()
+    public async Task PushChanges()
     {
         lock (_gate)
         {
@@ -78,7 +78,7 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
         {
             if (_items.TryGetValue(item, out var watched) && head > watched.Head)
             {
-                var message = Events.Reflections(item, await reflections.Since(item, watched.Head, MaxTold));
+                var message = Events.Reflections(item, await reflections.Since(item, watched.Head, MaxPushed));
                 var readers = await Entitled(item, watched);
                 watched.Head = head;
                 using var batch = SendBatch.Gather();

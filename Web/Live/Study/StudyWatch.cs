@@ -12,7 +12,7 @@ public sealed class StudyWatch(HubDatabase database, Readership readers, HubConn
 {
     private readonly StudyFeed _feed = new(database);
 
-    public async Task Look()
+    public async Task PushChanges()
     {
         foreach (var news in await _feed.Next(clock.Now()))
         {

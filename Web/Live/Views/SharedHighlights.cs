@@ -36,7 +36,7 @@ public sealed class SharedHighlights(HighlightsReader reader, TimeProvider time)
     {
         lock (_gate)
         {
-            if (!_readings.TryGetValue(room, out var reading) || !Holds(reading, room))
+            if (!_readings.TryGetValue(room, out var reading) || !IsCurrent(reading, room))
             {
                 var state = room.State();
                 var pins = state.Proceedings.Pins ?? [];
@@ -52,7 +52,7 @@ public sealed class SharedHighlights(HighlightsReader reader, TimeProvider time)
     }
 
     // Counts may be slightly out of date, but a message that was hidden, edited or pinned must show at once.
-    private bool Holds(Reading reading, RelayRoom room) =>
+    private bool IsCurrent(Reading reading, RelayRoom room) =>
         !reading.Answer.IsFaulted
         && reading.Head >= room.LastRetraction
         && reading.Pins.AsSpan().SequenceEqual(room.Proceedings?.Pins)

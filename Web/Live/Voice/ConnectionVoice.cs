@@ -22,8 +22,8 @@ public sealed record OwnMicrophone(int Number, IRoomGrain Grain)
     public Task Sound(string member, byte[] packets) =>
         Grain switch
         {
-            IGatheringGrain hall => hall.Sound(member, packets),
-            IBreakoutGrain group => group.Sound(member, packets),
+            IGatheringGrain hall => hall.PlaySound(member, packets),
+            IBreakoutGrain group => group.PlaySound(member, packets),
             _ => Task.CompletedTask,
         };
 }

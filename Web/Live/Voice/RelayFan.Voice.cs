@@ -16,45 +16,46 @@ public sealed partial class RelayFan
 
     /// <summary>The encoded sound up to <see cref="_partHead"/>, by a listener's last run of packets.</summary>
     private readonly Dictionary<long, SoundFrame> _sounds = [];
-    private volatile bool _hasEars;
+    private volatile bool _hasListeners;
 
-    /// <summary>What <see cref="_hasEars"/> was when the round began.</summary>
-    private volatile bool _hadEars;
-    private volatile bool _hasNewEar;
+    /// <summary>What <see cref="_hasListeners"/> was when the round began.</summary>
+    private volatile bool _hadListeners;
+    private volatile bool _hasNewListener;
     private ReadyMessage? _microphones;
     private bool _isSoundRound;
     private long _roundHead;
     private long _partHead;
     private long _playedAt;
-    private long _patience;
+    private long _packetGrace;
 
     /// <summary>The sound for the seat that is being served, until it is written.</summary>
-    private (Ear Ear, SoundFrame Sound)? _unwritten;
+    private (SoundListener Ear, SoundFrame Sound)? _unwritten;
 
     public RelayVoice Voice { get; } = new(gathering, time);
 
     /// <summary>Whether any seat listens. If none does, the rounds ignore sound.</summary>
-    public bool HasEars => _hasEars || _hadEars;
+    public bool HasListeners => _hasListeners || _hadListeners;
 
-    private bool IsVoiceDue => _hasEars && (_hasNewEar || Voice.Head > _roundHead || Voice.Microphones != _microphones);
+    private bool IsVoiceDue =>
+        _hasListeners && (_hasNewListener || Voice.Head > _roundHead || Voice.Microphones != _microphones);
 
     /// <summary>When a timer must start the next round, if no packet has started it.</summary>
-    private long OverdueAt => _nextAt + (_isSoundRound ? _patience : 0);
+    private long OverdueAt => _nextAt + (_isSoundRound ? _packetGrace : 0);
 
     public void Listen(RelaySeat seat, SoundForm form)
     {
-        seat.Ear = new Ear(form) { Played = Voice.Head };
-        (_hasNewEar, _hasEars) = (true, true);
+        seat.Listener = new SoundListener(form) { Played = Voice.Head };
+        (_hasNewListener, _hasListeners) = (true, true);
     }
 
     private void BeginVoice()
     {
         // Each listener that the round serves sets the flag again.
-        _hadEars = _hasEars;
-        (_hasEars, _hasNewEar) = (false, false);
-        _microphones = _hadEars ? Voice.Microphones : null;
+        _hadListeners = _hasListeners;
+        (_hasListeners, _hasNewListener) = (false, false);
+        _microphones = _hadListeners ? Voice.Microphones : null;
         var head = Voice.Head;
-        (_isSoundRound, _roundHead) = (_hadEars && head > _roundHead, head);
+        (_isSoundRound, _roundHead) = (_hadListeners && head > _roundHead, head);
     }
 
     private void BeginSoundPart()
@@ -66,24 +67,24 @@ public sealed partial class RelayFan
         }
     }
 
-    private int SendWithSound(RelaySeat seat, Ear ear)
+    private int SendWithSound(RelaySeat seat, SoundListener listener)
     {
-        _hasEars = true;
+        _hasListeners = true;
         var connection = seat.Connection;
-        if (_microphones is not null && ear.Microphones != _microphones && seat.Ready)
+        if (_microphones is not null && listener.Microphones != _microphones && seat.Ready)
         {
-            connection.Push(ear.Microphones = _microphones);
+            connection.Push(listener.Microphones = _microphones);
         }
 
-        if (_isSoundRound && ear.Played < _partHead)
+        if (_isSoundRound && listener.Played < _partHead)
         {
-            var listens = ear.IsReady && seat.Ready && connection.CutAt == 0;
-            _unwritten = listens && SoundAfter(ear.Played) is { Bytes: > 0 } fresh ? (ear, fresh) : null;
-            ear.Played = _partHead;
+            var listens = listener.IsReady && seat.Ready && connection.CutAt == 0;
+            _unwritten = listens && SoundAfter(listener.Played) is { Bytes: > 0 } fresh ? (listener, fresh) : null;
+            listener.Played = _partHead;
         }
 
         var sent = Send(seat);
-        if (_unwritten is var (_, sound) && connection.TryWrite(sound.Alone(ear.Form), _now))
+        if (_unwritten is var (_, sound) && connection.TryWrite(sound.Alone(listener.Form), _now))
         {
             NoteSoundWritten();
             sent++;
@@ -104,13 +105,13 @@ public sealed partial class RelayFan
     }
 
     private ReadyMessage WithSound(ReadyMessage frame) =>
-        _unwritten is var (ear, sound) ? sound.With(frame, ear.Form) : frame;
+        _unwritten is var (listener, sound) ? sound.With(frame, listener.Form) : frame;
 
     private void NoteSoundWritten()
     {
-        if (_unwritten is var (ear, sound))
+        if (_unwritten is var (listener, sound))
         {
-            ear.Sent(sound.Bytes);
+            listener.Sent(sound.Bytes);
             _bytes += sound.Bytes;
             _unwritten = null;
         }
@@ -120,10 +121,10 @@ public sealed partial class RelayFan
     private long EndSoundRound()
     {
         var interval = pace.SoundInterval(_seats.Count);
-        pace.Played(_seats.Count, Math.Min(_now - _playedAt, 2 * interval));
+        pace.RecordSound(_seats.Count, Math.Min(_now - _playedAt, 2 * interval));
         _playedAt = _now;
         // Where a frame is a single packet, there is no other to wait for.
-        _patience = interval > SoundPackets.PacketMilliseconds ? SoundPackets.PacketMilliseconds : 0;
+        _packetGrace = interval > SoundPackets.PacketMilliseconds ? SoundPackets.PacketMilliseconds : 0;
         return interval - EarlyMilliseconds;
     }
 }

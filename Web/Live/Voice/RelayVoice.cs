@@ -21,7 +21,7 @@ public sealed class RelayVoice(string gathering, TimeProvider time)
     private readonly Dictionary<int, long> _sounding = [];
     private readonly Queue<(SoundRun Run, long At)> _recent = new();
     private (long Incarnation, long Version) _known;
-    private ReadyMessage? _told;
+    private ReadyMessage? _microphonesEvent;
     private long _head;
 
     public Microphone[] Open { get; private set; } = [];
@@ -36,7 +36,7 @@ public sealed class RelayVoice(string gathering, TimeProvider time)
         {
             lock (_gate)
             {
-                return _told ??= Events.Microphones(gathering, Open);
+                return _microphonesEvent ??= Events.Microphones(gathering, Open);
             }
         }
     }
@@ -49,10 +49,10 @@ public sealed class RelayVoice(string gathering, TimeProvider time)
             if (version.CompareTo(_known) > 0)
             {
                 _known = version;
-                Show(frame.Microphones?.All ?? []);
+                SetMicrophones(frame.Microphones?.All ?? []);
             }
 
-            Forget();
+            DropExpired();
         }
     }
 
@@ -64,7 +64,7 @@ public sealed class RelayVoice(string gathering, TimeProvider time)
             if (run.Seq > _head)
             {
                 NoteSound(run);
-                Forget();
+                DropExpired();
                 _recent.Enqueue((run, time.Milliseconds()));
                 Volatile.Write(ref _head, run.Seq);
             }
@@ -76,7 +76,7 @@ public sealed class RelayVoice(string gathering, TimeProvider time)
     {
         lock (_gate)
         {
-            Forget();
+            DropExpired();
             var packets = new List<byte>();
             foreach (var (run, _) in _recent)
             {
@@ -101,24 +101,24 @@ public sealed class RelayVoice(string gathering, TimeProvider time)
         _sounding[number] = time.Milliseconds();
         if (begins)
         {
-            Show(Open);
+            SetMicrophones(Open);
         }
     }
 
-    private void Show(Microphone[] open)
+    private void SetMicrophones(Microphone[] open)
     {
         Open = Array.ConvertAll(open, it => it with { Sounding = _sounding.ContainsKey(it.Number) ? true : null });
-        _told = null;
+        _microphonesEvent = null;
     }
 
-    private void Forget()
+    private void DropExpired()
     {
         foreach (var (number, at) in _sounding)
         {
             if (time.Milliseconds() - at > SoundingMilliseconds)
             {
                 _sounding.Remove(number);
-                Show(Open);
+                SetMicrophones(Open);
             }
         }
 

@@ -32,11 +32,11 @@ public sealed class VoiceService(
             return form is null ? null : GatheringRefusals.NotInside;
         }
 
-        seat.Ear = null;
+        seat.Listener = null;
         if (form is not null)
         {
             var voice = caller.Voice ??= new ConnectionVoice();
-            voice.Listening?.Ear = null;
+            voice.Listening?.Listener = null;
             voice.Listening = seat;
             relay.Fan.Listen(
                 seat,
@@ -44,7 +44,7 @@ public sealed class VoiceService(
                     : form == "binary" && caller.IsWebSocket ? SoundForm.Binary
                     : SoundForm.Text
             );
-            relay.Wake();
+            relay.SignalLoop();
         }
 
         return null;
@@ -92,7 +92,7 @@ public sealed class VoiceService(
             || !voice.Allowance.TrySpend(count, packets.Length, time.Milliseconds())
         )
         {
-            connections.Farewell(caller, ByeCode.TooManyErrors);
+            connections.CloseWithBye(caller, ByeCode.TooManyErrors);
             return VoiceRefusals.Packets;
         }
 

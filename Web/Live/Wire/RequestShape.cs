@@ -10,20 +10,20 @@ namespace Web.Live;
 /// </summary>
 public static class RequestShape
 {
-    private const int MaxMeant = 100;
+    private const int MaxMentions = 100;
 
     /// <summary>
     /// Checks the ids that say which of several members with the same name a message mentions. Only meetings and chats
     /// accept them.
     /// </summary>
-    public static bool Meant(string? room, string?[]? members) =>
+    public static bool AreValidMentions(string? room, string?[]? members) =>
         members is null
-        || (room is not null && !RoomId.IsThread(room) && members.Length <= MaxMeant && members.All(Shape.Id));
+        || (room is not null && !RoomId.IsThread(room) && members.Length <= MaxMentions && members.All(Shape.Id));
 
-    public static bool Picture(PictureRequest? picture) =>
+    public static bool IsValidPicture(PictureRequest? picture) =>
         picture is null || Shape.Picture(picture.Media, picture.Width, picture.Height);
 
-    public static bool Clip(ClipRequest? clip) =>
+    public static bool IsValidClip(ClipRequest? clip) =>
         // The length has no upper limit here, because the upload has checked it.
         clip is null
         || (Shape.Id(clip.Media) && clip.Kind is "voice" or "video" && clip.Seconds > 0 && clip.Bytes > 0);
@@ -32,7 +32,7 @@ public static class RequestShape
     /// Checks a post's optional parts. Files are allowed in chats and gatherings, pinned notices and good deeds only in
     /// chats.
     /// </summary>
-    public static bool Extras(string? room, PostRequest message) =>
+    public static bool AreValidExtras(string? room, PostRequest message) =>
         message is { File: null, Until: null, Good: false }
         || (
             room is not null
@@ -42,7 +42,7 @@ public static class RequestShape
         );
 
     /// <summary>Converts a poll request to the form that the grain takes, or returns null if it is malformed.</summary>
-    public static PollForm? Poll(PollRequest? poll) =>
+    public static PollForm? ParsePoll(PollRequest? poll) =>
         poll is { Options: { Length: <= 64 } options }
         && Shape.ClientId(poll.Id)
         && Enum.TryParse<Electorate>(poll.Electorate, ignoreCase: true, out var electorate)

@@ -70,20 +70,20 @@ internal sealed class DemoChair(IServiceProvider services, DemoSeats seats, stri
 
         if (round.Stage == RoundStage.Writing)
         {
-            return hand is { Judged: >= RoundLimits.Hand / 2, Opinions: > RoundLimits.Hand }
+            return hand is { Judged: >= RoundLimits.TargetJudgments / 2, Opinions: > RoundLimits.TargetJudgments }
                 ? RoundStage.Judging
                 : null;
         }
 
         var isRead = hand.Unread == 0 || Now - DateTimeOffset.FromUnixTimeMilliseconds(round.OpenedAt) > Patience;
-        return isRead && hand is { Judged: >= RoundLimits.Hand } or { Left: 0 } ? RoundStage.Closed : null;
+        return isRead && hand is { Judged: >= RoundLimits.TargetJudgments } or { Left: 0 } ? RoundStage.Closed : null;
     }
 
     /// <summary>The leading ones get a reply, and so does what a visitor wrote.</summary>
     private async Task AnswerAsync(Actor chair, GatheringSummary meeting)
     {
         var id = meeting.Info.Id;
-        var subjects = (await services.GetRequiredService<RoundResults>().Whole(id))[^1]
+        var subjects = (await services.GetRequiredService<RoundResults>().GetAllOpinions(id))[^1]
             .Opinions.GroupBy(static it => DemoOpinions.Find(it.Text)?.Subject ?? new(it.Id, null, null));
         var due = services.GetRequiredService<HubCalendar>().DateOf(Now).AddDays(DueInDays);
         foreach (var (place, alike) in subjects.Index())

@@ -37,7 +37,7 @@ internal sealed class DemoPlayer(Actor who, int round, Random random)
         // They go on for a late opinion, as a visitor's mostly is.
         return _hand?.Next is { } next
             ? new JudgeOpinion(who, round, next.Id, StanceOn(next.Text))
-            : new DealOpinion(who, round, More: _hand is { Judged: >= RoundLimits.Hand, Unread: > 0 });
+            : new DealOpinion(who, round, More: _hand is { Judged: >= RoundLimits.TargetJudgments, Unread: > 0 });
     }
 
     public void Hear(RoundMove move, RoomAnswer answer)

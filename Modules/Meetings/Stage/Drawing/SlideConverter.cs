@@ -106,7 +106,7 @@ internal sealed class SlideConverter(
             return await drawing switch
             {
                 null => StageRefusals.TooHeavy,
-                0 when File.Exists(In(SlideDrawer.Fault)) => StageRefusals.OfRule(
+                0 when File.Exists(In(SlideDrawer.Fault)) => StageRefusals.FromCode(
                     await File.ReadAllTextAsync(In(SlideDrawer.Fault))
                 ),
                 0 => null,

@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 /// The pacing state of one open video feed (a shared screen or a camera): when its next frame may be sent, whether that
 /// has to be a key frame, and the sender's rate limit.
 /// </summary>
-public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedAt)
+public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset openedAt)
 {
     /// <summary>
     /// The rate limit, in calls and bytes a second. Hub's own page waits for each answer, and stays below half of both.
@@ -29,7 +29,7 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
     /// </summary>
     private static readonly TimeSpan OvertakeEvery = TimeSpan.FromMilliseconds(300);
 
-    private TaskCompletionSource _stirred = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private TaskCompletionSource _signal = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private uint? _last;
     private DateTimeOffset _overtakeAt;
     private (DateTimeOffset At, TimeSpan Spread) _key;
@@ -42,7 +42,7 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
     public string Tap => opened.Tap;
     public bool WithSound => opened.WithSound;
     public Actor Owner { get; set; } = opened.Actor;
-    public DateTimeOffset HeardAt { get; private set; } = openedAt;
+    public DateTimeOffset LastCallAt { get; private set; } = openedAt;
     public DateTimeOffset DueAt { get; private set; } = openedAt;
 
     /// <summary>The answer to the last frame is delayed until then.</summary>
@@ -51,22 +51,22 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
     public bool WantsKey { get; private set; } = true;
 
     /// <summary>How long the last frame takes to reach every viewer.</summary>
-    public TimeSpan Spread { get; private set; }
+    public TimeSpan DeliveryTime { get; private set; }
     public bool IsSlowed { get; private set; }
 
     /// <summary>Completes when a key frame is wanted, or the feed is closed.</summary>
-    public Task Stirred => _stirred.Task;
+    public Task Signalled => _signal.Task;
 
-    public void Stir()
+    public void Signal()
     {
-        _stirred.SetResult();
-        _stirred = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _signal.SetResult();
+        _signal = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 
     public void WantKey()
     {
         WantsKey = true;
-        Stir();
+        Signal();
     }
 
     /// <summary>
@@ -88,7 +88,7 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
         if (backlog > TimeSpan.Zero && now + backlog > DueAt)
         {
             DueAt = now + backlog;
-            Spread = backlog > Spread ? backlog : Spread;
+            DeliveryTime = backlog > DeliveryTime ? backlog : DeliveryTime;
             IsSlowed |= backlog > FeedLimits.MaxHold;
         }
     }
@@ -96,11 +96,11 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
     /// <summary>
     /// Counts a call against the rate limit. False if there are too many calls, or they carry too many bytes.
     /// </summary>
-    public bool TryHear(int bytes, DateTimeOffset now)
+    public bool TryCountCall(int bytes, DateTimeOffset now)
     {
         var cost = Math.Max(1.0 / MaxCalls, (double)bytes / MaxBytes);
-        _spent = Math.Max(0, _spent - Math.Max(0, (now - HeardAt).TotalSeconds)) + cost;
-        HeardAt = now;
+        _spent = Math.Max(0, _spent - Math.Max(0, (now - LastCallAt).TotalSeconds)) + cost;
+        LastCallAt = now;
         return _spent <= BurstSeconds;
     }
 
@@ -122,15 +122,15 @@ public sealed class HeldFeed(Feed shown, OpenFeed opened, DateTimeOffset openedA
         _afterKey = frame.IsKey ? default : (_afterKey.Bytes + frame.Length, _afterKey.Frames + 1);
         WantsKey =
             !frame.IsKey && (WantsKey || _afterKey.Bytes > MaxBytesAfterKey || _afterKey.Frames > MaxFramesAfterKey);
-        Spread = TimeSpan.FromSeconds((double)frame.Length / rate);
-        IsSlowed = Spread > interval;
-        _key = frame.IsKey ? (now, Spread) : _key;
+        DeliveryTime = TimeSpan.FromSeconds((double)frame.Length / rate);
+        IsSlowed = DeliveryTime > interval;
+        _key = frame.IsKey ? (now, DeliveryTime) : _key;
         var upload = TimeSpan.FromSeconds(2.0 * frame.Length / MaxBytes);
         // The time between the last answer and this frame counts towards the interval.
         var from = DueAt > now - interval ? DueAt : now - interval;
         // A key frame replaces whatever the nodes have not sent yet.
         from = frame.IsKey && from > now ? now : from;
-        DueAt = from + new[] { interval, Spread, upload }.Max();
+        DueAt = from + new[] { interval, DeliveryTime, upload }.Max();
         _overtakeAt = now + (upload > OvertakeEvery ? upload : OvertakeEvery);
         return true;
     }

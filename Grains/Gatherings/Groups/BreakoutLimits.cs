@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// The limits of breakout groups (分组讨论). The chair splits a gathering, here called the hall, into groups that talk
 /// for some minutes and each write a summary. They are unrelated to the permanent Party groups (党小组).
 /// </summary>
-public static class Breakout
+public static class BreakoutLimits
 {
     public const int MaxGroups = 1_000;
     public const int MaxPeople = VoiceLimits.MaxFreeRoom;

@@ -5,7 +5,7 @@ namespace Web.Live;
 /// <see cref="Pace"/> uses it to measure load. Not thread-safe.
 /// </summary>
 /// <param name="since">When it starts, in monotonic milliseconds.</param>
-public sealed class Trend(long since)
+public sealed class MovingRate(long since)
 {
     /// <summary>
     /// Long enough that a few messages in a row don't count as a rush, short enough to follow a real one.

@@ -54,7 +54,7 @@ public sealed class OpinionCard(long key, int place)
 }
 
 /// <summary>A member in a running round. Only their last judgment is remembered, so that they can change it.</summary>
-public sealed class RoundPlayer
+public sealed class RoundParticipant
 {
     /// <summary>The numbers of the opinions that they have judged, in ascending order.</summary>
     private readonly List<ushort> _seen = [];
@@ -105,7 +105,7 @@ public sealed class RoundPlayer
 /// It is serialised into one encrypted value (the "seal"), whose key is destroyed when the round closes (ADR 9). Every
 /// field has a fixed width, so that the seal's length reveals nothing about a judgment or a text.
 /// </summary>
-public sealed class RoundBox
+public sealed class RoundSecrets
 {
     private const byte Format = 1;
     private const int TextBytes = 4 * RoundLimits.MaxOpinionLength;
@@ -113,19 +113,20 @@ public sealed class RoundBox
 
     private readonly List<OpinionCard> _cards = [];
     private readonly Dictionary<string, OpinionCard> _byId = [];
-    private readonly SortedDictionary<long, RoundPlayer> _players = [];
+    private readonly SortedDictionary<long, RoundParticipant> _players = [];
 
     public IReadOnlyList<OpinionCard> Cards => _cards;
-    public IEnumerable<RoundPlayer> Players => _players.Values;
+    public IEnumerable<RoundParticipant> Players => _players.Values;
 
     /// <summary>The number of those who took part.</summary>
     public int People { get; set; }
 
     public OpinionCard? Find(string id) => _byId.GetValueOrDefault(id);
 
-    public RoundPlayer? PlayerOf(string member) => _players.GetValueOrDefault(SecretTally.NumberOf(member));
+    public RoundParticipant? FindParticipant(string member) => _players.GetValueOrDefault(SecretTally.NumberOf(member));
 
-    public void Seat(string member, RoundPlayer player) => _players[SecretTally.NumberOf(member)] = player;
+    public void SetParticipant(string member, RoundParticipant player) =>
+        _players[SecretTally.NumberOf(member)] = player;
 
     public OpinionCard Add(long key)
     {
@@ -175,7 +176,7 @@ public sealed class RoundBox
     }
 
     /// <summary>Null if the seal has a format that this version does not know.</summary>
-    public static RoundBox? Open(byte[] seal)
+    public static RoundSecrets? Open(byte[] seal)
     {
         using var reader = new BinaryReader(new MemoryStream(seal));
         if (reader.ReadByte() != Format)
@@ -183,7 +184,7 @@ public sealed class RoundBox
             return null;
         }
 
-        var box = new RoundBox();
+        var box = new RoundSecrets();
         for (var cards = reader.ReadInt32(); cards > 0; cards--)
         {
             reader.BaseStream.ReadExactly(MemoryMarshal.AsBytes(box.Add(reader.ReadInt64()).Counts.AsSpan()));
@@ -191,7 +192,7 @@ public sealed class RoundBox
 
         for (var players = reader.ReadInt32(); players > 0; players--)
         {
-            var player = box._players[reader.ReadInt64()] = new RoundPlayer();
+            var player = box._players[reader.ReadInt64()] = new RoundParticipant();
             var own = NextCard();
             player.Hold(NextCard());
             player.Last = NextCard();

@@ -10,7 +10,7 @@ public sealed record ScreenTake(string Member, long From, long To, bool HasKey, 
 /// Buffers the frames of a shared screen while a gathering is recorded, and starts a new take at each key frame. Only
 /// the gathering's grain uses it, so it needs no lock.
 /// </summary>
-internal sealed class ScreenTape
+internal sealed class ScreenBuffer
 {
     private readonly List<ScreenTake> _takes = [];
     private readonly List<byte> _frames = [];

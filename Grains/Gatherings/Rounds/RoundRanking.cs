@@ -36,7 +36,7 @@ public sealed record OpinionRow(
     /// The highest support that the opinion could have, given judgments that were too few to be stored.
     /// </summary>
     public double MaxSupport =>
-        Joined + Math.Min(Seen, RoundLimits.Crowd - 1) is var voices and > 0
+        Joined + Math.Min(Seen, RoundLimits.MinAnonymousGroup - 1) is var voices and > 0
             ? Math.Max(Support, Wilson.Lower(voices, voices))
             : Support;
 
@@ -47,7 +47,7 @@ public sealed record OpinionRow(
 /// An immutable snapshot of one round's stored opinions, ranked by the lower confidence bound of agreement. It builds
 /// the lists that members and officers see, taking hidden and merged opinions into account.
 /// </summary>
-public sealed class RoundSheet
+public sealed class RoundRanking
 {
     /// <summary>An opinion is called divisive if the smaller side has at least this share.</summary>
     private const double DivisiveFrom = 0.4;
@@ -69,7 +69,7 @@ public sealed class RoundSheet
     private readonly int? _leastSeen;
     private readonly Lazy<PairSet[]> _pairs;
 
-    public RoundSheet(
+    public RoundRanking(
         RoundRow round,
         IEnumerable<OpinionRow> opinions,
         IReadOnlyDictionary<string, OpinionReply> replies
@@ -131,7 +131,7 @@ public sealed class RoundSheet
             OpinionList.Hidden => _hidden,
             _ => _standing,
         };
-        return With(all.Skip(after).Take(count), isOfficer) with
+        return ToRoundView(all.Skip(after).Take(count), isOfficer) with
         {
             Next = after < all.Length - count ? after + count : null,
         };
@@ -145,7 +145,7 @@ public sealed class RoundSheet
     {
         var last =
             _standing.Length < RoundLimits.Leading ? int.MaxValue : _ranks[_standing[RoundLimits.Leading - 1].Id];
-        return With(
+        return ToRoundView(
             _ordered.Where(it =>
                 it.IsHidden
                     ? _ranks[it.Id] < last
@@ -167,7 +167,7 @@ public sealed class RoundSheet
         return new FoundOpinion(View(opinion, isOfficer), head == opinion ? null : View(head, isOfficer));
     }
 
-    public OpinionText[] AlikeBehind(string id)
+    public OpinionText[] FindSimilarBelow(string id)
     {
         var (place, pairs) = (_positions[id], _pairs.Value);
         return
@@ -214,7 +214,7 @@ public sealed class RoundSheet
     private OpinionRow HeadOf(OpinionRow opinion) =>
         opinion.MergedInto is { } id && Find(id) is { } into ? HeadOf(into) : opinion;
 
-    private RoundView With(IEnumerable<OpinionRow> opinions, bool isOfficer) =>
+    private RoundView ToRoundView(IEnumerable<OpinionRow> opinions, bool isOfficer) =>
         new(
             Round.Number,
             Round.Question,
@@ -223,7 +223,7 @@ public sealed class RoundSheet
             _ordered.Length,
             _hidden.Length,
             _divisive.Length,
-            _leastSeen >= RoundLimits.Crowd ? _leastSeen : null,
+            _leastSeen >= RoundLimits.MinAnonymousGroup ? _leastSeen : null,
             [.. opinions.Select(it => View(it, isOfficer))]
         );
 

@@ -33,7 +33,7 @@ public enum TakeSource
 /// Buffers the sound of a recorded gathering until it is saved. A packet's time follows from its sequence number, so
 /// the network's jitter is not recorded. Only the gathering's grain uses it, so it needs no lock.
 /// </summary>
-public sealed class Tape
+public sealed class SoundBuffer
 {
     /// <summary>
     /// If a speaker's sequence numbers drift from the clock by more packets than this, a new take begins at the clock's

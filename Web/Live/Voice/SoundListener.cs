@@ -16,7 +16,7 @@ public enum SoundForm
 /// is sent no more while too many are unconfirmed. That keeps network and proxy buffers from filling with old sound,
 /// behind which messages would have to wait.
 /// </summary>
-public sealed class Ear(SoundForm form)
+public sealed class SoundListener(SoundForm form)
 {
     /// <summary>Five seconds of one voice. A client confirms about every three.</summary>
     public const int MaxUnconfirmedBytes = 16 * 1024;

@@ -6,7 +6,7 @@ using System.Text.Unicode;
 namespace Grains.Gatherings;
 
 /// <summary>Converts votes and their policy to and from the JSON that is stored in the database.</summary>
-public static class VoteText
+public static class VoteJson
 {
     private static readonly JsonSerializerOptions Stored = new(JsonSerializerDefaults.Web)
     {

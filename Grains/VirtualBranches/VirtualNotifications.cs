@@ -7,7 +7,7 @@ namespace Grains.VirtualBranches;
 /// they have open. Joins and ballots come by the thousand, so they are left out: only the branch's own page is notified
 /// of those. Offline clients need no notice, because they reload when they reconnect.
 /// </summary>
-internal static class VirtualNews
+internal static class VirtualNotifications
 {
     public static void Notify(
         IGrainFactory grains,
@@ -31,7 +31,7 @@ internal static class VirtualNews
 
     private static async Task NotifyMembers(IGrainFactory grains, string node, Notice notice)
     {
-        var online = await grains.GetGrain<IBranchGrain>(node).Online();
+        var online = await grains.GetGrain<IBranchGrain>(node).GetOnlineMembers();
         grains.NotifyEach(online.Select(member => new MemberNotice(member, notice)));
     }
 

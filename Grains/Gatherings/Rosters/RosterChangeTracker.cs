@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// roster.
 /// </summary>
 /// <typeparam name="TBasis">The count's other inputs. When they change, everybody is re-examined.</typeparam>
-internal sealed class RosterMoves<TBasis>(AttendanceState attendance)
+internal sealed class RosterChangeTracker<TBasis>(AttendanceState attendance)
 {
     private HashSet<string>? _moved;
     private TBasis? _basis;
@@ -23,7 +23,7 @@ internal sealed class RosterMoves<TBasis>(AttendanceState attendance)
         if (_moved is null)
         {
             _moved = [];
-            attendance.Moved += who => _moved.Add(who.Member);
+            attendance.AttendeeChanged += who => _moved.Add(who.Member);
         }
 
         _basis = basis;

@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// This only affects rounds that an earlier release stored without ranks. Their lists put opinions without counts last,
 /// numbered them arbitrarily, ignored members who had joined an opinion, and kept copies of one text apart.
 /// </summary>
-public sealed class SignedOrders(RoundResults results) : IFeature
+public sealed class SignedRankingCheck(RoundResults results) : IFeature
 {
     /// <summary>
     /// Returns false once the opinions are erased, because there would be nothing to base an amendment on.
@@ -15,7 +15,7 @@ public sealed class SignedOrders(RoundResults results) : IFeature
         foreach (var round in signed.Body.Record?.Discussion?.Rounds ?? [])
         {
             if (
-                await results.Sheet(gathering, round.Number) is { Standing: [{ Standing: null }, ..] } sheet
+                await results.GetRanking(gathering, round.Number) is { Standing: [{ Standing: null }, ..] } sheet
                 && IsWrong(round, sheet)
             )
             {
@@ -26,7 +26,7 @@ public sealed class SignedOrders(RoundResults results) : IFeature
         return false;
     }
 
-    private static bool IsWrong(RoundView signed, RoundSheet sheet)
+    private static bool IsWrong(RoundView signed, RoundRanking sheet)
     {
         var shown = Array.FindAll(signed.Opinions, static it => it.Hidden is null);
         var placed = Array.FindAll(shown, it => it.Place is not null && sheet.Stands(it.Id));

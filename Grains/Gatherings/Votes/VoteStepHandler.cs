@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// may take the step and consults the vote's <see cref="IVoteTopic"/>, then lets <see cref="Voting"/> change the room.
 /// It does all reading first, so a database failure leaves the room as it was.
 /// </summary>
-internal sealed class VoteClerk(
+internal sealed class VoteStepHandler(
     IEnumerable<IVoteTopic> topics,
     PhonePermissions phones,
     ScrutineerAccounts accounts,
@@ -20,7 +20,7 @@ internal sealed class VoteClerk(
         room.Votes.NoteArrivals();
         return order switch
         {
-            _ when !room.Info.Type.Votes() => VoteRefusals.Kind,
+            _ when !room.Info.Type.HoldsVotes() => VoteRefusals.Kind,
             CloseVote
             or EnterCount
             or ConfirmCount
@@ -45,16 +45,16 @@ internal sealed class VoteClerk(
                 confirm.Version
             ),
             AnnounceVote announce => await Announce(room, draft, actor, announce),
-            SendOpinion opinion => Opine(room, draft, actor, opinion),
+            SendOpinion opinion => AddWrittenOpinion(room, draft, actor, opinion),
             _ => CommonRefusals.NotFound,
         };
     }
 
-    public async Task<ChairVoteView> Desk(Room room, DateTimeOffset now) =>
+    public async Task<ChairVoteView> GetChairView(Room room, DateTimeOffset now) =>
         new(
             await Offers(MeetingOf(room, now)),
             await Methods(room, now),
-            await accounts.Able([.. Voting.MayScrutinise(room).Take(MaxNames)]),
+            await accounts.WhoCanSignIn([.. Voting.MayScrutinise(room).Take(MaxNames)]),
             room.Votes.HandsLeft()
         );
 
@@ -129,7 +129,7 @@ internal sealed class VoteClerk(
             { State: VoteState.Closed } => VoteAnswer.Done,
             { State: VoteState.Void } => VoteRefusals.Over,
             { Method: VoteMethod.Paper } => VoteRefusals.OnPaper,
-            { Method: VoteMethod.Phone } when box.Ballots < VoteThresholds.FewestOnPhones && !box.Lost =>
+            { Method: VoteMethod.Phone } when box.Ballots < VoteThresholds.MinVotersOnPhones && !box.Lost =>
                 VoteRefusals.FewBallots,
             _ when hands.Total > room.Votes.HandsLeft() => new VoteAnswer(VoteRefusals.Hands, "hands"),
             _ => await Conclude(room, draft, actor, box, hands, confirmed: null),
@@ -178,7 +178,7 @@ internal sealed class VoteClerk(
         }
 
         string[] confirmed = [.. box.Vote.Confirmed!, actor.Member];
-        return confirmed.Length < Voting.FewestScrutineers
+        return confirmed.Length < Voting.MinScrutineers
             ? new Voting(room, draft).Publish(
                 box,
                 box.Vote with
@@ -261,7 +261,7 @@ internal sealed class VoteClerk(
         return VoteAnswer.Done;
     }
 
-    private static VoteAnswer Opine(Room room, Draft draft, Actor actor, SendOpinion opinion)
+    private static VoteAnswer AddWrittenOpinion(Room room, Draft draft, Actor actor, SendOpinion opinion)
     {
         if (
             (

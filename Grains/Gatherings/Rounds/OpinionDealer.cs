@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// member gets next: first one that still lacks its ten judgments, and otherwise one that could still end up among the
 /// leaders. The choice never depends on how that member has judged so far.
 /// </summary>
-internal sealed class Dealer(IReadOnlyList<OpinionCard> cards, Random random)
+internal sealed class OpinionDealer(IReadOnlyList<OpinionCard> cards, Random random)
 {
     /// <summary>
     /// The leading twenty must be ordered correctly. Twice as many are dealt, because the twentieth place is only
@@ -18,7 +18,7 @@ internal sealed class Dealer(IReadOnlyList<OpinionCard> cards, Random random)
     /// An opinion that was dealt longer ago than this no longer counts as about to be judged, because the member may
     /// have put the phone away.
     /// </summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan DealTimeout = TimeSpan.FromSeconds(10);
 
     private OpinionCard[] _ranked = [];
     private int _dealsSinceRanking;
@@ -27,19 +27,25 @@ internal sealed class Dealer(IReadOnlyList<OpinionCard> cards, Random random)
     /// Whether the opinion still lacks its first judgments. A skip counts for half, so that an opinion which nobody can
     /// judge is not dealt for ever.
     /// </summary>
-    public static bool IsUnread(OpinionCard card) => card.Judged < RoundLimits.Hand && card.Seen < 2 * RoundLimits.Hand;
+    public static bool IsUnread(OpinionCard card) =>
+        card.Judged < RoundLimits.TargetJudgments && card.Seen < 2 * RoundLimits.TargetJudgments;
 
     /// <summary>
     /// The least judged of the opinions that lack their first judgments, or null if there is none for this member.
     /// </summary>
-    public OpinionCard? Unread(RoundPlayer player, DateTimeOffset now)
+    public OpinionCard? PickUnread(RoundParticipant player, DateTimeOffset now)
     {
-        var (chosen, fewest, equals) = ((OpinionCard?)null, RoundLimits.Hand, 0);
+        var (chosen, fewest, equals) = ((OpinionCard?)null, RoundLimits.TargetJudgments, 0);
         for (var i = 0; i < cards.Count; i++)
         {
             var card = cards[i];
-            var expected = card.Judged + (now - card.DealtAt < Patience ? card.Held : 0);
-            if (expected > fewest || expected >= RoundLimits.Hand || !IsUnread(card) || !player.MayJudge(card))
+            var expected = card.Judged + (now - card.DealtAt < DealTimeout ? card.Held : 0);
+            if (
+                expected > fewest
+                || expected >= RoundLimits.TargetJudgments
+                || !IsUnread(card)
+                || !player.MayJudge(card)
+            )
             {
                 continue;
             }
@@ -55,7 +61,7 @@ internal sealed class Dealer(IReadOnlyList<OpinionCard> cards, Random random)
     /// <summary>
     /// A random one of the opinions with the highest upper bound of support. Null if the member has judged them all.
     /// </summary>
-    public OpinionCard? Promising(RoundPlayer player)
+    public OpinionCard? PickPromising(RoundParticipant player)
     {
         if (_ranked.Length != cards.Count || ++_dealsSinceRanking >= DealsBetweenRankings)
         {
