@@ -121,7 +121,8 @@ internal sealed class TreeFixture(GrainsOverStorage hub)
         return member.Id;
     }
 
-    public async Task RefuseAsync(Refusal rule, Asked request) => Assert.Equal(rule, (await SendAsync(request)).Refusal);
+    public async Task RefuseAsync(Refusal rule, Asked request) =>
+        Assert.Equal(rule, (await SendAsync(request)).Refusal);
 
     /// <summary>Names from the root to where the member belonged at that moment.</summary>
     public async Task<string> PlaceAsync(string member, DateTimeOffset at) =>

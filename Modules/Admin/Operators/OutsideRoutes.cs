@@ -73,7 +73,11 @@ internal sealed class OutsideRoutes : IRoutes
 
 /// <summary>How the channels that are set up did within the last day, and where they reach the caller.</summary>
 /// <param name="Errors">What providers have refused within the last week, also for sign-ins and payments.</param>
-internal sealed record ChannelsView(ChannelFigures[] Channels, OperatorAddress[] Addresses, NotedProviderError[] Errors);
+internal sealed record ChannelsView(
+    ChannelFigures[] Channels,
+    OperatorAddress[] Addresses,
+    NotedProviderError[] Errors
+);
 
 /// <summary>The operator's own id at a messenger, mail address or phone number. Empty: none.</summary>
 internal sealed record AddressRequest(DeliveryChannel Channel, string? Address);

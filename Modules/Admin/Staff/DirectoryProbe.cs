@@ -14,7 +14,9 @@ internal sealed class DirectoryProbe(IOptions<DirectoryOptions> options, TimePro
             {
                 var any = false;
                 options.Value.Read(clock.Now(), employee => any |= employee.StaffNumber.Length > 0);
-                return any ? ProbeResult.Well : new ProbeResult(new Bilingual("所有条目都没有工号", "not one entry has a 工号"));
+                return any
+                    ? ProbeResult.Well
+                    : new ProbeResult(new Bilingual("所有条目都没有工号", "not one entry has a 工号"));
             }
             catch (IncompleteException incomplete)
             {

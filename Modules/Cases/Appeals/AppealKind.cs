@@ -33,9 +33,11 @@ internal sealed record AppealRow(
 }
 
 /// <summary>申诉 as a kind of case: the decider explains, and the decision follows the outcome.</summary>
-internal sealed class AppealKind(HubDatabase database, IOrganisationStore organisation, IEnumerable<IAppealable> features)
-    : IFeature,
-        ICaseKind
+internal sealed class AppealKind(
+    HubDatabase database,
+    IOrganisationStore organisation,
+    IEnumerable<IAppealable> features
+) : IFeature, ICaseKind
 {
     public const string Annulled = "annulled";
     internal const string Decider = "decider";

@@ -74,7 +74,11 @@ public sealed class CaseLists(HubDatabase database, CaseStore store, WorkingDays
             $"n.path > {path} and n.path < {Paths.End(path)} and c.node = n.id and c.deadline <= {now} and c.late_at is not null";
     }
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var (files, _) = await Page(officer, done: false, null, Paging.Max, now, cancellation);
         var parts = await database.Query<(string Id, DateTimeOffset Since, DateTimeOffset Due)>(

@@ -8,7 +8,14 @@ namespace Modules.Cases;
 /// <param name="Hours">Reports reach their desks every so many hours, counted from midnight.</param>
 /// <param name="Years">So long after its end the keys of a report are destroyed.</param>
 [method: ExplicitConstructor]
-internal sealed record DisclosurePolicy(long Version, int Hours, int Years, string Reason, string Source, DateOnly Since);
+internal sealed record DisclosurePolicy(
+    long Version,
+    int Hours,
+    int Years,
+    string Reason,
+    string Source,
+    DateOnly Since
+);
 
 /// <summary>Changes the policy from a later day on. Reports that have ended keep their date, so nobody can have one destroyed early.</summary>
 /// <param name="Version">The last version the officer has seen.</param>

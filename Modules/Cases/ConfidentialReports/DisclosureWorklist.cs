@@ -9,7 +9,11 @@ internal sealed class DisclosureWorklist(HubDatabase database, DisclosureRounds 
     : IFeature,
         IWorklistSource
 {
-    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var desks = DesksOf(officer);
         if (desks is [])

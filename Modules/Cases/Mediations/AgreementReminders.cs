@@ -7,7 +7,9 @@ namespace Modules.Cases;
 /// Reminds both sides of each date of their agreement, on the morning before. The reminder is a line of the thread, so
 /// it reaches a side by code too.
 /// </summary>
-internal sealed class AgreementReminders(CommandRunner commands, HubDatabase database, CaseService cases) : IFeature, IJob
+internal sealed class AgreementReminders(CommandRunner commands, HubDatabase database, CaseService cases)
+    : IFeature,
+        IJob
 {
     internal static readonly TimeOnly Hour = new(9, 0);
 

@@ -26,7 +26,8 @@ internal sealed class JointKind(HubDatabase database) : IFeature, ICaseKind
 }
 
 /// <summary>One secretary asks another. A yes makes the request their joint case.</summary>
-internal sealed class JointCases(CommandRunner commands, CaseService cases, PeerCards cards, WorkingDays days) : IFeature
+internal sealed class JointCases(CommandRunner commands, CaseService cases, PeerCards cards, WorkingDays days)
+    : IFeature
 {
     private const string Asked = "asked";
     private const string Helpful = "helpful";

@@ -23,12 +23,26 @@ internal sealed record SetPeerCard(string? RequestId, [Optional] PeerCard? Card)
 
 /// <summary>Another secretary in the list.</summary>
 /// <param name="Matches">Those of their offers that the reader needs, and of their needs that the reader offers.</param>
-internal sealed record Peer(string Member, string Name, string NodeName, PeerCard Card, string[] Matches, bool InCluster);
+internal sealed record Peer(
+    string Member,
+    string Name,
+    string NodeName,
+    PeerCard Card,
+    string[] Matches,
+    bool InCluster
+);
 
 /// <summary>The list is for those who are in it themselves.</summary>
 /// <param name="Level">Of the reader's own organisation, for a first card.</param>
 /// <param name="Joint">Joint cases with an outcome in the whole hub; absent below 5, like <paramref name="Helpful"/>.</param>
-internal sealed record PeersView(PeerCard? Card, PeerLevel Level, Peer[] Items, string? Next, long? Joint, long? Helpful);
+internal sealed record PeersView(
+    PeerCard? Card,
+    PeerLevel Level,
+    Peer[] Items,
+    string? Next,
+    long? Joint,
+    long? Helpful
+);
 
 internal sealed record RequestPeerHelp(
     string? RequestId,

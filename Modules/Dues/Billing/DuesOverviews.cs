@@ -118,7 +118,9 @@ public sealed class DuesOverviews(
             rights.Leads(id)
             || rights.Serves(id)
             || (
-                Rights.AuthorizeOperator(rights.Actor) is null && node.Parent is null && Rights.IsOfficerOf(rights.Actor, node.Path)
+                Rights.AuthorizeOperator(rights.Actor) is null
+                && node.Parent is null
+                && Rights.IsOfficerOf(rights.Actor, node.Path)
             )
         )
             ? node
@@ -172,7 +174,11 @@ public sealed class DuesOverviews(
         ).ToPage(page);
     }
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var (rights, items) = (await directory.RightsOf(officer), new List<WorkItem>());
         foreach (var node in rights.Desks)

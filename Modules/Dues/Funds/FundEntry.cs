@@ -161,7 +161,12 @@ public sealed record MakeFundEntry(
 /// <summary>Signs, refuses or withdraws a pending entry, or confirms that money in transit has arrived.</summary>
 /// <param name="From">The state in which the signer saw it.</param>
 /// <param name="Reason">Needed to refuse money in transit.</param>
-internal sealed record SignFundEntry(string? RequestId, FundState? From, bool? Agree, [Text(200)] string? Reason = null);
+internal sealed record SignFundEntry(
+    string? RequestId,
+    FundState? From,
+    bool? Agree,
+    [Text(200)] string? Reason = null
+);
 
 /// <summary>Money that an organisation got for one purpose.</summary>
 [method: ExplicitConstructor]

@@ -22,7 +22,8 @@ internal sealed record RecountForms(
 
 /// <summary>Released grades and paper counts change only by a new version. The earlier one stays beside it.</summary>
 [PartOf(OptionalPart.Elections)]
-internal sealed class EvaluationRevisions(CommandRunner commands, EvaluationQueries queries, SecretBoxes boxes) : IFeature
+internal sealed class EvaluationRevisions(CommandRunner commands, EvaluationQueries queries, SecretBoxes boxes)
+    : IFeature
 {
     public Task<Refusal?> Revise(Actor actor, string id, ReviseGrade request) =>
         commands.Run(actor.Member, request.RequestId, $"revise {id} {request.Member}", async now =>

@@ -8,7 +8,13 @@ namespace Modules.Meetings;
 /// <summary>What a table of past meetings enters; after a check, what it would.</summary>
 /// <param name="Known">Lines that are on record already, or wait for the level above.</param>
 /// <param name="Waits">The level above has to agree.</param>
-internal sealed record MeetingsImported(int Added, int Known, bool Waits, NameQuestion[] Questions, TablePreview Preview)
+internal sealed record MeetingsImported(
+    int Added,
+    int Known,
+    bool Waits,
+    NameQuestion[] Questions,
+    TablePreview Preview
+)
 {
     /// <summary>Absent after a check, and where nothing was new.</summary>
     public string? Batch { get; init; }

@@ -14,7 +14,11 @@ public sealed class GatheringWorklist(
     HubCalendar calendar
 ) : IFeature, IWorklistSource
 {
-    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         // Minutes are signed by those who met; those above are not waited for.
         var signer = Rights.WithoutClerk(officer);
@@ -43,7 +47,13 @@ public sealed class GatheringWorklist(
         var signDays = minutes.Count == 0 ? 0 : await duties.SignDays(calendar.DateOf(now), cancellation);
         return minutes
             .Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer))
-            .Select(it => new WorkItem(WorkItemKind.Minutes, it.Id, it.Topic, it.At, calendar.LastMoment(it.At, signDays))
+            .Select(it => new WorkItem(
+                WorkItemKind.Minutes,
+                it.Id,
+                it.Topic,
+                it.At,
+                calendar.LastMoment(it.At, signDays)
+            )
             {
                 Theirs = it.Summoner != officer.Member && !Rights.Chairs(officer, it.Path),
             })

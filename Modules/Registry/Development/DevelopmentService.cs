@@ -107,7 +107,8 @@ internal sealed record DevelopmentLine(
 }
 
 /// <summary>A step and the file it leads to. Written only if nobody took another step since.</summary>
-internal sealed record DevelopmentTaken(DevelopmentFile File, TakeStep Step, string By, DateTimeOffset At) : RelationWrite
+internal sealed record DevelopmentTaken(DevelopmentFile File, TakeStep Step, string By, DateTimeOffset At)
+    : RelationWrite
 {
     public override IEnumerable<RowWrite> Rows() =>
         new Changes()

@@ -61,7 +61,9 @@ internal sealed record ProjectView(
 
 /// <summary>Projects are shown to everybody in the organisation that offers them.</summary>
 [PartOf(OptionalPart.Activities)]
-internal sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments amendments) : IFeature, IWorklistSource
+internal sealed class ProjectQueries(HubDatabase database, Hosts hosts, Amendments amendments)
+    : IFeature,
+        IWorklistSource
 {
     public async Task<ProjectsView> List(Actor actor) =>
         new(

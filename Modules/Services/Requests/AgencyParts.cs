@@ -36,7 +36,8 @@ internal sealed record AgencyPartsView(string Name, string AgencyName, AgencyPar
 /// What an agency's contact sees and does by their personal link. A request that has its answer is no longer there for
 /// them.
 /// </summary>
-internal sealed class AgencyParts(HubDatabase database, CaseService cases, CaseStore store, TimeProvider clock) : IFeature
+internal sealed class AgencyParts(HubDatabase database, CaseService cases, CaseStore store, TimeProvider clock)
+    : IFeature
 {
     /// <summary>
     /// Sixteen agencies that answer at once would overtake each other more often than a command is tried again.

@@ -79,7 +79,9 @@ internal sealed record OwnCentreView(ActivityCentre? Centre);
 
 /// <summary>Venues are open to everybody under the same root.</summary>
 [PartOf(OptionalPart.Activities)]
-internal sealed class VenueQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature, IApprovals
+internal sealed class VenueQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock)
+    : IFeature,
+        IApprovals
 {
     /// <summary>In a province, the list has those that are nearest in the tree.</summary>
     private const int MaxListed = 1_000;

@@ -25,7 +25,13 @@ internal sealed record SetQuota(
 );
 
 /// <param name="Version">The last one that the officer has seen; 0 for none.</param>
-internal sealed record SetStintPolicy(string? RequestId, long Version, int Year, int Minutes, [Text(60)] string? Source);
+internal sealed record SetStintPolicy(
+    string? RequestId,
+    long Version,
+    int Year,
+    int Minutes,
+    [Text(60)] string? Source
+);
 
 /// <param name="Quotas">Every version, of the nodes that the reader has a post at or above.</param>
 /// <param name="Units">The first of those for which the reader can set one, among the names that were searched for.</param>

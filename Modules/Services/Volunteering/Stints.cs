@@ -55,7 +55,11 @@ internal sealed record ReportStint(string? RequestId, string? Host, StintFacts? 
 internal sealed record EnterStints(string? RequestId, string? Subject, string[]? Members, StintFacts? Facts);
 
 /// <param name="Reason">Needed to refuse it, or to take a confirmation back.</param>
-internal sealed record DecideStint(string? RequestId, bool Confirm, [Optional, Text(4_000, Lines = true)] string? Reason);
+internal sealed record DecideStint(
+    string? RequestId,
+    bool Confirm,
+    [Optional, Text(4_000, Lines = true)] string? Reason
+);
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
 internal static class VolunteeringActions

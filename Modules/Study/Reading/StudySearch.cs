@@ -4,7 +4,9 @@ using Platform.Storage;
 namespace Modules.Study;
 
 /// <summary>Offers study items to search.</summary>
-internal sealed class StudySearch(HubDatabase database, Readership readers, PartSwitches parts) : IFeature, ISearchSource
+internal sealed class StudySearch(HubDatabase database, Readership readers, PartSwitches parts)
+    : IFeature,
+        ISearchSource
 {
     public async Task<ChangedArticle[]> Changed(long after, int count, CancellationToken cancellation)
     {

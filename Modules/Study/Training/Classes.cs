@@ -7,7 +7,12 @@ namespace Modules.Study;
 /// <summary>Creates or changes a class or an online course.</summary>
 /// <param name="Version">The version being edited; 0 for a new class.</param>
 /// <param name="Questions">The exam. A class without one gives hours but no certificate. Null leaves the questions as they are.</param>
-internal sealed record SaveClass(string? RequestId, long Version, ClassPlan? Plan, [Optional] QuizQuestion[]? Questions);
+internal sealed record SaveClass(
+    string? RequestId,
+    long Version,
+    ClassPlan? Plan,
+    [Optional] QuizQuestion[]? Questions
+);
 
 /// <summary>Cancels a class or closes a course. Hours earned in a course stay.</summary>
 internal sealed record CancelClass(string? RequestId, [Text(200)] string? Reason);

@@ -12,8 +12,12 @@ internal sealed record SetClassPlaces(string? RequestId, int Places, FieldValues
 /// Places and the waiting list. Who gets a place is decided in SQL, inside the transaction, so a class is never
 /// overbooked.
 /// </summary>
-internal sealed class Enrolments(CommandRunner commands, HubDatabase database, ClassStore store, TrainingNotices notices)
-    : IFeature
+internal sealed class Enrolments(
+    CommandRunner commands,
+    HubDatabase database,
+    ClassStore store,
+    TrainingNotices notices
+) : IFeature
 {
     public Task<Refusal?> Enrol(Actor actor, string id, TrainingRequest request) =>
         commands.Run(actor.Member, request.RequestId, $"enrol {id}", async now => await store.Visible(actor, id)

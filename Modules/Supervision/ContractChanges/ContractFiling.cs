@@ -21,7 +21,11 @@ internal enum ContractState
 }
 
 /// <summary>What is to happen to a contract, and on which day.</summary>
-internal sealed record ContractChange(ContractKind? Kind, DateOnly? EffectiveOn, [Text(500, Lines = true)] string? Text);
+internal sealed record ContractChange(
+    ContractKind? Kind,
+    DateOnly? EffectiveOn,
+    [Text(500, Lines = true)] string? Text
+);
 
 /// <summary>A secretary files a change of their own contract.</summary>
 internal sealed record FileOwnContract(string? RequestId, ContractChange? Change);

@@ -45,7 +45,13 @@ internal sealed record ReviewUnit(
 internal sealed record RevokeUnit(string? RequestId, string? Id, [Text(200)] string? Why);
 
 /// <summary>The targets of a node. <c>measures</c>: ids of the definitions for which one can be set; <c>maySet</c>: by the reader.</summary>
-internal sealed record CoverageTargets(string Node, long AsOf, bool MaySet, string[] Measures, TargetProgress[] Targets);
+internal sealed record CoverageTargets(
+    string Node,
+    long AsOf,
+    bool MaySet,
+    string[] Measures,
+    TargetProgress[] Targets
+);
 
 /// <summary>A unit that others are to look at (S0-15): awarded from above for a time, reviewed, revoked. Times are Unix milliseconds.</summary>
 /// <param name="Until">When it ends by itself, unless it is reviewed before.</param>

@@ -21,8 +21,12 @@ internal sealed record SetDutyPolicy(
 );
 
 /// <summary>Keeps every version of the list of duties.</summary>
-internal sealed class DutyPolicies(CommandRunner commands, HubDatabase database, PartSwitches parts, HubCalendar calendar)
-    : IFeature
+internal sealed class DutyPolicies(
+    CommandRunner commands,
+    HubDatabase database,
+    PartSwitches parts,
+    HubCalendar calendar
+) : IFeature
 {
     private const int MaxDuties = 30;
     private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() } };

@@ -25,7 +25,13 @@ internal static class DutyIds
 
 /// <summary>A duty on the list. One that was added is done by a valid gathering that has its name on the agenda.</summary>
 /// <param name="Measured">False: it is kept outside the hub, so it is 未计量 and never late.</param>
-internal sealed record DutyRule(string Id, [Text(40)] string Zh, [Text(40)] string En, Cycle Cycle, bool Measured = true)
+internal sealed record DutyRule(
+    string Id,
+    [Text(40)] string Zh,
+    [Text(40)] string En,
+    Cycle Cycle,
+    bool Measured = true
+)
 {
     [JsonIgnore]
     public bool IsAdded => !DutyPolicy.Default.Duties.Any(it => it.Id == Id);

@@ -15,7 +15,11 @@ internal sealed class DutyWorklist(HubDatabase database, DutyPolicies policies, 
     /// <summary>A duty of a quarter or a year comes to the desk in its last month.</summary>
     private static readonly TimeSpan Ahead = TimeSpan.FromDays(31);
 
-    public async Task<IEnumerable<WorkItem>> GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<IEnumerable<WorkItem>> GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var nodes = await database.Query<(string Id, string Path, string Name)>(
             $"select id, path, name from node where id in ({Responsible.Nodes(officer, now)} limit {Paging.Max})",
@@ -46,7 +50,8 @@ internal sealed class DutyWorklist(HubDatabase database, DutyPolicies policies, 
             cancellation
         );
         var versions = await policies.Versions(cancellation);
-        var planned = open.Count == 0 ? [] : await plans.GetAll(nodes.Select(static it => (it.Id, it.Path)), versions, now);
+        var planned =
+            open.Count == 0 ? [] : await plans.GetAll(nodes.Select(static it => (it.Id, it.Path)), versions, now);
         var rules = versions.Running(calendar.DateOf(now));
         return open.Where(it => plans.WithPlan(it, planned).State == DutyState.Open)
             .Join(

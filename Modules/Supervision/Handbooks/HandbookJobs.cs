@@ -51,8 +51,12 @@ internal sealed record HandbookPart(int Part, int Books, long Bytes, [property: 
 /// Keeps the state of the zips in the database, so that any process can tell the progress and serve the file. A zip is for the
 /// person who asked, for a day, and only while they hold the same posts.
 /// </summary>
-internal sealed class HandbookJobs(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock)
-    : IFeature
+internal sealed class HandbookJobs(
+    CommandRunner commands,
+    HubDatabase database,
+    HubCalendar calendar,
+    TimeProvider clock
+) : IFeature
 {
     public const int MaxBranches = 1_000;
 

@@ -38,7 +38,8 @@ internal sealed class YearEndAccess(NodeArchive archive, HubDatabase database, H
         ];
 
     public async Task<(Refusal? Refusal, OpenYear? Year)> Open(Actor actor, string node, int? year) =>
-        await archive.Open(actor, node) is not { } place || DataRights.AuthorizeRolls(place.Reader, place.Node.Path) is not null
+        await archive.Open(actor, node) is not { } place
+        || DataRights.AuthorizeRolls(place.Reader, place.Node.Path) is not null
             ? (CommonRefusals.NotFound, null)
         : place.Node.Kind == NodeKind.Group ? (YearEndRefusals.NoBranch, null)
         : Years.Contains(year ?? Years[0]) ? (null, new OpenYear(place, year ?? Years[0]))

@@ -4,9 +4,11 @@ namespace Modules.Supervision;
 
 /// <summary>A self-review that the branch has asked for, and the member's open 整改. Each goes once it is done.</summary>
 [PartOf(OptionalPart.Records)]
-internal sealed class YearEndNoticeSource(HubDatabase database, RectificationQueries rectifications, HubCalendar calendar)
-    : IFeature,
-        INoticeSource
+internal sealed class YearEndNoticeSource(
+    HubDatabase database,
+    RectificationQueries rectifications,
+    HubCalendar calendar
+) : IFeature, INoticeSource
 {
     public Sql Sign(NoticeRequest request) =>
         $"({Sql.AnyRow(Reminders(request))} or {Sql.AnyRow($"rectification where member = {request.Member} and state = 'Open'")})";

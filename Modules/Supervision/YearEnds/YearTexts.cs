@@ -30,8 +30,12 @@ internal sealed record YearDebrief(string Member, string Name, bool IsOwn, Debri
 internal sealed record YearWriting(DebriefWords[] Summary, YearDebrief[] Debriefs, string Plan, string NextPlan);
 
 /// <summary>The words of a branch's summary, 述职 and plan. The 述职 is the one in the secretary's file.</summary>
-internal sealed class YearTexts(CommandRunner commands, HubDatabase database, YearEndAccess access, HubCalendar calendar)
-    : IFeature
+internal sealed class YearTexts(
+    CommandRunner commands,
+    HubDatabase database,
+    YearEndAccess access,
+    HubCalendar calendar
+) : IFeature
 {
     public async Task<YearWriting> Read(OpenYear year)
     {

@@ -13,7 +13,9 @@ public sealed class AccessLog(IJournal journal, TimeProvider clock) : IWebFeatur
 
     public async Task<Refusal?> NoteAsync(string actor, string action, IReadOnlyList<string> subjects, string detail)
     {
-        var writes = new AuditWrites([.. subjects.Select(it => new AuditWrite(clock.Now(), actor, action, it, detail))]);
+        var writes = new AuditWrites([
+            .. subjects.Select(it => new AuditWrite(clock.Now(), actor, action, it, detail)),
+        ]);
         return (subjects.Count == 0 ? Commit.Done : await journal.AppendAsync(writes)) switch
         {
             Commit.Done => null,

@@ -83,7 +83,11 @@ public sealed class SchemeMiddleware(RequestDelegate next, WebSettings settings,
             : ($"{connection.LocalIpAddress}", connection.LocalPort);
         var host =
             settings.Url is null && served is not null
-                ? OwnHttps.HostUnder(Uri.UriSchemeHttps, served.Covers(requested) ? requested : served.Host ?? requested, port)
+                ? OwnHttps.HostUnder(
+                    Uri.UriSchemeHttps,
+                    served.Covers(requested) ? requested : served.Host ?? requested,
+                    port
+                )
                 : _hosts.Secure;
         return UriHelper.BuildAbsolute(Uri.UriSchemeHttps, host, path: request.Path, query: request.QueryString);
     }

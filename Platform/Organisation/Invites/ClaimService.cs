@@ -59,7 +59,11 @@ public sealed class ClaimService(CommandRunner commands, HubDatabase database, N
                 );
         });
 
-    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
+    async Task<IEnumerable<WorkItem>> IWorklistSource.GetWorkItems(
+        Actor officer,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         await OfficerScope.Read<WorkItem>(OfficerScope.PathsOf(officer), async path =>
             [
                 .. (await Judged(officer, path, now)).Select(it => new WorkItem(

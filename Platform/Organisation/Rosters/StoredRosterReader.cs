@@ -55,7 +55,12 @@ public sealed class StoredRosterReader(HubDatabase database, TimeProvider time) 
         );
 
         var people = await PeopleAsync(snapshot);
-        return new StoredRoster(nodes, people.Select(static it => it.Number).ToHashSet(), people, secretaries.ToHashSet())
+        return new StoredRoster(
+            nodes,
+            people.Select(static it => it.Number).ToHashSet(),
+            people,
+            secretaries.ToHashSet()
+        )
         {
             Tree = head,
             EarlierHomes = await snapshot.Query<EarlierHome>(EarlierHomes),

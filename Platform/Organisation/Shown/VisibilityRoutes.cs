@@ -34,8 +34,10 @@ public sealed class VisibilityRoutes : IRoutes
     {
         api.MapLazyGet("/me/sights", Sights);
         api.MapLazyGet("/me/confirmation", Confirmation);
-        api.MapLazyPost("/me/confirmation", async (RequestConfirmation request, Acting acting, UnconfirmedAccounts accounts) =>
-            Answers.Done(await accounts.Request(acting, request))
+        api.MapLazyPost(
+            "/me/confirmation",
+            async (RequestConfirmation request, Acting acting, UnconfirmedAccounts accounts) =>
+                Answers.Done(await accounts.Request(acting, request))
         );
     }
 

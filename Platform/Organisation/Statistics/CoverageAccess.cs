@@ -6,12 +6,17 @@ namespace Platform.Organisation;
 /// Opens a node's coverage. Figures are for its officers and those above it on either line; lists are for those who keep
 /// its files, or those of a node above it on the territorial line.
 /// </summary>
-public sealed class CoverageAccess(IOrganisationStore organisation, StatisticsAccess figures, Showing showing) : IWebFeature
+public sealed class CoverageAccess(IOrganisationStore organisation, StatisticsAccess figures, Showing showing)
+    : IWebFeature
 {
     /// <param name="node">
     /// Null: the highest on which the officer keeps files, else the highest on which they hold a post.
     /// </param>
-    public async Task<(NodeRow? Top, Refusal? Refusal)> Figures(Actor actor, string? node, CancellationToken cancellation)
+    public async Task<(NodeRow? Top, Refusal? Refusal)> Figures(
+        Actor actor,
+        string? node,
+        CancellationToken cancellation
+    )
     {
         var highest = actor
             .Offices.Where(static it =>

@@ -25,5 +25,7 @@ public sealed class NodeAccess(IOrganisationStore organisation, NodeArchive arch
 
     /// <summary>Whether the node at the path is there for somebody.</summary>
     public static bool Opens(Actor actor, string path) =>
-        Rights.Belongs(actor, path) || Rights.IsOfficerOf(actor, path) || DataRights.AuthorizeRolls(actor, path) is null;
+        Rights.Belongs(actor, path)
+        || Rights.IsOfficerOf(actor, path)
+        || DataRights.AuthorizeRolls(actor, path) is null;
 }

@@ -30,7 +30,9 @@ public sealed class WorklistRoutes : IRoutes
             )
         );
         api.MapLazyGet("/outside-decisions", async (Acting acting, FlowQueries flows) =>
-                Answers.Found(await flows.OutsideDecisions(acting) is { } lines ? new OutsideDecisionsView(lines) : null)
+                Answers.Found(
+                    await flows.OutsideDecisions(acting) is { } lines ? new OutsideDecisionsView(lines) : null
+                )
             )
             .Shows(Shown.Office);
     }

@@ -94,46 +94,51 @@ public sealed class WorklistService(
 
     /// <summary>Only the matters that wait now are put off: a new one of the same kind shows at once.</summary>
     public Task<Refusal?> PutOff(Actor actor, PutOffLine request) =>
-        commands.Run(actor.Member, request.RequestId, $"put off {request.Kind} {request.Node} {request.Days}", async now =>
-        {
-            // Putting a report off would store that there is one, and its deadline, where the reader's data and the commands are kept.
-            WorkItem[] line =
-                request.Kind == WorkItemKind.Sealed
-                    ? []
-                    :
-                    [
-                        .. (await Waiting(actor, now, default))
-                            .Where(it => it.Node == request.Node && it.Matter.Kind == request.Kind)
-                            .Select(static it => it.Matter),
-                    ];
-            var due = line.Min(static it => it.Due);
-            if (
-                (
-                    request.Days is < 0 or > MaxDays ? WorklistRefusals.PutOffDays
-                    : line is [] ? CommonRefusals.NotFound
-                    : request.Days > 0 && due <= now ? WorklistRefusals.PutOffLate
-                    : null
-                ) is
-                { } refusal
-            )
+        commands.Run(
+            actor.Member,
+            request.RequestId,
+            $"put off {request.Kind} {request.Node} {request.Days}",
+            async now =>
             {
-                return refusal;
-            }
+                // Putting a report off would store that there is one, and its deadline, where the reader's data and the commands are kept.
+                WorkItem[] line =
+                    request.Kind == WorkItemKind.Sealed
+                        ? []
+                        :
+                        [
+                            .. (await Waiting(actor, now, default))
+                                .Where(it => it.Node == request.Node && it.Matter.Kind == request.Kind)
+                                .Select(static it => it.Matter),
+                        ];
+                var due = line.Min(static it => it.Due);
+                if (
+                    (
+                        request.Days is < 0 or > MaxDays ? WorklistRefusals.PutOffDays
+                        : line is [] ? CommonRefusals.NotFound
+                        : request.Days > 0 && due <= now ? WorklistRefusals.PutOffLate
+                        : null
+                    ) is
+                    { } refusal
+                )
+                {
+                    return refusal;
+                }
 
-            var until = due < now.AddDays(request.Days) ? due.Value : now.AddDays(request.Days);
-            var changes = new Changes()
-                .Push(actor.Member, NoticeKinds.Desk, request.Node!)
-                .May($"delete from desk_put_off where member = {actor.Member} and until <= {now}");
-            return line.Select(KeyOf)
-                .Distinct()
-                .Aggregate(changes, (all, matter) => all.May(
-                        $"""
-                        insert into desk_put_off (member, kind, matter, until)
-                        values ({actor.Member}, {line[0].Kind}, {matter}, {until})
-                        on conflict (member, kind, matter) do update set until = excluded.until
-                        """
-                    ));
-        });
+                var until = due < now.AddDays(request.Days) ? due.Value : now.AddDays(request.Days);
+                var changes = new Changes()
+                    .Push(actor.Member, NoticeKinds.Desk, request.Node!)
+                    .May($"delete from desk_put_off where member = {actor.Member} and until <= {now}");
+                return line.Select(KeyOf)
+                    .Distinct()
+                    .Aggregate(changes, (all, matter) => all.May(
+                            $"""
+                            insert into desk_put_off (member, kind, matter, until)
+                            values ({actor.Member}, {line[0].Kind}, {matter}, {until})
+                            on conflict (member, kind, matter) do update set until = excluded.until
+                            """
+                        ));
+            }
+        );
 
     /// <summary>
     /// The reader's own come first, and among them what is late or soon due, each by its deadline. The first of a line

@@ -45,7 +45,10 @@ public sealed record TalkFixture(Dictionary<string, string> Ids)
                     .Set(secretary, new SetPeerCard("r-matrix-card", new PeerCard(PeerLevel.Branch, "物流", [], [])));
             }
 
-            return await it.Request(actor, new RequestPeerHelp("r-matrix-joint", Tenant.OfficerAbove.Id, "借用仓库", ""));
+            return await it.Request(
+                actor,
+                new RequestPeerHelp("r-matrix-joint", Tenant.OfficerAbove.Id, "借用仓库", "")
+            );
         });
         return new TalkFixture(ids);
 
