@@ -64,7 +64,7 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
         return Task.CompletedTask;
     }
 
-    public Task PushNotice(Notice notice)
+    public Task QueueNotice(Notice notice)
     {
         // Without watchers the notice is not needed, because a page that opens later loads the current data.
         if (_watchers.Count > 0)

@@ -281,7 +281,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
 
         foreach (var node in _tree.Dirty)
         {
-            GrainFactory.GetGrain<IBranchGrain>(node.Row.Id).PushNotice(new Notice("counts", node.Row.Id)).Ignore();
+            GrainFactory.GetGrain<IBranchGrain>(node.Row.Id).QueueNotice(new Notice("counts", node.Row.Id)).Ignore();
         }
 
         _tree.Dirty.Clear();

@@ -7,8 +7,8 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The grain of one gathering (a live meeting). It holds the meeting's state, a <see cref="Room"/>, whose parts contain
-/// the rules. Every change is a turn of <see cref="RoomTurn{TState, TDraft}"/>: it is decided in memory, noted in a
-/// <see cref="Draft"/>, committed, and only then published to the web nodes, members and breakout groups.
+/// the rules. Every change is a turn of <see cref="RoomTurn{TState, TWork}"/>: it is decided in memory, noted in a
+/// <see cref="UnitOfWork"/>, committed, and only then published to the web nodes, members and breakout groups.
 /// </summary>
 /// <remarks>
 /// Turns never overlap. Only the calls that carry sound and video interleave with them, and those commit nothing to the
@@ -20,7 +20,7 @@ internal sealed class GatheringGrain(
     TimeProvider clock,
     IOptions<RoomOptions> options,
     ILogger<GatheringGrain> log
-) : Grain, IGatheringGrain, IFeedGrain, ILogOwner<Room, Draft>
+) : Grain, IGatheringGrain, IFeedGrain, ILogOwner<Room, UnitOfWork>
 {
     private const int AwardsAtOnce = 500;
 
@@ -35,7 +35,7 @@ internal sealed class GatheringGrain(
 
     private string Id => this.GetPrimaryKeyString();
     private DateTimeOffset Now => _roomClock?.Now ?? clock.Now();
-    private RoomTurn<Room, Draft> Turn => field ??= new(this, journal, log);
+    private RoomTurn<Room, UnitOfWork> Turn => field ??= new(this, journal, log);
     private RoomTimer Timer => field ??= new(this, OnTick);
     private RoomReader Reader => field ??= new(store, ServiceProvider);
     private SoundRecorder Recorder => field ??= new(ServiceProvider, journal, log);
@@ -90,7 +90,7 @@ internal sealed class GatheringGrain(
         // Attendance may have been corrected since the end, outside the room.
         await Turn.Reload();
         return await Turn.Run<Refusal?>(
-            async (room, draft) =>
+            async (room, work) =>
             {
                 if (ValidateReopen(room) is { } refusal)
                 {
@@ -98,7 +98,7 @@ internal sealed class GatheringGrain(
                 }
 
                 await Reader.ReadForReopening(room);
-                room.Reopening.Reopen(actor, draft);
+                room.Reopening.Reopen(actor, work);
                 return null;
             },
             static refusal => refusal
@@ -111,7 +111,7 @@ internal sealed class GatheringGrain(
     public async Task Reread()
     {
         await Turn.Reload();
-        await Turn.Change(static (_, draft) => draft.News.Add(("closed", null)));
+        await Turn.Change(static (_, work) => work.News.Add(("closed", null)));
         await Tick();
     }
 
@@ -119,7 +119,7 @@ internal sealed class GatheringGrain(
         Turn.Submit(node, commands, id, Prepare);
 
     /// <summary>This is one turn, so attendance cannot change between the quorum check and the opening.</summary>
-    public async Task<VoteAnswer> RunVoteOrder(Actor actor, VoteOrder order)
+    public async Task<VoteAnswer> RunVoteStep(Actor actor, VoteStep order)
     {
         if (FindVisibleRoom(actor) is not { } known)
         {
@@ -132,7 +132,7 @@ internal sealed class GatheringGrain(
         }
 
         return await Turn.Run<VoteAnswer>(
-            async (room, draft) => await Clerk.Decide(room, draft, actor, order),
+            async (room, work) => await Clerk.Decide(room, work, actor, order),
             static refusal => refusal
         );
     }
@@ -152,7 +152,7 @@ internal sealed class GatheringGrain(
         var (refusal, groups) = hall.Splitting.Plan(actor, request, await Reader.Units(hall, request.By!.Value));
         if (refusal is null && !preview)
         {
-            refusal = await Turn.Run((room, draft) => room.Splitting.Split(actor, request, groups, draft));
+            refusal = await Turn.Run((room, work) => room.Splitting.Split(actor, request, groups, work));
         }
 
         return new SplitAnswer(refusal, Array.ConvertAll(groups, static it => new GroupSize(it.Name, it.Seats.Length)));
@@ -166,8 +166,7 @@ internal sealed class GatheringGrain(
         MinutesRecord? record = null
     ) =>
         Turn.Run(
-            (room, draft) =>
-                ValueTask.FromResult(new Signing(room, draft).Sign(actor, version, remarks, reason, record)),
+            (room, work) => ValueTask.FromResult(new Signing(room, work).Sign(actor, version, remarks, reason, record)),
             static refusal => new SignAnswer(refusal, null)
         );
 
@@ -177,7 +176,7 @@ internal sealed class GatheringGrain(
         {
             if (planned.Terms.ClosesAt <= Now && !planned.Info.Trial)
             {
-                await Turn.Change(static (room, draft) => room.Outage.MarkMissed(draft));
+                await Turn.Change(static (room, work) => room.Outage.MarkMissed(work));
             }
             else if (planned.Info.OpensAt <= Now)
             {
@@ -297,32 +296,32 @@ internal sealed class GatheringGrain(
         return room;
     }
 
-    public Draft Begin(Room state, string node) => state.Begin(Now, node);
+    public UnitOfWork Begin(Room state, string node) => state.Begin(Now, node);
 
     /// <summary>
     /// Returns what the turn must commit. An idle tick commits only every few seconds, to record that the room is
     /// alive.
     /// </summary>
-    public WriteBatch? Seal(Room state, Draft draft)
+    public WriteBatch? Seal(Room state, UnitOfWork work)
     {
-        state.Recording.CheckRecording(draft);
-        state.Stage.Microphones.Check(draft.At);
-        state.Feeds.Check(draft);
+        state.Recording.CheckRecording(work);
+        state.Stage.Microphones.Check(work.At);
+        state.Feeds.Check(work);
         // Report before the commit, so that a slow database cannot keep a closed video feed visible.
         Traffic.Report(state);
-        if (draft.IsEmpty && (!draft.IsTick || draft.At - _aliveAt < RoomLimits.AliveEvery))
+        if (work.IsEmpty && (!work.IsTick || work.At - _aliveAt < RoomLimits.AliveEvery))
         {
             return null;
         }
 
-        _aliveAt = draft.At;
-        return draft.ToWrites();
+        _aliveAt = work.At;
+        return work.ToWrites();
     }
 
-    public async ValueTask Publish(Room state, Draft draft)
+    public async ValueTask Publish(Room state, UnitOfWork work)
     {
-        PushToRelays(state, draft);
-        foreach (var (kind, only) in draft.News)
+        PushToRelays(state, work);
+        foreach (var (kind, only) in work.News)
         {
             GrainFactory
                 .GetCachedGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
@@ -330,14 +329,14 @@ internal sealed class GatheringGrain(
                 .Ignore();
         }
 
-        draft.NotifyMembers(GrainFactory);
-        foreach (var group in draft.ChangedGroups ?? Enumerable.Empty<string>())
+        work.NotifyMembers(GrainFactory);
+        foreach (var group in work.ChangedGroups ?? Enumerable.Empty<string>())
         {
             // The call is not awaited. A group that misses it reads its row again within seconds.
             GrainFactory.GetCachedGrain<IBreakoutGrain>(group).Refresh().Ignore();
         }
 
-        if (draft.ChangesWorklist)
+        if (work.ChangesWorklist)
         {
             GrainFactory.GetCachedGrain<IWorklistGrain>(IWorklistGrain.Key).Changed(state.Info.Node).Ignore();
         }
@@ -354,7 +353,7 @@ internal sealed class GatheringGrain(
     }
 
     /// <summary>Returns the room, or null if it does not exist or the actor may not know of it.</summary>
-    private Room? FindVisibleRoom(Actor actor) => Turn.State is { } room && room.Knows(actor) ? room : null;
+    private Room? FindVisibleRoom(Actor actor) => Turn.State is { } room && room.IsVisibleTo(actor) ? room : null;
 
     /// <summary>
     /// Like <see cref="FindVisibleRoom"/>, but also returns null if the actor lost their place on the roster during the
@@ -379,40 +378,40 @@ internal sealed class GatheringGrain(
             : !SummonsRules.IsRepeatOf(room.Info, actor, request) ? CommonRefusals.Conflict
             : room.Terms.State != GatheringState.Planned ? null
             : room.Info.OpensAt <= Now ? await Open()
-            : await Turn.Change(static (_, draft) => draft.News.Add(("planned", null)));
+            : await Turn.Change(static (_, work) => work.News.Add(("planned", null)));
     }
 
     private Task<Refusal?> Open(Actor? startedBy = null) =>
         Turn.Run<Refusal?>(
-            async (room, draft) =>
+            async (room, work) =>
             {
                 if (startedBy is not null)
                 {
-                    room.Planning.BringForward(startedBy, draft);
+                    room.Planning.BringForward(startedBy, work);
                 }
 
-                await Reader.ReadForOpening(room, draft.At);
-                room.Lifecycle.Open(draft);
+                await Reader.ReadForOpening(room, work.At);
+                room.Lifecycle.Open(work);
                 return null;
             },
             static refusal => refusal
         );
 
     /// <summary>Reads what a batch needs, and returns the function that decides each of its commands.</summary>
-    private async ValueTask<Func<RoomCommand, Draft, RoomAnswer>> Prepare(Room room, RoomCommand[] commands)
+    private async ValueTask<Func<RoomCommand, UnitOfWork, RoomAnswer>> Prepare(Room room, RoomCommand[] commands)
     {
         await Recorder.ReadRestrictions(room, commands);
         var newcomers = await Reader.ReadFor(room, commands);
         return newcomers.Count == 0 ? room.Decide : AdmitAndDecide;
 
-        RoomAnswer AdmitAndDecide(RoomCommand command, Draft draft)
+        RoomAnswer AdmitAndDecide(RoomCommand command, UnitOfWork work)
         {
             if (newcomers.FirstOrDefault(line => line.Member == command.Actor.Member) is { } own)
             {
-                room.RollCall.Admit(own, draft);
+                room.RollCall.Admit(own, work);
             }
 
-            return room.Decide(command, draft);
+            return room.Decide(command, work);
         }
     }
 
@@ -432,15 +431,15 @@ internal sealed class GatheringGrain(
 
         await Recorder.OnTick(open, Now);
         await Turn.Change(
-            (room, draft) =>
+            (room, work) =>
             {
-                foreach (var node in _relays.Expire(draft.At))
+                foreach (var node in _relays.Expire(work.At))
                 {
-                    room.Attendance.LoseNode(node, draft.At);
+                    room.Attendance.LoseNode(node, work.At);
                 }
 
-                draft.IsTick = true;
-                room.Lifecycle.OnTick(draft, time.Adjustment);
+                work.IsTick = true;
+                room.Lifecycle.OnTick(work, time.Adjustment);
             }
         );
     }
@@ -453,17 +452,17 @@ internal sealed class GatheringGrain(
         return Recorder.SaveRest(room);
     }
 
-    private void PushToRelays(Room room, Draft draft)
+    private void PushToRelays(Room room, UnitOfWork work)
     {
         var microphones = room.Stage.Microphones.State.Snapshot;
         // Ballots and arrivals add no log entry, but they change the figures of a vote.
         var hasChanges =
-            draft.Entries.Count > 0 || (room.TakesVotes && !draft.IsEmpty) || microphones != _publishedMicrophones;
-        if (!_relays.IsEmpty && (hasChanges || draft.IsTick))
+            work.Entries.Count > 0 || (room.TakesVotes && !work.IsEmpty) || microphones != _publishedMicrophones;
+        if (!_relays.IsEmpty && (hasChanges || work.IsTick))
         {
-            var roster = draft.IsTick || !room.IsOpen ? room.Attendance.TakeChanges(draft.At) : [];
+            var roster = work.IsTick || !room.IsOpen ? room.Attendance.TakeChanges(work.At) : [];
             _publishedMicrophones = microphones;
-            _relays.Publish(room.Log.ToFrame(draft, room.Counts, roster) with { Microphones = microphones });
+            _relays.Publish(room.Log.ToFrame(work, room.Counts, roster) with { Microphones = microphones });
         }
     }
 }

@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The part of a gathering's database row that changes during its life: its state, its times and its proceedings.
-/// <see cref="GatheringInfo"/> has the fixed part. Adding the terms to a turn's <see cref="Draft"/> updates the row.
+/// <see cref="GatheringInfo"/> has the fixed part. Adding the terms to a turn's <see cref="UnitOfWork"/> updates the row.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("gathering-terms")]
 public sealed record GatheringTerms(

@@ -56,7 +56,7 @@ public interface IGatheringGrain : IRoomGrain
 
     /// <summary>Runs one step of a vote, such as opening or closing it.</summary>
     [Alias("conduct")]
-    Task<VoteAnswer> RunVoteOrder(Actor actor, VoteOrder order);
+    Task<VoteAnswer> RunVoteStep(Actor actor, VoteStep order);
 
     /// <summary>Returns the meeting's votes, or null if the actor has no access to the meeting.</summary>
     [Alias("votes")]

@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The in-memory state of one meeting, which <see cref="GatheringGrain"/> holds: its description, its log, its roster,
 /// and one part for each feature. <see cref="Decide"/> checks a command and passes it to its part. The part changes its
-/// own state at once, and notes in the turn's <see cref="Draft"/> what must be stored.
+/// own state at once, and notes in the turn's <see cref="UnitOfWork"/> what must be stored.
 /// </summary>
 public sealed class Room : IConversationHost, ISteeredRoom
 {
@@ -91,7 +91,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     /// <summary>When the meeting closes, by its own <see cref="RoomClock"/>.</summary>
     public DateTimeOffset EndsAt => Terms.ClosesAt - Terms.ClockSet;
-    public IReadOnlyList<Entry> Decisions => Log.Fold.ToState().Decisions;
+    public IReadOnlyList<Entry> Decisions => Log.Projection.ToState().Decisions;
     public Counts Counts =>
         IsOpen && TakesVotes ? Attendance.Counts with { Voting = Votes.Count() } : Attendance.Counts;
 
@@ -103,46 +103,46 @@ public sealed class Room : IConversationHost, ISteeredRoom
     /// </summary>
     public RoomSnapshot ToSnapshot()
     {
-        var state = Log.Fold.ToState() with { ClosesAt = Terms.ClosesAt, Proceedings = Proceedings };
+        var state = Log.Projection.ToState() with { ClosesAt = Terms.ClosesAt, Proceedings = Proceedings };
         return new RoomSnapshot(Info, Log.Epoch, state, Counts, Log.Fence);
     }
 
-    public Draft Begin(DateTimeOffset now, string node = "")
+    public UnitOfWork Begin(DateTimeOffset now, string node = "")
     {
-        var draft = Log.Begin(now, node, Info.Trial);
-        Rounds.AddOutage(draft);
-        return draft;
+        var work = Log.Begin(now, node, Info.Trial);
+        Rounds.AddOutage(work);
+        return work;
     }
 
     /// <summary>
     /// Checks the meeting's phase and the actor's rights, and then runs the command. An actor who may not know of the
     /// meeting is refused with "not found", whatever the real reason.
     /// </summary>
-    public RoomAnswer Decide(RoomCommand command, Draft draft)
+    public RoomAnswer Decide(RoomCommand command, UnitOfWork work)
     {
         var phase =
             IsOpen ? Phase.Open
             : IsOver ? Phase.Over
             : Phase.Planned;
         var answer =
-            (Info.Trial && IsOver) || !command.During.HasFlag(phase)
-                ? Refuse(Knows(command.Actor) ? GatheringRefusals.NotOpen : CommonRefusals.NotFound)
-            : CheckOwner(command) is { } reset ? Refuse(Knows(command.Actor) ? reset : CommonRefusals.NotFound)
-            : command is IOrder && !IsOfficer(command.Actor) && !Planning.IsByClerk(command)
+            (Info.Trial && IsOver) || !command.AllowedPhases.HasFlag(phase)
+                ? Refuse(IsVisibleTo(command.Actor) ? GatheringRefusals.NotOpen : CommonRefusals.NotFound)
+            : CheckOwner(command) is { } reset ? Refuse(IsVisibleTo(command.Actor) ? reset : CommonRefusals.NotFound)
+            : command is IOfficerCommand && !IsOfficer(command.Actor) && !Planning.IsByClerk(command)
                 ? RefuseNonOfficer(command.Actor)
             : Agenda.WaitsForPeople(command)
-                ? Refuse(Knows(command.Actor) ? GatheringRefusals.TwoThirds : CommonRefusals.NotFound)
-            : command.DecideIn(this, draft);
+                ? Refuse(IsVisibleTo(command.Actor) ? GatheringRefusals.TwoThirds : CommonRefusals.NotFound)
+            : command.DecideIn(this, work);
         if (answer.Refusal is null)
         {
-            Chairing.NoteChaired(command, draft);
+            Chairing.NoteChaired(command, work);
         }
 
         return answer;
     }
 
     /// <summary>Whether the actor may know that the gathering exists. Others always get "not found".</summary>
-    public bool Knows(Actor actor) =>
+    public bool IsVisibleTo(Actor actor) =>
         MayEnterUnlisted(actor)
         || (Attendance.Find(actor.Member)?.Line is not null && !(IsOpen && HasLapsed(actor)))
         || (!Terms.HasRoster() && (RosterScope.Covers(Info, actor) is not null || RosterScope.Prepares(Info, actor)));
@@ -168,37 +168,37 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     public bool IsInside(string member) => Attendance.Find(member) is { Inside: true };
 
-    public bool HasFloor(string member) => Log.Fold.Floor.Speaker?.Member == member;
+    public bool HasFloor(string member) => Log.Projection.Floor.Speaker?.Member == member;
 
     public RoomAnswer RefuseNonOfficer(Actor actor) =>
-        Refuse(Knows(actor) ? RightRefusals.OfficerOnly : CommonRefusals.NotFound);
+        Refuse(IsVisibleTo(actor) ? RightRefusals.OfficerOnly : CommonRefusals.NotFound);
 
-    /// <summary>Replaces the terms, and has the draft store them.</summary>
+    /// <summary>Replaces the terms, and has the unit of work store them.</summary>
     /// <exception cref="InvalidOperationException">The room is open, and the change is one that clients learn only from
     /// a log entry.</exception>
-    public void SetTerms(Draft draft, GatheringTerms terms)
+    public void SetTerms(UnitOfWork work, GatheringTerms terms)
     {
         var isLogged =
             (terms.ClosesAt, terms.SlowSeconds, terms.Proceedings) != (Terms.ClosesAt, Terms.SlowSeconds, Proceedings);
-        if (isLogged && IsOpen && Log.Fold.State == GatheringState.Open)
+        if (isLogged && IsOpen && Log.Projection.State == GatheringState.Open)
         {
             throw new InvalidOperationException("An open meeting changes this by writing an entry.");
         }
 
-        draft.Terms = Terms = terms;
+        work.Terms = Terms = terms;
     }
 
     /// <summary>Replaces the proceedings (agenda, roles, stage, groups), by a log entry if it is open.</summary>
-    public void SetProceedings(Draft draft, Proceedings next)
+    public void SetProceedings(UnitOfWork work, Proceedings next)
     {
         if (IsOpen)
         {
-            Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Proceedings, draft.At) { Proceedings = next });
-            Agenda.ShowMaterial(draft);
+            Log.Write(work, new Entry(work.NextSeq, EntryKind.Proceedings, work.At) { Proceedings = next });
+            Agenda.ShowMaterial(work);
         }
         else
         {
-            SetTerms(draft, Terms with { Proceedings = next });
+            SetTerms(work, Terms with { Proceedings = next });
         }
     }
 
@@ -215,15 +215,15 @@ public sealed class Room : IConversationHost, ISteeredRoom
         };
     }
 
-    void IConversationHost.Posted(Draft draft, Entry message, string[] meant)
+    void IConversationHost.Posted(UnitOfWork work, Entry message, string[] meant)
     {
-        Conversation.NotifyMembers(draft, message, message.Called ?? []);
+        Conversation.NotifyMembers(work, message, message.Called ?? []);
         if (message.ToAll == ToAll.Notified && !Info.Trial)
         {
-            draft.Add(RollCall.CreateRosterCall(message));
+            work.Add(RollCall.CreateRosterCall(message));
         }
 
-        Earnings.Reward(draft, message, Attendance.Find(message.Author!)!);
+        Earnings.Reward(work, message, Attendance.Find(message.Author!)!);
     }
 
     (string Rule, string Source)? IConversationHost.EarnedBy(long seq) => Earnings.EarnedBy(seq);
@@ -235,23 +235,23 @@ public sealed class Room : IConversationHost, ISteeredRoom
         {
             IBallot => command.Actor.CheckOwner(),
             Exit or ExcuseMember => null,
-            _ when IsOpen || command is IOrder => RosterScope.CheckOwner(Info, command.Actor),
+            _ when IsOpen || command is IOfficerCommand => RosterScope.CheckOwner(Info, command.Actor),
             _ => null,
         };
 
     /// <summary>Copies what a new log entry has changed to the terms, so that the row matches the log.</summary>
-    private void UpdateTerms(Draft draft, Entry entry)
+    private void UpdateTerms(UnitOfWork work, Entry entry)
     {
         var changed = entry.Kind switch
         {
-            EntryKind.Extended => Terms with { ClosesAt = Log.Fold.ClosesAt },
-            EntryKind.SlowMode => Terms with { SlowSeconds = Log.Fold.SlowSeconds },
-            EntryKind.Proceedings => Terms with { Proceedings = Log.Fold.Proceedings },
+            EntryKind.Extended => Terms with { ClosesAt = Log.Projection.ClosesAt },
+            EntryKind.SlowMode => Terms with { SlowSeconds = Log.Projection.SlowSeconds },
+            EntryKind.Proceedings => Terms with { Proceedings = Log.Projection.Proceedings },
             _ => null,
         };
         if (changed is not null)
         {
-            draft.Terms = Terms = changed;
+            work.Terms = Terms = changed;
         }
     }
 

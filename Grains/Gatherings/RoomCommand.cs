@@ -10,17 +10,17 @@ namespace Grains.Gatherings;
 public abstract record RoomCommand([property: Id(0)] Actor Actor)
 {
     /// <summary>The phases of a gathering in which the command is allowed.</summary>
-    internal virtual Phase During => Phase.Open;
+    internal virtual Phase AllowedPhases => Phase.Open;
 
     /// <summary>
     /// Passes the command to the part of the meeting that handles it. The room has already checked the phase, and that
-    /// an <see cref="IOrder"/> comes from an officer.
+    /// an <see cref="IOfficerCommand"/> comes from an officer.
     /// </summary>
-    internal abstract RoomAnswer DecideIn(Room room, Draft draft);
+    internal abstract RoomAnswer DecideIn(Room room, UnitOfWork work);
 }
 
 /// <summary>Marks a command that only officers may give.</summary>
-public interface IOrder;
+public interface IOfficerCommand;
 
 /// <summary>Marks a ballot. An account that was reset cannot cast one until its owner is confirmed.</summary>
 internal interface IBallot;

@@ -170,7 +170,7 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
         MinutesRecord? record = null
     ) => throw new NotSupportedException();
 
-    public Task<VoteAnswer> RunVoteOrder(Actor actor, VoteOrder order) => throw new NotSupportedException();
+    public Task<VoteAnswer> RunVoteStep(Actor actor, VoteStep order) => throw new NotSupportedException();
 
     public Task<MeetingVotes?> GetVotes(Actor actor) => throw new NotSupportedException();
 

@@ -183,7 +183,10 @@ public sealed class RightsMatrixTests
             typeof(ReplyToOpinion)
         ),
         .. Of("its owner, else Lead", typeof(SettlePromise)),
-        .. Of("Lead", [.. HubModules.Types.Where(static type => type.IsClass && type.IsAssignableTo(typeof(IOrder)))]),
+        .. Of(
+            "Lead",
+            [.. HubModules.Types.Where(static type => type.IsClass && type.IsAssignableTo(typeof(IOfficerCommand)))]
+        ),
         .. Of("Lead; one's own 离场", typeof(MarkOnSite)),
         .. Of("the hall's code, or for a guest the link", typeof(CheckIn), typeof(AdmitGuest)),
         .. Of("a guest who has entered", typeof(GuestHere)),
@@ -246,7 +249,7 @@ public sealed class RightsMatrixTests
         .. Of("the root's secretary", typeof(SetMeetingPolicy), typeof(SwitchPart)),
         .. Of("may call that kind, by another post than Operations", typeof(EnterLate)),
         .. Of("may chair the meeting", "IGatheringGrain.GetChairVoteView"),
-        .. Of("the chair; a count also a scrutineer; a written opinion a voter", "IGatheringGrain.RunVoteOrder"),
+        .. Of("the chair; a count also a scrutineer; a written opinion a voter", "IGatheringGrain.RunVoteStep"),
         .. Of("may know of the meeting", "IGatheringGrain.GetVotes"),
         .. Of("on the box's list of voters, and no reset account", "ISecretBoxGrain.Cast"),
         .. Of("a voter who is inside", typeof(CastBallot), "IGatheringGrain.GetVoteNames"),

@@ -147,10 +147,10 @@ public abstract partial class ElectionSuite
         Assert.Null(await OpenAsync(ElectionVotes.Ballot));
         WriteIn[] writeIns = [new(Scrutineers[0].Member, 4), new(Scrutineers[1].Member, 3)];
         var count = new PaperCount(new PaperSums(7, 7, 7, 0), [.. Enumerable.Repeat(new Marks(3, 4, 0), 4)], writeIns);
-        Assert.Null((await _meeting.RunVoteOrder(Scrutineers[0], new EnterCount(_vote, count))).Refusal);
+        Assert.Null((await _meeting.RunVoteStep(Scrutineers[0], new EnterCount(_vote, count))).Refusal);
         var confirm = new ConfirmCount(_vote, (await _meeting.GetVotes(Scrutineers[0]))!.Entered!.Version);
-        Assert.Null((await _meeting.RunVoteOrder(Scrutineers[1], confirm)).Refusal);
-        Assert.Equal(VoteRefusals.ScrutineerElected, (await _meeting.RunVoteOrder(Scrutineers[0], confirm)).Refusal);
+        Assert.Null((await _meeting.RunVoteStep(Scrutineers[1], confirm)).Refusal);
+        Assert.Equal(VoteRefusals.ScrutineerElected, (await _meeting.RunVoteStep(Scrutineers[0], confirm)).Refusal);
         Assert.Empty((await ElectionAsync()).Election.Races[0].Elected);
     }
 
@@ -318,7 +318,7 @@ public abstract partial class ElectionSuite
 
     private async Task<Refusal?> OpenAsync(string topic) =>
         (
-            await _meeting.RunVoteOrder(
+            await _meeting.RunVoteStep(
                 Secretary,
                 new OpenVote(
                     new VoteRequest(
@@ -334,7 +334,7 @@ public abstract partial class ElectionSuite
     private async Task ShowHandsAsync(string topic, int ayes)
     {
         Assert.Null(await OpenAsync(topic));
-        Assert.Null((await _meeting.RunVoteOrder(Secretary, new CloseVote(_vote, new Marks(ayes, 0, 0)))).Refusal);
+        Assert.Null((await _meeting.RunVoteStep(Secretary, new CloseVote(_vote, new Marks(ayes, 0, 0)))).Refusal);
     }
 
     private async Task<VoteRecord> BallotAsync(int papers, int[] ayes, params WriteIn[] writeIns)
@@ -345,12 +345,12 @@ public abstract partial class ElectionSuite
             [.. ayes.Select(it => new Marks(it, papers - it, 0))],
             writeIns
         );
-        Assert.Null((await _meeting.RunVoteOrder(Secretary, new EnterCount(_vote, count))).Refusal);
+        Assert.Null((await _meeting.RunVoteStep(Secretary, new EnterCount(_vote, count))).Refusal);
         foreach (var scrutineer in Scrutineers)
         {
             Assert.Null(
                 (
-                    await _meeting.RunVoteOrder(
+                    await _meeting.RunVoteStep(
                         scrutineer,
                         new ConfirmCount(_vote, (await _meeting.GetVotes(scrutineer))!.Entered!.Version)
                     )

@@ -20,7 +20,7 @@ public abstract partial class ElectionSuite
         Assert.Null(await OpenAsync(ElectionVotes.Ballot));
         Assert.True(await IsOpenAfterAsync(minutes: 50));
         Assert.Equal(VoteState.Open, (await ElectionAsync()).Votes[^1].State);
-        Assert.Null((await _meeting.RunVoteOrder(Secretary, new VoidVote(_vote, "选票印错"))).Refusal);
+        Assert.Null((await _meeting.RunVoteStep(Secretary, new VoidVote(_vote, "选票印错"))).Refusal);
 
         Assert.Equal(Ids(2), (await BallotAsync(7, [4, 3])).Result!.Elected);
         await BallotAsync(3, [3]);

@@ -133,7 +133,7 @@ public sealed class RoundOrderTests
                 new Dictionary<string, OpinionReply>()
             );
 
-        private static Draft NewDraft() => new("g-1", 1, 0, Noon);
+        private static UnitOfWork NewDraft() => new("g-1", 1, 0, Noon);
 
         private static Actor Person(int n) => HubFixture.Actor($"m-{n}");
 

@@ -15,7 +15,7 @@ public sealed class RoundPlayTests
 
     private static Actor Person(int n) => HubFixture.Actor($"m-{n}");
 
-    private static Draft At(double seconds) => new("g-1", 1, 0, Noon.AddSeconds(seconds));
+    private static UnitOfWork At(double seconds) => new("g-1", 1, 0, Noon.AddSeconds(seconds));
 
     private static GiveOpinion Opinion(int n, string? text = null, int attempt = 0) =>
         new(Person(n), 1, $"key-of-person-{n:0000}-{attempt}", text ?? $"意见{n}");

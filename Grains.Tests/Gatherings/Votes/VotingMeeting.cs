@@ -74,8 +74,8 @@ internal sealed class VotingMeeting(GrainsOverStorage hub, RosterNode node, Acto
 
     public async Task<Refusal?> Do(RoomCommand command) => (await Grain.Submit("n-1", [command]))[0].Refusal;
 
-    public async Task<Refusal?> Do(VoteOrder order, Actor? actor = null) =>
-        (await Grain.RunVoteOrder(actor ?? Chair, order)).Refusal;
+    public async Task<Refusal?> Do(VoteStep order, Actor? actor = null) =>
+        (await Grain.RunVoteStep(actor ?? Chair, order)).Refusal;
 
     public Task<Refusal?> Open(
         VoteMethod method = VoteMethod.Open,

@@ -5,11 +5,11 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The part of a meeting's room that decides the commands for editing the agenda and moving to an item. Items are
 /// numbered from 1; item 0 is the roll call. An item can be marked as being about a person, which keeps it from being
-/// recorded. Changes go into the draft, which the grain commits.
+/// recorded. Changes go into the unit of work, which the grain commits.
 /// </summary>
 public sealed class Agenda(Room room)
 {
-    public RoomAnswer DecideAgenda(SetAgenda set, Draft draft)
+    public RoomAnswer DecideAgenda(SetAgenda set, UnitOfWork work)
     {
         if (AgendaItem.CleanOrNull(set.Items) is not { } requested)
         {
@@ -30,17 +30,17 @@ public sealed class Agenda(Room room)
 
         if (!items.SequenceEqual(before))
         {
-            room.SetProceedings(draft, room.Proceedings with { Agenda = items });
-            draft.Audit(set.Actor.Member, RoomActions.Agenda, room.Id);
+            room.SetProceedings(work, room.Proceedings with { Agenda = items });
+            work.Audit(set.Actor.Member, RoomActions.Agenda, room.Id);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    public RoomAnswer DecideItem(GoToItem go, Draft draft)
+    public RoomAnswer DecideItem(GoToItem go, UnitOfWork work)
     {
         if ((room.Chairing.AuthorizeChair(go.Actor) ?? ValidateItem(go.Item)) is { } refusal)
         {
@@ -49,12 +49,12 @@ public sealed class Agenda(Room room)
 
         if (go.Item != room.Proceedings.Current)
         {
-            room.SetProceedings(draft, room.Recording.AtItem(go.Item));
+            room.SetProceedings(work, room.Recording.AtItem(go.Item));
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
@@ -90,7 +90,7 @@ public sealed class Agenda(Room room)
         item >= 1 && item <= room.Proceedings.Agenda.Length ? null : AgendaRefusals.Item;
 
     // Shows the study material of the latest item reached that has any, or else of the first item that has any.
-    public void ShowMaterial(Draft draft)
+    public void ShowMaterial(UnitOfWork work)
     {
         var material = room.Proceedings.Agenda.Select(static item => item.Study).ToArray();
         if (
@@ -101,7 +101,7 @@ public sealed class Agenda(Room room)
             { } study
         )
         {
-            draft.Add(new StudyMaterial(study));
+            work.Add(new StudyMaterial(study));
         }
     }
 }

@@ -14,11 +14,11 @@ public sealed record SetAgenda(
     Actor Actor,
     [property: Id(0)] AgendaItem[] Items,
     [property: Id(1)] FieldValues? Was = null
-) : RoomCommand(Actor), IOrder
+) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override Phase During => Phase.Planned | Phase.Open;
+    internal override Phase AllowedPhases => Phase.Planned | Phase.Open;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Agenda.DecideAgenda(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Agenda.DecideAgenda(this, work);
 }
 
 /// <summary>
@@ -26,9 +26,9 @@ public sealed record SetAgenda(
 /// one.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("go-to-item")]
-public sealed record GoToItem(Actor Actor, [property: Id(0)] int Item) : RoomCommand(Actor), IOrder
+public sealed record GoToItem(Actor Actor, [property: Id(0)] int Item) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Agenda.DecideItem(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Agenda.DecideItem(this, work);
 }
 
 /// <summary>The minute-taker's notes on one agenda item.</summary>

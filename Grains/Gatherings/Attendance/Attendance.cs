@@ -24,7 +24,7 @@ public sealed record Enter(Actor Actor, [property: Id(0)] string Device, [proper
     [Id(3)]
     public string? Session { get; init; }
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.RollCall.DecideEnter(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.RollCall.DecideEnter(this, work);
 }
 
 /// <summary>
@@ -39,10 +39,10 @@ public sealed record Exit(Actor Actor, [property: Id(0)] string Device, [propert
     [Id(2)]
     public Departure? Departure { get; init; }
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) =>
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) =>
         Departure is null
-            ? room.RollCall.DecideExit(this, draft)
-            : room.RollCall.DecideDeparture(Actor, Departure, draft);
+            ? room.RollCall.DecideExit(this, work)
+            : room.RollCall.DecideDeparture(Actor, Departure, work);
 }
 
 /// <summary>The member gives up the seat that was taken under one of these sign-in sessions.</summary>
@@ -58,18 +58,18 @@ public sealed record Departure([property: Id(0)] string[] Sessions, [property: I
 public sealed record ExcuseMember(Actor Actor, [property: Id(0)] string Member, [property: Id(1)] string Reason)
     : RoomCommand(Actor)
 {
-    internal override Phase During => Phase.Planned | Phase.Open;
+    internal override Phase AllowedPhases => Phase.Planned | Phase.Open;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Excusing.DecideExcuse(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Excusing.DecideExcuse(this, work);
 }
 
 /// <summary>Withdraws an excuse. The member or an officer sends it.</summary>
 [GenerateSerializer, Immutable, Alias("withdraw-excuse")]
 public sealed record WithdrawExcuse(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor)
 {
-    internal override Phase During => Phase.Planned | Phase.Open;
+    internal override Phase AllowedPhases => Phase.Planned | Phase.Open;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Excusing.DecideWithdraw(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Excusing.DecideWithdraw(this, work);
 }
 
 /// <summary>

@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The part of a gathering's (meeting's) room that decides who earns points: for their first few meaningful messages,
-/// and at the closing for staying long enough. Awards are added to the draft (the pending commit), and
+/// and at the closing for staying long enough. Awards are added to the unit of work, and
 /// <see cref="Pay"/> passes them to the members' grains after the commit.
 /// </summary>
 public sealed class Earnings(Room room)
@@ -61,7 +61,7 @@ public sealed class Earnings(Room room)
 
     // A member's first few messages earn points if enough members are inside. The room remembers which ones, so that
     // hiding a message revokes its points and restoring it grants them again.
-    public void Reward(Draft draft, Entry message, Attendee author)
+    public void Reward(UnitOfWork work, Entry message, Attendee author)
     {
         if (
             author.Earns
@@ -74,17 +74,17 @@ public sealed class Earnings(Room room)
         {
             _rewardedSeqs.Add(message.Seq);
             AdjustEarnedCount(message.Seq, 1);
-            draft.Add(new Award(author.Member, PointRules.Spoke, SourceOf(message.Seq), draft.At));
+            work.Add(new Award(author.Member, PointRules.Spoke, SourceOf(message.Seq), work.At));
         }
     }
 
     // A gathering that was too short, or had too few members, earns no attendance points.
-    public void RewardAttendance(Draft draft)
+    public void RewardAttendance(UnitOfWork work)
     {
         var length = room.Terms.ClosedAt!.Value - room.Terms.OpenedAt!.Value - room.Reopening.Breaks;
         var stayed = room
             .Attendance.People.Where(w =>
-                w is { Earns: true, FirstIn: not null } && w.TimeInside(draft.At) >= length * room.Options.AttendedShare
+                w is { Earns: true, FirstIn: not null } && w.TimeInside(work.At) >= length * room.Options.AttendedShare
             )
             .ToList();
         if (
@@ -93,7 +93,7 @@ public sealed class Earnings(Room room)
             && stayed.Count(static w => w.IsPartyMember) >= PointRules.Company
         )
         {
-            stayed.ForEach(who => draft.Add(new Award(who.Member, rule, room.Id, draft.At)));
+            stayed.ForEach(who => work.Add(new Award(who.Member, rule, room.Id, work.At)));
         }
     }
 

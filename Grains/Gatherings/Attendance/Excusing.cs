@@ -4,12 +4,12 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The part of a gathering's (meeting's) room that decides excuses (请假, leave of absence) and their withdrawal.
-/// Members excuse themselves; an officer can excuse anyone. The writes go into the draft, which the grain commits.
+/// Members excuse themselves; an officer can excuse anyone. The writes go into the unit of work, which the grain commits.
 /// </summary>
 public sealed class Excusing(Room room)
 {
     /// <summary>Records an excuse. It also works while the gathering is only planned.</summary>
-    public RoomAnswer DecideExcuse(ExcuseMember excuse, Draft draft)
+    public RoomAnswer DecideExcuse(ExcuseMember excuse, UnitOfWork work)
     {
         var reason = PlainText.Clean(excuse.Reason);
         if (excuse.Member != excuse.Actor.Member && !room.IsOfficer(excuse.Actor))
@@ -23,7 +23,7 @@ public sealed class Excusing(Room room)
         // The deadline applies only to planned gatherings. Nobody could reply in advance to one called on the spot.
         if (
             room.Info.WasPlanned()
-            && !room.Info.IsAhead(room.Terms, draft.At)
+            && !room.Info.IsAhead(room.Terms, work.At)
             && !room.IsOfficer(excuse.Actor)
             && !forgets
         )
@@ -48,21 +48,21 @@ public sealed class Excusing(Room room)
 
         if (who?.Excuse?.Reason != reason)
         {
-            var fact = new Excuse(excuse.Member, reason, excuse.Actor.Member, draft.At);
-            draft.Add(fact);
-            draft.Audit(excuse.Actor.Member, AttendanceActions.Excuse, room.Info.Id, excuse.Member);
+            var fact = new Excuse(excuse.Member, reason, excuse.Actor.Member, work.At);
+            work.Add(fact);
+            work.Audit(excuse.Actor.Member, AttendanceActions.Excuse, room.Info.Id, excuse.Member);
             room.Attendance.Apply(fact);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
     public RoomAnswer DecideWithdraw(
         WithdrawExcuse withdraw,
-        Draft draft,
+        UnitOfWork work,
         string action = AttendanceActions.WithdrawExcuse
     )
     {
@@ -74,15 +74,15 @@ public sealed class Excusing(Room room)
         // Before the opening there is no roster to check, so the row is deleted whether or not it exists.
         if (!room.IsOpen || room.Attendance.Find(withdraw.Member) is { Presence: Presence.Excused })
         {
-            var fact = new Excuse(withdraw.Member, "", withdraw.Actor.Member, draft.At);
-            draft.Add(fact);
-            draft.Audit(withdraw.Actor.Member, action, room.Info.Id, withdraw.Member);
+            var fact = new Excuse(withdraw.Member, "", withdraw.Actor.Member, work.At);
+            work.Add(fact);
+            work.Audit(withdraw.Actor.Member, action, room.Info.Id, withdraw.Member);
             room.Attendance.Apply(fact);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 }

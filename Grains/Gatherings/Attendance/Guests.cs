@@ -7,14 +7,14 @@ namespace Grains.Gatherings;
 [GenerateSerializer, Immutable, Alias("admit-guest")]
 public sealed record AdmitGuest(Actor Actor) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.RollCall.DecideGuest(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.RollCall.DecideGuest(this, work);
 }
 
 /// <summary>Sent periodically by a guest's open page, to keep the guest's seat.</summary>
 [GenerateSerializer, Immutable, Alias("guest-here")]
 public sealed record GuestHere(Actor Actor) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.RollCall.KeepSeated(Actor, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.RollCall.KeepSeated(Actor, work);
 }
 
 /// <summary>

@@ -15,15 +15,15 @@ public sealed record MarkOnSite(Actor Actor, [property: Id(0)] string Member, [p
     [Id(2)]
     public bool WasMistaken { get; init; }
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.RollCall.DecideOnSite(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.RollCall.DecideOnSite(this, work);
 }
 
 /// <summary>A member marks themselves on site. The sender has already checked the code shown in the hall.</summary>
 [GenerateSerializer, Immutable, Alias("check-in")]
 public sealed record CheckIn(Actor Actor) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) =>
-        room.RollCall.SetOnSite(Actor, Actor.Member, on: true, draft, byCode: true);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) =>
+        room.RollCall.SetOnSite(Actor, Actor.Member, on: true, work, byCode: true);
 }
 
 /// <summary>Stores that an officer set the mark. Officers do so at leisure, so its time makes nobody late.</summary>

@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The part of a gathering's (meeting's) room that decides the commands for entering and leaving: with a device, on
 /// site (physically in the hall), or as a guest. Each decision updates the attendance in memory and adds its writes to
-/// the draft, which the grain then commits. A "line" is a person's entry on the roster, the list of participants.
+/// the unit of work, which the grain then commits. A "line" is a person's entry on the roster, the list of participants.
 /// </summary>
 public sealed class RollCall(Room room)
 {
@@ -53,7 +53,7 @@ public sealed class RollCall(Room room)
     {
         var isRecall =
             entry is { Kind: EntryKind.Hidden, TakenBack: not null, Target: { } target }
-            && room.Log.Fold.Questions.Find(target) is null;
+            && room.Log.Projection.Questions.Find(target) is null;
         if ((entry.Kind == EntryKind.Message || isRecall) && room.Attendance.Find(entry.Author!) is { } author)
         {
             author.Messages += isRecall ? -1 : 1;
@@ -62,7 +62,7 @@ public sealed class RollCall(Room room)
     }
 
     /// <summary>Lets a device in. A connected device enters again whenever its owner's rights change.</summary>
-    public RoomAnswer DecideEnter(Enter enter, Draft draft)
+    public RoomAnswer DecideEnter(Enter enter, UnitOfWork work)
     {
         room.Stage.Microphones.State.Refresh(enter.Actor);
         room.Feeds.State.Refresh(enter.Actor);
@@ -87,72 +87,72 @@ public sealed class RollCall(Room room)
         var leads = enter.Actor.Member == room.Info.Summoner || RosterScope.KeepsAttendance(room.Info, enter.Actor);
         if (who.Line is null && !leads && !isRecorder)
         {
-            room.Chairing.SitIn(enter.Actor, draft);
+            room.Chairing.SitIn(enter.Actor, work);
         }
 
         if (
             !enter.IsProgram
             && (leads || !enter.Watching || room.Info.Type.IsLifeMeeting())
-            && room.Attendance.Enter(who, draft.Node, enter.Device, draft.At, enter.Session) is { } mark
+            && room.Attendance.Enter(who, work.Node, enter.Device, work.At, enter.Session) is { } mark
         )
         {
-            draft.Add(mark);
+            work.Add(mark);
         }
 
-        var entrance = room.Conversation.EntranceOf(enter.Actor, who.FirstIn ?? draft.At) with
+        var entrance = room.Conversation.EntranceOf(enter.Actor, who.FirstIn ?? work.At) with
         {
             Expected = who.Expected,
             Voted = room.Polling.Polls.VotesOf(who.Member),
             OnSite = who.OnSite,
         };
-        return Done with { At = draft.At, Entrance = entrance };
+        return Done with { At = work.At, Entrance = entrance };
     }
 
     /// <summary>
     /// Adds a roster line for somebody who may attend but is not expected, so no count changes: a guest, or a member at
     /// a joint activity (联合活动).
     /// </summary>
-    public void Admit(RosterLine line, Draft draft)
+    public void Admit(RosterLine line, UnitOfWork work)
     {
         if (room.Attendance.Find(line.Member) is null)
         {
             room.Attendance.Load([line]);
             _names = null;
-            draft.Add(new Newcomer(line));
+            work.Add(new Newcomer(line));
         }
     }
 
-    public RoomAnswer DecideExit(Exit exit, Draft draft)
+    public RoomAnswer DecideExit(Exit exit, UnitOfWork work)
     {
         if (
             room.Attendance.Find(exit.Actor.Member) is { } who
-            && room.Attendance.Exit(who, draft.Node, exit.Device, exit.Lost, draft.At) is { } mark
+            && room.Attendance.Exit(who, work.Node, exit.Device, exit.Lost, work.At) is { } mark
         )
         {
-            draft.Add(mark);
-            room.Floor.LowerHandOf(mark, draft);
+            work.Add(mark);
+            room.Floor.LowerHandOf(mark, work);
         }
 
         return Done;
     }
 
-    public RoomAnswer DecideDeparture(Actor actor, Departure departure, Draft draft)
+    public RoomAnswer DecideDeparture(Actor actor, Departure departure, UnitOfWork work)
     {
         if (room.Attendance.Find(actor.Member) is not { } who || !who.IsSeatedUnder(departure.Sessions))
         {
             return Refuse(GatheringRefusals.NotInside);
         }
 
-        if (room.Attendance.Depart(who, departure, draft.At) is { } mark)
+        if (room.Attendance.Depart(who, departure, work.At) is { } mark)
         {
-            draft.Add(mark);
-            room.Floor.LowerHandOf(mark, draft);
+            work.Add(mark);
+            room.Floor.LowerHandOf(mark, work);
         }
 
         return Done;
     }
 
-    public RoomAnswer DecideOnSite(MarkOnSite mark, Draft draft)
+    public RoomAnswer DecideOnSite(MarkOnSite mark, UnitOfWork work)
     {
         var isOfficer = RosterScope.AuthorizeRoster(room.Info, mark.Actor) is null;
         if (!isOfficer && (mark.Member != mark.Actor.Member || mark.On))
@@ -169,7 +169,7 @@ public sealed class RollCall(Room room)
             // If the member's phone was connected during that stay, they did attend and have only left the hall.
             if (who is { IsOnlyTicked: true } or { OnSite: true, Connected: false, LastSeen: null })
             {
-                UndoMistakenStay(mark.Actor, who, draft);
+                UndoMistakenStay(mark.Actor, who, work);
             }
             else if (who is { OnSite: false, Presence: Presence.Present })
             {
@@ -177,10 +177,10 @@ public sealed class RollCall(Room room)
             }
         }
 
-        return SetOnSite(mark.Actor, mark.Member, mark.On, draft);
+        return SetOnSite(mark.Actor, mark.Member, mark.On, work);
     }
 
-    public RoomAnswer SetOnSite(Actor actor, string member, bool on, Draft draft, bool byCode = false)
+    public RoomAnswer SetOnSite(Actor actor, string member, bool on, UnitOfWork work, bool byCode = false)
     {
         if (room.Attendance.Find(member) is not { Line: not null } who)
         {
@@ -189,33 +189,33 @@ public sealed class RollCall(Room room)
 
         if (who.OnSite != on)
         {
-            draft.Add(new OnSiteMark(member, on));
+            work.Add(new OnSiteMark(member, on));
             if (on && !byCode)
             {
-                draft.Add(new TickedOnSite(member));
-                room.Chairing.MarkChairedByRollCall(actor, draft);
+                work.Add(new TickedOnSite(member));
+                room.Chairing.MarkChairedByRollCall(actor, work);
             }
 
-            room.Splitting.RefreshGroupOf(who, draft);
-            draft.Audit(actor.Member, on ? AttendanceActions.OnSite : AttendanceActions.OffSite, room.Id, member);
-            if (room.Attendance.SetOnSite(who, on, draft.At) is { } mark)
+            room.Splitting.RefreshGroupOf(who, work);
+            work.Audit(actor.Member, on ? AttendanceActions.OnSite : AttendanceActions.OffSite, room.Id, member);
+            if (room.Attendance.SetOnSite(who, on, work.At) is { } mark)
             {
-                draft.Add(mark);
+                work.Add(mark);
             }
 
             if (!who.Inside)
             {
-                room.Floor.LowerHandOf(member, draft);
+                room.Floor.LowerHandOf(member, work);
             }
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    public RoomAnswer DecideGuest(AdmitGuest admit, Draft draft)
+    public RoomAnswer DecideGuest(AdmitGuest admit, UnitOfWork work)
     {
         if (!room.Info.Guests)
         {
@@ -241,33 +241,33 @@ public sealed class RollCall(Room room)
                 Expected: false,
                 Eligible: false
             ),
-            draft
+            work
         );
-        return KeepSeated(guest, draft);
+        return KeepSeated(guest, work);
     }
 
     // A guest's page polls and holds no connection. Treating each poll as a device that enters and is lost at once
     // keeps the seat for the grace period.
-    public RoomAnswer KeepSeated(Actor guest, Draft draft)
+    public RoomAnswer KeepSeated(Actor guest, UnitOfWork work)
     {
-        var answer = DecideEnter(new Enter(guest, GuestPage), draft);
-        DecideExit(new Exit(guest, GuestPage, Lost: true), draft);
+        var answer = DecideEnter(new Enter(guest, GuestPage), work);
+        DecideExit(new Exit(guest, GuestPage, Lost: true), work);
         return answer;
     }
 
-    private void UndoMistakenStay(Actor actor, Attendee who, Draft draft)
+    private void UndoMistakenStay(Actor actor, Attendee who, UnitOfWork work)
     {
         Sql own = $"gathering = {room.Id} and member = {who.Member}";
         var since = room.Attendance.UndoMistakenStay(who);
-        draft.Add(
+        work.Add(
             SqlWrite.May(
                 $"delete from attendance_mark where {own} and (at > {since} or (at = {since} and (inside = 1 or {who.FirstIn is null} = 1)))"
             )
         );
-        draft.Add(SqlWrite.May($"update roster_line set ticked = 0 where {own} and {who.FirstIn is null} = 1"));
+        work.Add(SqlWrite.May($"update roster_line set ticked = 0 where {own} and {who.FirstIn is null} = 1"));
         if (!who.OnSite)
         {
-            draft.Audit(actor.Member, AttendanceActions.OffSite, room.Id, who.Member);
+            work.Audit(actor.Member, AttendanceActions.OffSite, room.Id, who.Member);
         }
     }
 

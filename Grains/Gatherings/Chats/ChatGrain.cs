@@ -30,7 +30,7 @@ internal sealed class ChatGrain(
     TimeProvider clock,
     IOptions<RoomOptions> options,
     ILogger<ChatGrain> log
-) : Grain, IChatGrain, ILogOwner<ChatRoom, Draft>
+) : Grain, IChatGrain, ILogOwner<ChatRoom, UnitOfWork>
 {
     private readonly RelaySet _relays = new();
     private readonly DeviceSet _devices = new();
@@ -43,7 +43,7 @@ internal sealed class ChatGrain(
     private DateTimeOffset _last;
 
     private string Id => this.GetPrimaryKeyString();
-    private RoomTurn<ChatRoom, Draft> Turn => field ??= new(this, journal, log);
+    private RoomTurn<ChatRoom, UnitOfWork> Turn => field ??= new(this, journal, log);
     private ChatReader Reader => field ??= new(chats, messages);
     private RoomTimer Ticker => field ??= new(this, OnTick);
 
@@ -65,14 +65,13 @@ internal sealed class ChatGrain(
 
         await Reader.ReadJudged(chat, seq);
         return await Turn.Run(
-            (room, draft) =>
+            (room, work) =>
             {
                 var moderation = room.Conversation.Moderation;
                 var answer =
-                    item.Appeal is not null
-                        ? moderation.JudgeAppeal(new DecideAppeal(actor, seq, stands, reason), draft)
-                    : stands ? moderation.Dismiss(new DismissFlags(actor, seq), draft)
-                    : moderation.Hide(new Hide(actor, seq, reason), draft);
+                    item.Appeal is not null ? moderation.JudgeAppeal(new DecideAppeal(actor, seq, stands, reason), work)
+                    : stands ? moderation.Dismiss(new DismissFlags(actor, seq), work)
+                    : moderation.Hide(new Hide(actor, seq, reason), work);
                 return answer.Refusal;
             }
         );
@@ -127,19 +126,19 @@ internal sealed class ChatGrain(
         return room;
     }
 
-    public Draft Begin(ChatRoom state, string node) => state.Log.Begin(Now, node);
+    public UnitOfWork Begin(ChatRoom state, string node) => state.Log.Begin(Now, node);
 
-    public WriteBatch? Seal(ChatRoom state, Draft draft) => draft.IsEmpty ? null : draft.ToWrites();
+    public WriteBatch? Seal(ChatRoom state, UnitOfWork work) => work.IsEmpty ? null : work.ToWrites();
 
-    public ValueTask Publish(ChatRoom state, Draft draft)
+    public ValueTask Publish(ChatRoom state, UnitOfWork work)
     {
-        if (draft.IsTick || !draft.IsEmpty)
+        if (work.IsTick || !work.IsEmpty)
         {
-            _relays.Publish(state.Log.ToFrame(draft) with { Gone = [.. _gone.Keys] });
-            draft.NotifyMembers(GrainFactory);
+            _relays.Publish(state.Log.ToFrame(work) with { Gone = [.. _gone.Keys] });
+            work.NotifyMembers(GrainFactory);
         }
 
-        if (ChatNews.From(state.Info.Node, draft.Entries) is { } news)
+        if (ChatNews.From(state.Info.Node, work.Entries) is { } news)
         {
             GrainFactory.GetCachedGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).Announce(news).Ignore();
         }
@@ -147,7 +146,7 @@ internal sealed class ChatGrain(
         return ValueTask.CompletedTask;
     }
 
-    private async ValueTask<Func<RoomCommand, Draft, RoomAnswer>> Prepare(ChatRoom room, RoomCommand[] commands)
+    private async ValueTask<Func<RoomCommand, UnitOfWork, RoomAnswer>> Prepare(ChatRoom room, RoomCommand[] commands)
     {
         Ticker.Start();
         // Exit commands need no data.
@@ -188,10 +187,10 @@ internal sealed class ChatGrain(
         }
 
         await Turn.Change(
-            static (room, draft) =>
+            static (room, work) =>
             {
-                draft.IsTick = true;
-                room.Conversation.PublishReactions(draft);
+                work.IsTick = true;
+                room.Conversation.PublishReactions(work);
             }
         );
         if (_relays.IsEmpty || _gone.Count + _devices.Members.Count == 0)

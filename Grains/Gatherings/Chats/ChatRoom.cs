@@ -25,54 +25,54 @@ internal sealed class ChatRoom : IConversationHost
     /// <summary>The membership data that was loaded for the current batch of commands.</summary>
     public ChatPeople People { get; set; } = ChatPeople.None;
 
-    public RoomAnswer Decide(RoomCommand command, Draft draft) =>
-        Validate(command, draft.At) is { } refusal
+    public RoomAnswer Decide(RoomCommand command, UnitOfWork work) =>
+        Validate(command, work.At) is { } refusal
             ? Refuse(command, refusal)
             : command switch
             {
-                Enter { Watching: false } enter => Admit(enter, draft),
-                Exit exit => Release(exit, draft),
-                Post post => Conversation.Post(post, draft),
-                Edit edit => Conversation.Edit(edit, draft),
-                TakeBack back => Conversation.TakingBack.Decide(back, draft),
-                React react => Conversation.React(react, draft),
-                Flag flag => Conversation.Flag(flag, draft),
-                Appeal appeal => Conversation.Appeal(appeal, draft),
-                AcceptRules accept => Conversation.AcceptRules(accept, draft),
+                Enter { Watching: false } enter => Admit(enter, work),
+                Exit exit => Release(exit, work),
+                Post post => Conversation.Post(post, work),
+                Edit edit => Conversation.Edit(edit, work),
+                TakeBack back => Conversation.TakingBack.Decide(back, work),
+                React react => Conversation.React(react, work),
+                Flag flag => Conversation.Flag(flag, work),
+                Appeal appeal => Conversation.Appeal(appeal, work),
+                AcceptRules accept => Conversation.AcceptRules(accept, work),
                 Hide or DismissFlags or SetSlowMode or Mute when !IsOfficer(command.Actor) => Refuse(
                     RightRefusals.OfficerOnly
                 ),
-                Hide hide => Conversation.Moderation.Hide(hide, draft),
-                DismissFlags dismiss => Conversation.Moderation.Dismiss(dismiss, draft),
-                SetSlowMode slow => Conversation.SetSlowMode(slow, draft),
+                Hide hide => Conversation.Moderation.Hide(hide, work),
+                DismissFlags dismiss => Conversation.Moderation.Dismiss(dismiss, work),
+                SetSlowMode slow => Conversation.SetSlowMode(slow, work),
                 Mute mute => NameOf(mute.Member) is { } name
-                    ? Conversation.Mute(mute, name, draft)
+                    ? Conversation.Mute(mute, name, work)
                     : Refuse(CommonRefusals.NotFound),
                 _ => Refuse(CommonRefusals.Invalid),
             };
 
-    public bool Knows(Actor actor) => IsInside(actor.Member);
+    public bool IsVisibleTo(Actor actor) => IsInside(actor.Member);
 
     public bool IsInside(string member) => People.Members.ContainsKey(member);
 
     public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Info, actor);
 
-    void IConversationHost.Posted(Draft draft, Entry message, string[] meant)
+    void IConversationHost.Posted(UnitOfWork work, Entry message, string[] meant)
     {
         if (message.Value is { } until)
         {
-            draft.Add(new NoticeWrite(message.Seq, DateTimeOffset.FromUnixTimeMilliseconds(until)));
+            work.Add(new NoticeWrite(message.Seq, DateTimeOffset.FromUnixTimeMilliseconds(until)));
         }
 
         if (message.IsNotice || message.ToAll == ToAll.Notified)
         {
-            draft.Add(new NoticeCall(message.Seq, message.Author!, draft.At));
+            work.Add(new NoticeCall(message.Seq, message.Author!, work.At));
         }
 
         // The notification's SQL skips people who no longer belong, so nobody is filtered here.
         var names = MentionIndex.HasAtSign(message.Text) ? People.Names : null;
         Conversation.NotifyMembers(
-            draft,
+            work,
             message,
             Conversation.FindNotifiedMembers(message, names, meant, static _ => true)
         );
@@ -82,7 +82,7 @@ internal sealed class ChatRoom : IConversationHost
         command switch
         {
             Exit => null,
-            _ when !Knows(command.Actor) => CommonRefusals.NotFound,
+            _ when !IsVisibleTo(command.Actor) => CommonRefusals.NotFound,
             Enter { Watching: false } => Rights.AuthorizeSigned(command.Actor, Info.NodePath),
             Post { Until: not null } when !IsOfficer(command.Actor) => ChatRefusals.Notice,
             Post { Until: { } until } when until <= now || until > now + ChatLimits.MaxNoticeDuration =>
@@ -99,16 +99,16 @@ internal sealed class ChatRoom : IConversationHost
             _ => null,
         };
 
-    private RoomAnswer Admit(Enter enter, Draft draft)
+    private RoomAnswer Admit(Enter enter, UnitOfWork work)
     {
-        _devices.Add(enter.Actor.Member, draft.Node, enter.Device);
-        var entrance = Conversation.EntranceOf(enter.Actor, draft.At) with { From = People.From[enter.Actor.Member] };
-        return Done with { At = draft.At, Entrance = entrance };
+        _devices.Add(enter.Actor.Member, work.Node, enter.Device);
+        var entrance = Conversation.EntranceOf(enter.Actor, work.At) with { From = People.From[enter.Actor.Member] };
+        return Done with { At = work.At, Entrance = entrance };
     }
 
-    private RoomAnswer Release(Exit exit, Draft draft)
+    private RoomAnswer Release(Exit exit, UnitOfWork work)
     {
-        _devices.Remove(exit.Actor.Member, draft.Node, exit.Device);
+        _devices.Remove(exit.Actor.Member, work.Node, exit.Device);
         return Done;
     }
 
@@ -117,7 +117,7 @@ internal sealed class ChatRoom : IConversationHost
 
     // Somebody who has left can still be unmuted.
     private string? NameOf(string member) =>
-        People.Members.GetValueOrDefault(member)?.Name ?? Log.Fold.Muted(member)?.Name;
+        People.Members.GetValueOrDefault(member)?.Name ?? Log.Projection.Muted(member)?.Name;
 }
 
 /// <summary>What a batch of commands needs to know of a chat's people.</summary>

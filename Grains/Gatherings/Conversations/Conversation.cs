@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The messaging logic that meetings, chats and discussion groups share: posting, editing, reactions, muting and slow
-/// mode. Each method validates a command, then adds log entries and writes to the draft, which the grain commits. The
+/// mode. Each method validates a command, then adds log entries and writes to the unit of work, which the grain commits. The
 /// host has already checked that officer-only commands come from an officer.
 /// </summary>
 public sealed class Conversation : IModeratedThread
@@ -40,7 +40,7 @@ public sealed class Conversation : IModeratedThread
     /// <summary>What a member gets on entering: their own rights, reactions, mentions and appeals.</summary>
     public EntranceView EntranceOf(Actor actor, DateTimeOffset since)
     {
-        var (member, muted) = (actor.Member, _log.Fold.Muted(actor.Member));
+        var (member, muted) = (actor.Member, _log.Projection.Muted(actor.Member));
         return new EntranceView(_host.IsOfficer(actor), muted is null && _host.IsInside(member), Expected: false, since)
         {
             Reacted = Reactions.GetOwnReactions(member),
@@ -52,7 +52,7 @@ public sealed class Conversation : IModeratedThread
         };
     }
 
-    public RoomAnswer Post(Post post, Draft draft)
+    public RoomAnswer Post(Post post, UnitOfWork work)
     {
         if (!RequestId.IsValid(post.ClientId))
         {
@@ -61,14 +61,14 @@ public sealed class Conversation : IModeratedThread
 
         var text = PlainText.Clean(post.Text, lines: true);
         var said = Utterance.From(post, text);
-        if (Posting.UsedIds.AnswerIfRepeat(post.Actor, post.ClientId, said, draft) is { } repeated)
+        if (Posting.UsedIds.AnswerIfRepeat(post.Actor, post.ClientId, said, work) is { } repeated)
         {
             return repeated;
         }
 
         var refusal =
             !_host.IsInside(post.Actor.Member) ? GatheringRefusals.NotInside
-            : _log.Fold.IsMuted(post.Actor.Member) ? PostRefusals.Muted
+            : _log.Projection.IsMuted(post.Actor.Member) ? PostRefusals.Muted
             : !Rules.HasAccepted(post.Actor.Member) ? PostRefusals.Rules
             : text.Length == 0 && post.Picture is null && post.Clip is null && post.File is null ? PostRefusals.Empty
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? CommonRefusals.PostTooLong
@@ -76,9 +76,9 @@ public sealed class Conversation : IModeratedThread
                 ?? Posting.ValidateTarget(post.ReplyTo)
                 ?? Posting.SpendRateLimit(
                     post.Actor.Member,
-                    _log.Fold.SlowSeconds,
+                    _log.Projection.SlowSeconds,
                     _host.IsOfficer(post.Actor),
-                    draft.At
+                    work.At
                 );
         if (refusal is not null)
         {
@@ -86,9 +86,9 @@ public sealed class Conversation : IModeratedThread
         }
 
         var entry = new Entry(
-            draft.NextSeq,
+            work.NextSeq,
             EntryKind.Message,
-            draft.At,
+            work.At,
             post.Actor.Member,
             post.Actor.Name,
             post.ClientId,
@@ -103,15 +103,15 @@ public sealed class Conversation : IModeratedThread
         )
         {
             Meant = post.Meant,
-            ToAll = CallsToAll.Decide(text, _host.IsOfficer(post.Actor), draft.At),
+            ToAll = CallsToAll.Decide(text, _host.IsOfficer(post.Actor), work.At),
         };
         entry = _host.Complete(entry, post.Actor);
-        _log.Write(draft, entry);
-        _host.Posted(draft, entry, post.Meant ?? []);
+        _log.Write(work, entry);
+        _host.Posted(work, entry, post.Meant ?? []);
         return Done with { Seq = entry.Seq, At = entry.At, ClientId = post.ClientId };
     }
 
-    public RoomAnswer Edit(Edit edit, Draft draft)
+    public RoomAnswer Edit(Edit edit, UnitOfWork work)
     {
         if (!RequestId.IsValid(edit.ClientId))
         {
@@ -120,42 +120,42 @@ public sealed class Conversation : IModeratedThread
 
         var text = PlainText.Clean(edit.Text, lines: true);
         var said = new Utterance(EntryKind.Edited, text, edit.Seq);
-        if (Posting.UsedIds.AnswerIfRepeat(edit.Actor, edit.ClientId, said, draft) is { } repeated)
+        if (Posting.UsedIds.AnswerIfRepeat(edit.Actor, edit.ClientId, said, work) is { } repeated)
         {
             return repeated;
         }
 
         var refusal =
             !_host.IsInside(edit.Actor.Member) ? GatheringRefusals.NotInside
-            : _log.Fold.IsMuted(edit.Actor.Member) ? PostRefusals.Muted
+            : _log.Projection.IsMuted(edit.Actor.Member) ? PostRefusals.Muted
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? CommonRefusals.PostTooLong
             : _host.AuthorizeWrite(edit.Actor)
-                ?? Posting.ValidateEdit(edit.Seq, edit.Actor.Member, text, draft.At)
-                ?? Posting.SpendRateLimit(edit.Actor.Member, slowSeconds: 0, _host.IsOfficer(edit.Actor), draft.At);
+                ?? Posting.ValidateEdit(edit.Seq, edit.Actor.Member, text, work.At)
+                ?? Posting.SpendRateLimit(edit.Actor.Member, slowSeconds: 0, _host.IsOfficer(edit.Actor), work.At);
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = edit.ClientId };
         }
 
         var entry = new Entry(
-            draft.NextSeq,
+            work.NextSeq,
             EntryKind.Edited,
-            draft.At,
+            work.At,
             edit.Actor.Member,
             edit.Actor.Name,
             edit.ClientId,
             edit.Seq,
             Text: text
         );
-        _log.Write(draft, entry);
+        _log.Write(work, entry);
         return Done with { Seq = entry.Seq, At = entry.At, ClientId = entry.ClientId };
     }
 
-    public RoomAnswer React(React react, Draft draft)
+    public RoomAnswer React(React react, UnitOfWork work)
     {
         if (
             !RoomLimits.Emoji.Contains(react.Emoji)
-            && !(react.Emoji == RoomLimits.Received && _log.Fold.IsNotice(react.Seq))
+            && !(react.Emoji == RoomLimits.Received && _log.Projection.IsNotice(react.Seq))
         )
         {
             return Refuse(PostRefusals.ReactEmoji);
@@ -172,7 +172,7 @@ public sealed class Conversation : IModeratedThread
         }
 
         if (
-            _log.Fold.Questions.Find(react.Seq) is { } question
+            _log.Projection.Questions.Find(react.Seq) is { } question
             && (react.Emoji != QuestionState.UpVote || question.MergedInto is not null)
         )
         {
@@ -181,28 +181,28 @@ public sealed class Conversation : IModeratedThread
 
         if (Reactions.Set(react.Seq, react.Emoji, react.Actor.Member, react.On))
         {
-            draft.Add(new ReactionWrite(react.Seq, react.Actor.Member, react.Emoji, react.On, draft.At));
+            work.Add(new ReactionWrite(react.Seq, react.Actor.Member, react.Emoji, react.On, work.At));
         }
 
         return Done with
         {
             Seq = react.Seq,
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    public RoomAnswer Flag(Flag flag, Draft draft) =>
-        _host.IsInside(flag.Actor.Member) ? Moderation.Flag(flag, draft) : Refuse(GatheringRefusals.NotInside);
+    public RoomAnswer Flag(Flag flag, UnitOfWork work) =>
+        _host.IsInside(flag.Actor.Member) ? Moderation.Flag(flag, work) : Refuse(GatheringRefusals.NotInside);
 
-    public RoomAnswer Appeal(Appeal appeal, Draft draft) =>
-        _host.Knows(appeal.Actor) ? Moderation.Appeal(appeal, draft) : Refuse(CommonRefusals.NotFound);
+    public RoomAnswer Appeal(Appeal appeal, UnitOfWork work) =>
+        _host.IsVisibleTo(appeal.Actor) ? Moderation.Appeal(appeal, work) : Refuse(CommonRefusals.NotFound);
 
-    public RoomAnswer AcceptRules(AcceptRules accept, Draft draft) =>
-        _host.Knows(accept.Actor) ? Rules.Accept(accept, draft) : Refuse(CommonRefusals.NotFound);
+    public RoomAnswer AcceptRules(AcceptRules accept, UnitOfWork work) =>
+        _host.IsVisibleTo(accept.Actor) ? Rules.Accept(accept, work) : Refuse(CommonRefusals.NotFound);
 
     /// <param name="name">The name of the member to mute or unmute.</param>
     /// <param name="before">Called with the new state, if it changes, before the entry is written.</param>
-    public RoomAnswer Mute(Mute mute, string name, Draft draft, Action<bool>? before = null)
+    public RoomAnswer Mute(Mute mute, string name, UnitOfWork work, Action<bool>? before = null)
     {
         if (mute.Member == mute.Actor.Member)
         {
@@ -215,46 +215,46 @@ public sealed class Conversation : IModeratedThread
             return Refuse(ModerationRefusals.MuteReason);
         }
 
-        if (_log.Fold.IsMuted(mute.Member) == on)
+        if (_log.Projection.IsMuted(mute.Member) == on)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         before?.Invoke(on);
         var entry = new Entry(
-            draft.NextSeq,
+            work.NextSeq,
             on ? EntryKind.Muted : EntryKind.Unmuted,
-            draft.At,
+            work.At,
             mute.Actor.Member,
             Subject: mute.Member,
             Text: name,
             Why: on ? why : null
         );
-        return _log.WriteAudited(draft, entry, on ? MemberActions.Mute : MemberActions.Unmute);
+        return _log.WriteAudited(work, entry, on ? MemberActions.Mute : MemberActions.Unmute);
     }
 
-    public RoomAnswer SetSlowMode(SetSlowMode slow, Draft draft)
+    public RoomAnswer SetSlowMode(SetSlowMode slow, UnitOfWork work)
     {
         if (slow.Seconds is < 0 or > RoomLimits.MaxSlowSeconds)
         {
             return Refuse(GatheringRefusals.SlowOutOfRange);
         }
 
-        if (slow.Seconds == _log.Fold.SlowSeconds)
+        if (slow.Seconds == _log.Projection.SlowSeconds)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
-        var entry = new Entry(draft.NextSeq, EntryKind.SlowMode, draft.At, slow.Actor.Member, Value: slow.Seconds);
-        return _log.WriteAudited(draft, entry, RoomActions.SlowMode);
+        var entry = new Entry(work.NextSeq, EntryKind.SlowMode, work.At, slow.Actor.Member, Value: slow.Seconds);
+        return _log.WriteAudited(work, entry, RoomActions.SlowMode);
     }
 
     /// <summary>Writes the changed reaction totals to the log. It runs once a tick.</summary>
-    public void PublishReactions(Draft draft)
+    public void PublishReactions(UnitOfWork work)
     {
         if (Reactions.TakePending() is { Length: > 0 } counters)
         {
-            _log.Write(draft, new Entry(draft.NextSeq, EntryKind.Reactions, draft.At, Counters: counters));
+            _log.Write(work, new Entry(work.NextSeq, EntryKind.Reactions, work.At, Counters: counters));
         }
     }
 
@@ -284,17 +284,17 @@ public sealed class Conversation : IModeratedThread
         return [.. members.Where(member => member != message.Author && !Guests.IsGuest(member)).Distinct()];
     }
 
-    public static void NotifyMembers(Draft draft, Entry message, string[] members)
+    public static void NotifyMembers(UnitOfWork work, Entry message, string[] members)
     {
         foreach (var member in members)
         {
-            draft.Add(new PersonalCall(message.Seq, message.Author!, draft.At, member));
+            work.Add(new PersonalCall(message.Seq, message.Author!, work.At, member));
         }
     }
 
     (string Rule, string Source)? IModeratedThread.EarnedBy(long seq) => _host.EarnedBy(seq);
 
-    void IModeratedThread.Write(Draft draft, Entry entry) => _log.Write(draft, entry);
+    void IModeratedThread.Write(UnitOfWork work, Entry entry) => _log.Write(work, entry);
 
     private void Apply(Entry entry)
     {

@@ -12,7 +12,7 @@ namespace Grains.Gatherings;
 [GenerateSerializer, Immutable, Alias("flag")]
 public sealed record Flag(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Reason) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Flag(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Conversation.Flag(this, work);
 
     /// <summary>Leaves out who flagged, so that no log can show it.</summary>
     public override string ToString() => $"{nameof(Flag)} {Seq}";
@@ -20,20 +20,21 @@ public sealed record Flag(Actor Actor, [property: Id(0)] long Seq, [property: Id
 
 /// <summary>An officer dismisses the flags on somebody else's message, which stays visible.</summary>
 [GenerateSerializer, Immutable, Alias("dismiss-flags")]
-public sealed record DismissFlags(Actor Actor, [property: Id(0)] long Seq) : RoomCommand(Actor), IOrder
+public sealed record DismissFlags(Actor Actor, [property: Id(0)] long Seq) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override Phase During => Phase.Open | Phase.Over;
+    internal override Phase AllowedPhases => Phase.Open | Phase.Over;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Moderation.Dismiss(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) =>
+        room.Conversation.Moderation.Dismiss(this, work);
 }
 
 /// <summary>The author of a hidden message asks for a review. There is one appeal for each message.</summary>
 [GenerateSerializer, Immutable, Alias("appeal")]
 public sealed record Appeal(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Text) : RoomCommand(Actor)
 {
-    internal override Phase During => Phase.Open | Phase.Over;
+    internal override Phase AllowedPhases => Phase.Open | Phase.Over;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Appeal(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Conversation.Appeal(this, work);
 }
 
 /// <summary>Decides an appeal finally. The officer must not be the one who hid the message.</summary>
@@ -43,20 +44,21 @@ public sealed record DecideAppeal(
     [property: Id(0)] long Seq,
     [property: Id(1)] bool Restore,
     [property: Id(2)] string Note
-) : RoomCommand(Actor), IOrder
+) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override Phase During => Phase.Open | Phase.Over;
+    internal override Phase AllowedPhases => Phase.Open | Phase.Over;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.JudgeAppeal(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Leading.JudgeAppeal(this, work);
 }
 
 /// <summary>Sent by the scheduler to pass an overdue appeal to the organisation above.</summary>
 [GenerateSerializer, Immutable, Alias("escalate-appeal")]
 public sealed record EscalateAppeal(Actor Actor, [property: Id(0)] long Seq) : RoomCommand(Actor)
 {
-    internal override Phase During => Phase.Open | Phase.Over;
+    internal override Phase AllowedPhases => Phase.Open | Phase.Over;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Moderation.Escalate(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) =>
+        room.Conversation.Moderation.Escalate(this, work);
 }
 
 /// <summary>

@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 public interface IConversationHost
 {
     /// <summary>Whether this person may know that the room exists.</summary>
-    bool Knows(Actor actor);
+    bool IsVisibleTo(Actor actor);
 
     bool IsInside(string member);
 
@@ -21,7 +21,7 @@ public interface IConversationHost
 
     /// <summary>Adds a new message's side effects, such as points or notifications, to the commit.</summary>
     /// <param name="meant">See <see cref="Post.Meant"/>.</param>
-    void Posted(Draft draft, Entry message, string[] meant) { }
+    void Posted(UnitOfWork work, Entry message, string[] meant) { }
 
     /// <inheritdoc cref="IModeratedThread.EarnedBy"/>
     (string Rule, string Source)? EarnedBy(long seq) => null;

@@ -23,7 +23,7 @@ public sealed record Post(
     [Id(8)]
     public string[]? Meant { get; init; }
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Post(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Conversation.Post(this, work);
 }
 
 /// <summary>
@@ -38,14 +38,15 @@ public sealed record Edit(
     [property: Id(2)] string Text
 ) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Edit(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Conversation.Edit(this, work);
 }
 
 /// <summary>The author removes their message, or their reflection (心得) on a study item.</summary>
 [GenerateSerializer, Immutable, Alias("take-back")]
 public sealed record TakeBack(Actor Actor, [property: Id(0)] long Seq) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.TakingBack.Decide(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) =>
+        room.Conversation.TakingBack.Decide(this, work);
 }
 
 [GenerateSerializer, Immutable, Alias("react")]
@@ -56,18 +57,18 @@ public sealed record React(
     [property: Id(2)] bool On
 ) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.React(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Conversation.React(this, work);
 }
 
 /// <summary>An officer hides a message, with a reason.</summary>
 [GenerateSerializer, Immutable, Alias("hide")]
 public sealed record Hide(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Reason)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override Phase During => Phase.Open | Phase.Over;
+    internal override Phase AllowedPhases => Phase.Open | Phase.Over;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.Moderation.Hide(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Conversation.Moderation.Hide(this, work);
 }
 
 /// <summary>Action names for the audit trail. They are stored: never rename one.</summary>

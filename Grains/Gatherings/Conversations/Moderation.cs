@@ -15,13 +15,13 @@ public interface IModeratedThread
     /// <summary>The points rule and source under which a message earned points, or null if it earned none.</summary>
     (string Rule, string Source)? EarnedBy(long seq);
 
-    void Write(Draft draft, Entry entry);
+    void Write(UnitOfWork work, Entry entry);
 }
 
 /// <summary>
 /// Decides the moderation commands of a conversation. A member flags (reports) a message; an officer dismisses the
 /// flags or hides the message; its author may appeal, and a different officer restores it or denies the appeal.
-/// Messages are identified by seq, their log sequence number. Writes go into the draft, which the grain commits.
+/// Messages are identified by seq, their log sequence number. Writes go into the unit of work, which the grain commits.
 /// </summary>
 public sealed class Moderation(IModeratedThread thread)
 {
@@ -30,11 +30,11 @@ public sealed class Moderation(IModeratedThread thread)
     /// <summary>Hidden messages with their latest text, loaded before a turn that may restore them.</summary>
     public Dictionary<long, Entry> HiddenMessages { get; } = [];
 
-    public RoomAnswer Flag(Flag flag, Draft draft)
+    public RoomAnswer Flag(Flag flag, UnitOfWork work)
     {
         if (Flags.HasFlagged(flag.Seq, flag.Actor.Member))
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         var reason = PlainText.Clean(flag.Reason);
@@ -51,15 +51,15 @@ public sealed class Moderation(IModeratedThread thread)
             return new RoomAnswer(refusal);
         }
 
-        var write = new FlagWrite(flag.Seq, flag.Actor.Member, reason, draft.At);
+        var write = new FlagWrite(flag.Seq, flag.Actor.Member, reason, work.At);
         // Not audited: the author may be able to read the audit and must not learn who flagged.
-        draft.Add(write);
-        draft.Add(new FlagRaised(flag.Seq, draft.At, thread.ThreadNode));
+        work.Add(write);
+        work.Add(new FlagRaised(flag.Seq, work.At, thread.ThreadNode));
         Flags.Apply(write);
-        return Done with { At = draft.At };
+        return Done with { At = work.At };
     }
 
-    public RoomAnswer Dismiss(DismissFlags dismiss, Draft draft)
+    public RoomAnswer Dismiss(DismissFlags dismiss, UnitOfWork work)
     {
         if (thread.Posting.AuthorOf(dismiss.Seq) == dismiss.Actor.Member)
         {
@@ -69,21 +69,21 @@ public sealed class Moderation(IModeratedThread thread)
         if (Flags.IsOpen(dismiss.Seq))
         {
             Settle(
-                draft,
+                work,
                 dismiss.Seq,
                 IsRemovedUnderReport(dismiss.Seq) ? FlagsSettled.TakenBack : FlagsSettled.Dismissed
             );
             // Without the seq: an officer who reads the audit must not learn that their own message was flagged.
-            draft.Audit(dismiss.Actor.Member, MessageActions.DismissFlags, thread.Id);
+            work.Audit(dismiss.Actor.Member, MessageActions.DismissFlags, thread.Id);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    public RoomAnswer Hide(Hide hide, Draft draft)
+    public RoomAnswer Hide(Hide hide, UnitOfWork work)
     {
         var reason = PlainText.Clean(hide.Reason);
         var upholds = IsRemovedUnderReport(hide.Seq) && thread.Posting.AuthorOf(hide.Seq) != hide.Actor.Member;
@@ -101,21 +101,21 @@ public sealed class Moderation(IModeratedThread thread)
 
         if (upholds)
         {
-            Settle(draft, hide.Seq, FlagsSettled.TakenBack);
-            draft.Audit(hide.Actor.Member, MessageActions.UpholdFlags, thread.Id);
-            return Done with { At = draft.At };
+            Settle(work, hide.Seq, FlagsSettled.TakenBack);
+            work.Audit(hide.Actor.Member, MessageActions.UpholdFlags, thread.Id);
+            return Done with { At = work.At };
         }
 
-        draft.MembersToNotify.Add(thread.Posting.AuthorOf(hide.Seq)!);
+        work.MembersToNotify.Add(thread.Posting.AuthorOf(hide.Seq)!);
         return WriteAudited(
-            draft,
-            CreateHiddenEntry(draft, hide.Seq, hide.Actor.Member, reason, FlagsSettled.Hidden),
+            work,
+            CreateHiddenEntry(work, hide.Seq, hide.Actor.Member, reason, FlagsSettled.Hidden),
             MessageActions.Hide
         );
     }
 
     /// <summary>The author removes a message. Only those who decide an open report can still see it.</summary>
-    public RoomAnswer TakeBack(TakeBack back, Draft draft)
+    public RoomAnswer TakeBack(TakeBack back, UnitOfWork work)
     {
         if (thread.Posting.AuthorOf(back.Seq) != back.Actor.Member)
         {
@@ -124,18 +124,18 @@ public sealed class Moderation(IModeratedThread thread)
 
         if (!thread.Posting.IsHidden(back.Seq))
         {
-            thread.Write(draft, CreateHiddenEntry(draft, back.Seq, back.Actor.Member, "", FlagsSettled.TakenBack));
+            thread.Write(work, CreateHiddenEntry(work, back.Seq, back.Actor.Member, "", FlagsSettled.TakenBack));
         }
 
         return thread.Posting.HiddenBy(back.Seq) == back.Actor.Member
             ? Done with
             {
-                At = draft.At,
+                At = work.At,
             }
             : new RoomAnswer(ModerationRefusals.HideTarget);
     }
 
-    public RoomAnswer Appeal(Appeal appeal, Draft draft)
+    public RoomAnswer Appeal(Appeal appeal, UnitOfWork work)
     {
         var text = PlainText.Clean(appeal.Text, lines: true);
         // There is no appeal for a message that the author removed themselves.
@@ -153,12 +153,12 @@ public sealed class Moderation(IModeratedThread thread)
             return standing.Text == text
                 ? Done with
                 {
-                    At = draft.At,
+                    At = work.At,
                 }
                 : new RoomAnswer(ModerationRefusals.AppealDecided);
         }
 
-        if (thread.Posting.HiddenAt(appeal.Seq) < HubCalendar.Usual.FirstMoment(draft.At, RoomLimits.AppealDays))
+        if (thread.Posting.HiddenAt(appeal.Seq) < HubCalendar.Usual.FirstMoment(work.At, RoomLimits.AppealDays))
         {
             return new RoomAnswer(ModerationRefusals.AppealLate);
         }
@@ -169,34 +169,34 @@ public sealed class Moderation(IModeratedThread thread)
         }
 
         Put(
-            draft,
+            work,
             new AppealWrite(
                 appeal.Seq,
                 appeal.Actor.Member,
                 text,
-                draft.At,
+                work.At,
                 Escalated: Flags.AppealOf(appeal.Seq) is { Escalated: true }
             )
         );
-        draft.Audit(appeal.Actor.Member, MessageActions.Appeal, thread.Id, $"{appeal.Seq}");
-        return Done with { At = draft.At };
+        work.Audit(appeal.Actor.Member, MessageActions.Appeal, thread.Id, $"{appeal.Seq}");
+        return Done with { At = work.At };
     }
 
-    public RoomAnswer Escalate(EscalateAppeal escalate, Draft draft)
+    public RoomAnswer Escalate(EscalateAppeal escalate, UnitOfWork work)
     {
         if (Flags.AppealOf(escalate.Seq) is { Restored: null, Escalated: false } appeal)
         {
-            Put(draft, appeal with { Escalated = true });
-            draft.Audit(escalate.Actor.Member, MessageActions.Escalate, thread.Id, $"{appeal.Seq}");
+            Put(work, appeal with { Escalated = true });
+            work.Audit(escalate.Actor.Member, MessageActions.Escalate, thread.Id, $"{appeal.Seq}");
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    public RoomAnswer JudgeAppeal(DecideAppeal decide, Draft draft)
+    public RoomAnswer JudgeAppeal(DecideAppeal decide, UnitOfWork work)
     {
         var note = PlainText.Clean(decide.Note);
         if (Flags.AppealOf(decide.Seq) is not { } appeal)
@@ -209,7 +209,7 @@ public sealed class Moderation(IModeratedThread thread)
             return decided == decide.Restore
                 ? Done with
                 {
-                    At = draft.At,
+                    At = work.At,
                 }
                 : new RoomAnswer(ModerationRefusals.AppealDecided);
         }
@@ -229,14 +229,14 @@ public sealed class Moderation(IModeratedThread thread)
             return new RoomAnswer(refusal);
         }
 
-        Put(draft, appeal with { Restored = decide.Restore, DecidedBy = decide.Actor.Member, DecidedAt = draft.At });
-        draft.MembersToNotify.Add(appeal.Member);
+        Put(work, appeal with { Restored = decide.Restore, DecidedBy = decide.Actor.Member, DecidedAt = work.At });
+        work.MembersToNotify.Add(appeal.Member);
         if (decide.Restore && thread.EarnedBy(decide.Seq) is { } earned)
         {
             // A source pays only once, so the points are granted again with the decision as their source. They count
             // for the day of the message, on which the hiding freed up the daily allowance.
-            draft.Add(
-                new Award(appeal.Member, earned.Rule, $"{thread.Id}/{draft.NextSeq}", HiddenMessages[decide.Seq].At)
+            work.Add(
+                new Award(appeal.Member, earned.Rule, $"{thread.Id}/{work.NextSeq}", HiddenMessages[decide.Seq].At)
             );
         }
 
@@ -244,9 +244,9 @@ public sealed class Moderation(IModeratedThread thread)
         var entry = decide.Restore
             ? HiddenMessages[decide.Seq] with
             {
-                Seq = draft.NextSeq,
+                Seq = work.NextSeq,
                 Kind = EntryKind.Restored,
-                At = draft.At,
+                At = work.At,
                 Author = decide.Actor.Member,
                 AuthorName = null,
                 ClientId = null,
@@ -254,57 +254,57 @@ public sealed class Moderation(IModeratedThread thread)
                 Quote = null,
             }
             : new Entry(
-                draft.NextSeq,
+                work.NextSeq,
                 EntryKind.AppealDenied,
-                draft.At,
+                work.At,
                 decide.Actor.Member,
                 Target: decide.Seq,
                 Text: note
             );
-        return WriteAudited(draft, entry, decide.Restore ? MessageActions.Restore : MessageActions.DenyAppeal);
+        return WriteAudited(work, entry, decide.Restore ? MessageActions.Restore : MessageActions.DenyAppeal);
     }
 
     // Builds the entry that hides a message, settles its flags, and reverses any points that it earned.
-    public Entry CreateHiddenEntry(Draft draft, long seq, string actorId, string reason, string outcome)
+    public Entry CreateHiddenEntry(UnitOfWork work, long seq, string actorId, string reason, string outcome)
     {
         // Hiding settles an open report. Removal by the author leaves it open, and only deletes flags already decided.
         if (outcome == FlagsSettled.TakenBack ? !Flags.IsOpen(seq) : Flags.IsOpen(seq))
         {
-            Settle(draft, seq, outcome);
+            Settle(work, seq, outcome);
         }
 
         if (thread.EarnedBy(seq) is { } earned)
         {
-            draft.Add(new Award(thread.Posting.AuthorOf(seq)!, earned.Rule, earned.Source, draft.At, Reverses: true));
+            work.Add(new Award(thread.Posting.AuthorOf(seq)!, earned.Rule, earned.Source, work.At, Reverses: true));
         }
 
-        return new Entry(draft.NextSeq, EntryKind.Hidden, draft.At, actorId, Target: seq, Text: reason);
+        return new Entry(work.NextSeq, EntryKind.Hidden, work.At, actorId, Target: seq, Text: reason);
     }
 
     private bool IsRemovedUnderReport(long seq) => Flags.IsOpen(seq) && thread.Posting.IsHidden(seq);
 
-    private RoomAnswer WriteAudited(Draft draft, Entry entry, string action)
+    private RoomAnswer WriteAudited(UnitOfWork work, Entry entry, string action)
     {
-        thread.Write(draft, entry);
-        return draft.AuditAndAnswer(entry, action);
+        thread.Write(work, entry);
+        return work.AuditAndAnswer(entry, action);
     }
 
-    private void Settle(Draft draft, long seq, string outcome)
+    private void Settle(UnitOfWork work, long seq, string outcome)
     {
         if (outcome == FlagsSettled.TakenBack && Flags.IsOpen(seq))
         {
-            draft.Add(SqlWrite.May(FlagEvidence.RemoveUploads(thread.Id, seq)));
+            work.Add(SqlWrite.May(FlagEvidence.RemoveUploads(thread.Id, seq)));
         }
 
         var settled = new FlagsSettled(seq, outcome);
-        draft.Add(settled);
-        draft.Add(new FlagsDecided(seq, draft.At));
+        work.Add(settled);
+        work.Add(new FlagsDecided(seq, work.At));
         Flags.Apply(settled);
     }
 
-    private void Put(Draft draft, AppealWrite appeal)
+    private void Put(UnitOfWork work, AppealWrite appeal)
     {
-        draft.Add(appeal);
+        work.Add(appeal);
         Flags.Apply(appeal);
     }
 }

@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// <summary>
 /// Tracks the posting rules (code of conduct) of a meeting or chat, and which members have accepted the current
 /// version. A member cannot post until they have. It decides the commands that publish and accept rules, and adds their
-/// writes to the draft, which the grain commits.
+/// writes to the unit of work, which the grain commits.
 /// </summary>
 public sealed class PostingConsents(EntryLog log)
 {
@@ -25,16 +25,16 @@ public sealed class PostingConsents(EntryLog log)
     }
 
     /// <summary>Writes the rules in force to the log when the room opens, as its second entry.</summary>
-    public void LogCurrentRules(Draft draft)
+    public void LogCurrentRules(UnitOfWork work)
     {
         if (_storedRules is { } rules)
         {
             log.Write(
-                draft,
+                work,
                 new Entry(
-                    draft.NextSeq,
+                    work.NextSeq,
                     EntryKind.PostingRules,
-                    draft.At,
+                    work.At,
                     Subject: rules.Node,
                     Text: rules.Text,
                     Value: rules.Version
@@ -44,11 +44,11 @@ public sealed class PostingConsents(EntryLog log)
     }
 
     public bool HasAccepted(string member) =>
-        log.Fold.Rules is not { } rules
+        log.Projection.Rules is not { } rules
         || _consents.Contains((rules.Node, rules.Version, member))
         || Bots.IsBot(member);
 
-    public RoomAnswer Publish(SetPostingRules set, string node, Draft draft)
+    public RoomAnswer Publish(SetPostingRules set, string node, UnitOfWork work)
     {
         var text = PlainText.Clean(set.Text, lines: true);
         if (PlainText.CodePoints(text) is 0 or > RoomLimits.RulesCodePoints)
@@ -57,20 +57,20 @@ public sealed class PostingConsents(EntryLog log)
         }
 
         // A retry after a lost reply must not create a new version.
-        if (log.Fold.Rules is { } standing && standing.Node == node && standing.Text == text)
+        if (log.Projection.Rules is { } standing && standing.Node == node && standing.Text == text)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         var rules = new PostingRules(node, ++_ownVersion, text);
-        draft.Add(new RulesWrite(rules, set.Actor.Member, draft.At));
-        Consent(draft, rules, set.Actor.Member);
+        work.Add(new RulesWrite(rules, set.Actor.Member, work.At));
+        Consent(work, rules, set.Actor.Member);
         return log.WriteAudited(
-            draft,
+            work,
             new Entry(
-                draft.NextSeq,
+                work.NextSeq,
                 EntryKind.PostingRules,
-                draft.At,
+                work.At,
                 set.Actor.Member,
                 Subject: rules.Node,
                 Text: text,
@@ -80,27 +80,27 @@ public sealed class PostingConsents(EntryLog log)
         );
     }
 
-    public RoomAnswer Accept(AcceptRules accept, Draft draft)
+    public RoomAnswer Accept(AcceptRules accept, UnitOfWork work)
     {
-        if (log.Fold.Rules is not { } rules || rules.Version != accept.Version)
+        if (log.Projection.Rules is not { } rules || rules.Version != accept.Version)
         {
             return Refuse(PostRefusals.RulesVersion);
         }
 
         if (!HasAccepted(accept.Actor.Member))
         {
-            Consent(draft, rules, accept.Actor.Member);
+            Consent(work, rules, accept.Actor.Member);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    private void Consent(Draft draft, PostingRules rules, string member)
+    private void Consent(UnitOfWork work, PostingRules rules, string member)
     {
-        draft.Add(new ConsentWrite(rules.Node, rules.Version, member, draft.At));
+        work.Add(new ConsentWrite(rules.Node, rules.Version, member, work.At));
         _consents.Add((rules.Node, rules.Version, member));
     }
 }

@@ -60,14 +60,14 @@ public sealed record RulesRows(PostingRules? Current, int OwnVersion, IReadOnlyL
 /// applies in this room at once.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("set-posting-rules")]
-public sealed record SetPostingRules(Actor Actor, [property: Id(0)] string Text) : RoomCommand(Actor), IOrder
+public sealed record SetPostingRules(Actor Actor, [property: Id(0)] string Text) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideRules(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Leading.DecideRules(this, work);
 }
 
 /// <summary>Accepts the version that is in force here.</summary>
 [GenerateSerializer, Immutable, Alias("accept-rules")]
 public sealed record AcceptRules(Actor Actor, [property: Id(0)] int Version) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.AcceptRules(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Conversation.AcceptRules(this, work);
 }

@@ -21,9 +21,9 @@ public enum TakenBack
 /// </summary>
 public sealed class TakingBack(EntryLog log, IConversationHost host, PostingState posting, Moderation moderation)
 {
-    public RoomAnswer Decide(TakeBack command, Draft draft)
+    public RoomAnswer Decide(TakeBack command, UnitOfWork work)
     {
-        if (!host.Knows(command.Actor) || posting.Find(command.Seq) is not { } message)
+        if (!host.IsVisibleTo(command.Actor) || posting.Find(command.Seq) is not { } message)
         {
             return Refuse(CommonRefusals.NotFound);
         }
@@ -35,7 +35,7 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
 
         if (message.IsTakenBack)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         if (message.Hidden || message.Restored)
@@ -48,7 +48,7 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
             return Refuse(TakeBackRefusals.TakenUp);
         }
 
-        var isInTime = message.Question || draft.At - message.At <= RoomLimits.RecallWithin;
+        var isInTime = message.Question || work.At - message.At <= RoomLimits.RecallWithin;
         var how = isInTime ? TakenBack.Recalled : TakenBack.Deleted;
         if (how == TakenBack.Deleted && !RoomId.IsChat(log.Id))
         {
@@ -57,18 +57,18 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
 
         foreach (var statement in Erase(command.Seq, message, how))
         {
-            draft.Add(SqlWrite.May(statement));
+            work.Add(SqlWrite.May(statement));
         }
 
-        var entry = moderation.CreateHiddenEntry(draft, command.Seq, message.Author, "", FlagsSettled.TakenBack);
-        log.Write(draft, entry with { TakenBack = how });
-        return Done with { Seq = entry.Seq, At = draft.At };
+        var entry = moderation.CreateHiddenEntry(work, command.Seq, message.Author, "", FlagsSettled.TakenBack);
+        log.Write(work, entry with { TakenBack = how });
+        return Done with { Seq = entry.Seq, At = work.At };
     }
 
     // Removing such a question would also remove its answer, or other people's questions that were merged into it.
     private bool IsAnsweredOrMergedInto(long question) =>
-        log.Fold.Questions.Find(question)!.Answered
-        || Array.Exists(log.Fold.Questions.All, it => it.MergedInto == question && !it.Hidden);
+        log.Projection.Questions.Find(question)!.Answered
+        || Array.Exists(log.Projection.Questions.All, it => it.MergedInto == question && !it.Hidden);
 
     private IEnumerable<Sql> Erase(long seq, PostedMessage message, TakenBack how)
     {

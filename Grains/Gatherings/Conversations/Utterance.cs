@@ -72,8 +72,8 @@ public sealed class UsedClientIds
     }
 
     /// <summary>Returns the answer to a repeated command, or null if the id is new.</summary>
-    public RoomAnswer? AnswerIfRepeat(Actor actor, string clientId, Utterance said, Draft draft) =>
+    public RoomAnswer? AnswerIfRepeat(Actor actor, string clientId, Utterance said, UnitOfWork work) =>
         Find(actor.Member, clientId, said) is var (seq, repeat)
-            ? new RoomAnswer(null, seq, draft.At, clientId) { Repeat = repeat }
+            ? new RoomAnswer(null, seq, work.At, clientId) { Repeat = repeat }
             : null;
 }

@@ -35,21 +35,21 @@ public sealed record OpenFeed(
     [Id(4)]
     public bool Overtakes { get; init; }
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Feeds.DecideOpen(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Feeds.DecideOpen(this, work);
 }
 
 /// <summary>Closes one's own feed, or as an officer or the lecturer anyone's.</summary>
 [GenerateSerializer, Immutable, Alias("close-feed")]
 public sealed record CloseFeed(Actor Actor, [property: Id(0)] int Number) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Feeds.DecideClose(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Feeds.DecideClose(this, work);
 }
 
 /// <summary>Asks whether the sender is in the room now, and so may see its feeds. It changes nothing.</summary>
 [GenerateSerializer, Immutable, Alias("see-feeds")]
 public sealed record SeeFeeds(Actor Actor) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Feeds.DecideSee(this);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Feeds.DecideSee(this);
 }
 
 /// <summary>The screen that everybody sees.</summary>

@@ -23,12 +23,12 @@ public sealed class Feeds(Room room)
     /// <summary>Keeps the feeds open when the room's state is reloaded from the database.</summary>
     public void TakeOver(Feeds discarded) => (State, _wasRecording) = (discarded.State, discarded._wasRecording);
 
-    public RoomAnswer DecideOpen(OpenFeed open, Draft draft)
+    public RoomAnswer DecideOpen(OpenFeed open, UnitOfWork work)
     {
         var own = State.Find(open.Actor.Member, open.Kind);
         if (own?.Tap == open.Tap)
         {
-            return Done with { Seq = own.Shown.Number, At = draft.At };
+            return Done with { Seq = own.Shown.Number, At = work.At };
         }
 
         // A page that has only lost its network opens its feed as if it were new.
@@ -37,21 +37,21 @@ public sealed class Feeds(Room room)
             ?? (
                 !RequestId.IsValid(open.Tap) ? PostRefusals.ClientId
                 : open.Resume && !State.MayResume(open) ? FeedRefusals.Closed
-                : open.Kind == FeedKind.Screen ? OpenScreen(open, draft)
-                : OpenCamera(open, own, draft)
+                : open.Kind == FeedKind.Screen ? OpenScreen(open, work)
+                : OpenCamera(open, own, work)
             );
         return refusal is null
             ? Done with
             {
                 Seq = State.Find(open.Actor.Member, open.Kind)!.Shown.Number,
-                At = draft.At,
+                At = work.At,
             }
             : Refuse(refusal);
     }
 
-    public RoomAnswer DecideClose(CloseFeed close, Draft draft)
+    public RoomAnswer DecideClose(CloseFeed close, UnitOfWork work)
     {
-        if (!room.Knows(close.Actor))
+        if (!room.IsVisibleTo(close.Actor))
         {
             return Refuse(CommonRefusals.NotFound);
         }
@@ -70,12 +70,12 @@ public sealed class Feeds(Room room)
         );
         if (screen is not null)
         {
-            EndScreen(draft);
+            EndScreen(work);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
@@ -88,49 +88,49 @@ public sealed class Feeds(Room room)
         var isHere =
             (who is { Inside: true } && (who.Connected || Guests.IsGuest(who.Member)))
             || (who is { SitsIn: true } && room.IsOfficer(see.Actor));
-        return !room.Knows(see.Actor) ? Refuse(CommonRefusals.NotFound)
+        return !room.IsVisibleTo(see.Actor) ? Refuse(CommonRefusals.NotFound)
             : isHere ? Done
             : Refuse(GatheringRefusals.NotInside);
     }
 
-    public void EndScreen(Draft draft)
+    public void EndScreen(UnitOfWork work)
     {
         State.ForgetLapses(static it => it.Shown.Kind == FeedKind.Screen);
         State.Close(State.Screen);
         if (room.Proceedings.Screen is not null)
         {
-            room.SetProceedings(draft, room.Proceedings with { Screen = null });
+            room.SetProceedings(work, room.Proceedings with { Screen = null });
         }
     }
 
-    public void EndAll(Draft draft)
+    public void EndAll(UnitOfWork work)
     {
         Array.ForEach(State.All, State.Close);
         State.ForgetLapses(static _ => true);
-        EndScreen(draft);
-        PublishCameras(draft);
+        EndScreen(work);
+        PublishCameras(work);
     }
 
     /// <summary>
     /// Closes the feeds of members who have lost the right to one, or whose page has gone. It runs after every turn, so
     /// that no command has to remember it.
     /// </summary>
-    public void Check(Draft draft)
+    public void Check(UnitOfWork work)
     {
         foreach (var held in State.All)
         {
             if (AuthorizeFeed(held.Owner, held.Shown.Kind) is not null)
             {
-                Close(held, draft);
+                Close(held, work);
             }
-            else if (draft.At - held.LastCallAt >= FeedLimits.MaxSilence)
+            else if (work.At - held.LastCallAt >= FeedLimits.MaxSilence)
             {
-                Close(held, draft);
+                Close(held, work);
                 State.NoteLapse(held);
             }
         }
 
-        ForgetOldLapses(draft.At);
+        ForgetOldLapses(work.At);
 
         if (State.Screen is { } screen && screen.Shown.Number != room.Proceedings.Screen?.Feed)
         {
@@ -140,8 +140,8 @@ public sealed class Feeds(Room room)
 
         if (room.IsOpen)
         {
-            AwaitScreen(draft);
-            PublishCameras(draft);
+            AwaitScreen(work);
+            PublishCameras(work);
         }
 
         if (room.Recording.IsRecording && !_wasRecording)
@@ -154,12 +154,12 @@ public sealed class Feeds(Room room)
         room.Stage.Microphones.State.FollowScreen(sounding?.Owner);
     }
 
-    private void Close(PacedFeed held, Draft draft)
+    private void Close(PacedFeed held, UnitOfWork work)
     {
         State.Close(held);
         if (held.Shown.Kind == FeedKind.Screen && room.IsOpen)
         {
-            EndScreen(draft);
+            EndScreen(work);
         }
     }
 
@@ -173,33 +173,33 @@ public sealed class Feeds(Room room)
             || (room.IsInside(it.Owner.Member) && AuthorizeFeed(it.Owner, it.Shown.Kind) is not null)
         );
 
-    private void AwaitScreen(Draft draft)
+    private void AwaitScreen(UnitOfWork work)
     {
-        _awaitedSince = room.Proceedings.Screen is not null && State.Screen is null ? _awaitedSince ?? draft.At : null;
-        if (draft.At - _awaitedSince >= FeedLimits.MaxSilence)
+        _awaitedSince = room.Proceedings.Screen is not null && State.Screen is null ? _awaitedSince ?? work.At : null;
+        if (work.At - _awaitedSince >= FeedLimits.MaxSilence)
         {
-            EndScreen(draft);
+            EndScreen(work);
         }
     }
 
-    private void PublishCameras(Draft draft)
+    private void PublishCameras(UnitOfWork work)
     {
         bool? any = State.Cameras.Count > 0 ? true : null;
         if (any != room.Proceedings.Cameras)
         {
-            room.SetProceedings(draft, room.Proceedings with { Cameras = any });
+            room.SetProceedings(work, room.Proceedings with { Cameras = any });
         }
     }
 
     private Refusal? AuthorizeFeed(Actor actor, FeedKind kind) =>
-        !room.Knows(actor) ? CommonRefusals.NotFound
+        !room.IsVisibleTo(actor) ? CommonRefusals.NotFound
         : !room.IsOpen ? GatheringRefusals.NotOpen
         : !room.IsInside(actor.Member) ? GatheringRefusals.NotInside
         : room.Proceedings.Split is not null ? GroupRefusals.Out
         : kind == FeedKind.Camera ? Voice.AuthorizeSpeaking(actor)
         : room.Stage.AuthorizePresent(actor);
 
-    private Refusal? OpenScreen(OpenFeed open, Draft draft)
+    private Refusal? OpenScreen(OpenFeed open, UnitOfWork work)
     {
         var current = room.Proceedings.Screen;
         if (open.Resume)
@@ -209,7 +209,7 @@ public sealed class Feeds(Room room)
                 return FeedRefusals.Closed;
             }
 
-            State.Open(open, current.Feed, draft.At);
+            State.Open(open, current.Feed, work.At);
             return null;
         }
 
@@ -220,14 +220,14 @@ public sealed class Feeds(Room room)
 
         var number = State.NextNumber(current?.Feed);
         State.Close(State.Screen);
-        State.Open(open, number, draft.At);
-        var screen = new SharedScreen(number, open.Actor.Member, open.Actor.Name, draft.At.ToUnixTimeMilliseconds());
-        room.SetProceedings(draft, room.Proceedings with { Screen = screen, Film = room.FilmShow.Music });
-        draft.Audit(open.Actor.Member, StageActions.Screen, room.Id);
+        State.Open(open, number, work.At);
+        var screen = new SharedScreen(number, open.Actor.Member, open.Actor.Name, work.At.ToUnixTimeMilliseconds());
+        room.SetProceedings(work, room.Proceedings with { Screen = screen, Film = room.FilmShow.Music });
+        work.Audit(open.Actor.Member, StageActions.Screen, room.Id);
         return null;
     }
 
-    private Refusal? OpenCamera(OpenFeed open, PacedFeed? own, Draft draft)
+    private Refusal? OpenCamera(OpenFeed open, PacedFeed? own, UnitOfWork work)
     {
         if (!open.Resume && Voice.AuthorizeNew(open.Actor) is { } refusal)
         {
@@ -249,7 +249,7 @@ public sealed class Feeds(Room room)
             State.Close(last);
         }
 
-        State.Open(open, State.NextNumber(room.Proceedings.Screen?.Feed), draft.At);
+        State.Open(open, State.NextNumber(room.Proceedings.Screen?.Feed), work.At);
         return null;
     }
 }

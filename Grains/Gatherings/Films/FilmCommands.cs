@@ -53,5 +53,5 @@ public sealed record StageFilm(
 public sealed record CueFilm(Actor Actor, [property: Id(0)] StageFilm? Film, [property: Id(1)] long? Position = null)
     : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.FilmShow.DecideCue(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.FilmShow.DecideCue(this, work);
 }

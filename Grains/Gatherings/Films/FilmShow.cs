@@ -14,7 +14,7 @@ public sealed class FilmShow(Room room)
     /// </summary>
     public StageFilm? Music => room.Proceedings.Film is { Video: false } music ? music : null;
 
-    public RoomAnswer DecideCue(CueFilm cue, Draft draft)
+    public RoomAnswer DecideCue(CueFilm cue, UnitOfWork work)
     {
         var current = room.Proceedings.Film;
         var staying = current?.Id == cue.Film?.Id ? current : null;
@@ -29,27 +29,27 @@ public sealed class FilmShow(Room room)
             return Refuse(refusal);
         }
 
-        var next = cue.Film is { } film ? Cued(film, staying, cue.Position, MomentOf(draft)) : null;
+        var next = cue.Film is { } film ? Cued(film, staying, cue.Position, MomentOf(work)) : null;
         if (next is { Video: true })
         {
-            room.Feeds.EndScreen(draft);
+            room.Feeds.EndScreen(work);
         }
 
         if (next != current)
         {
-            room.SetProceedings(draft, room.Proceedings with { Film = next });
+            room.SetProceedings(work, room.Proceedings with { Film = next });
         }
 
         if (next is not null && staying is null)
         {
             Sql played = $"update film set played = 1 where id = {next.Id}";
-            draft.Add(SqlWrite.May(played));
-            draft.Audit(cue.Actor.Member, StageActions.Film, room.Id, next.Id);
+            work.Add(SqlWrite.May(played));
+            work.Audit(cue.Actor.Member, StageActions.Film, room.Id, next.Id);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
@@ -57,28 +57,28 @@ public sealed class FilmShow(Room room)
         room.Proceedings.Film is { Playing: true } film
         && film.PositionAt((now + room.Terms.ClockSet).ToUnixTimeMilliseconds()) < film.Length;
 
-    public void Pause(Draft draft)
+    public void Pause(UnitOfWork work)
     {
         if (room.Proceedings.Film is { Playing: true } film)
         {
-            var paused = Cued(film with { Playing = false }, film, null, MomentOf(draft));
-            room.SetProceedings(draft, room.Proceedings with { Film = paused });
+            var paused = Cued(film with { Playing = false }, film, null, MomentOf(work));
+            room.SetProceedings(work, room.Proceedings with { Film = paused });
         }
     }
 
-    public void EndVideo(Draft draft)
+    public void EndVideo(UnitOfWork work)
     {
         if (Music is null)
         {
-            End(draft);
+            End(work);
         }
     }
 
-    public void End(Draft draft)
+    public void End(UnitOfWork work)
     {
         if (room.Proceedings.Film is not null)
         {
-            room.SetProceedings(draft, room.Proceedings with { Film = null });
+            room.SetProceedings(work, room.Proceedings with { Film = null });
         }
     }
 
@@ -100,5 +100,5 @@ public sealed class FilmShow(Room room)
     /// The turn's time by the wall clock, which pages compare it with. The room's own time differs if the server's
     /// clock has been set.
     /// </summary>
-    private long MomentOf(Draft draft) => (draft.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
+    private long MomentOf(UnitOfWork work) => (work.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
 }

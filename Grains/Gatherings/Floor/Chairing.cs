@@ -28,10 +28,10 @@ public sealed class Chairing(Room room)
 
     public Refusal? AuthorizeChair(Actor actor) =>
         IsChair(actor) ? null
-        : room.Knows(actor) ? AgendaRefusals.ChairOnly
+        : room.IsVisibleTo(actor) ? AgendaRefusals.ChairOnly
         : CommonRefusals.NotFound;
 
-    public RoomAnswer DecideChair(PassChair pass, Draft draft)
+    public RoomAnswer DecideChair(PassChair pass, UnitOfWork work)
     {
         if (!MayChair(pass.Actor) || !MayChair(pass.To))
         {
@@ -40,10 +40,10 @@ public sealed class Chairing(Room room)
 
         if (pass.To.Member == Chair.Member)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
-        if (!IsChair(pass.Actor) && !Rights.IsSecretary(pass.Actor, room.Info.Node) && !ChairIsGone(draft.At))
+        if (!IsChair(pass.Actor) && !Rights.IsSecretary(pass.Actor, room.Info.Node) && !ChairIsGone(work.At))
         {
             return Refuse(AgendaRefusals.ChairHere);
         }
@@ -53,18 +53,18 @@ public sealed class Chairing(Room room)
             : room.Proceedings.FormerChairs.Append(Chair);
         IsVacant = false;
         room.SetProceedings(
-            draft,
+            work,
             room.Proceedings with
             {
                 Chair = NamedPerson.From(pass.To),
                 FormerChairs = [.. former.Where(it => it.Member != pass.To.Member)],
             }
         );
-        draft.Audit(pass.Actor.Member, RoomActions.Chair, room.Id, pass.To.Member);
-        return Done with { At = draft.At };
+        work.Audit(pass.Actor.Member, RoomActions.Chair, room.Id, pass.To.Member);
+        return Done with { At = work.At };
     }
 
-    public RoomAnswer DecideRecorder(NameRecorder name, Draft draft)
+    public RoomAnswer DecideRecorder(NameRecorder name, UnitOfWork work)
     {
         if (AuthorizeChair(name.Actor) is { } refusal)
         {
@@ -73,13 +73,13 @@ public sealed class Chairing(Room room)
 
         if (name.Recorder != room.Proceedings.Recorder)
         {
-            room.SetProceedings(draft, room.Proceedings with { Recorder = name.Recorder });
-            draft.Audit(name.Actor.Member, RoomActions.Recorder, room.Id, name.Recorder?.Member ?? "");
+            room.SetProceedings(work, room.Proceedings with { Recorder = name.Recorder });
+            work.Audit(name.Actor.Member, RoomActions.Recorder, room.Id, name.Recorder?.Member ?? "");
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
@@ -92,36 +92,36 @@ public sealed class Chairing(Room room)
     }
 
     /// <summary>A chair who marks people as on site has attended, even without entering the room.</summary>
-    public void MarkChairedByRollCall(Actor actor, Draft draft)
+    public void MarkChairedByRollCall(Actor actor, UnitOfWork work)
     {
         if (room.IsOpen && !room.Terms.Chaired && MayChair(actor))
         {
-            room.SetTerms(draft, room.Terms with { Chaired = true });
+            room.SetTerms(work, room.Terms with { Chaired = true });
         }
     }
 
-    public void NoteChaired(RoomCommand command, Draft draft)
+    public void NoteChaired(RoomCommand command, UnitOfWork work)
     {
         if (
             room.IsOpen
             && !room.Terms.Chaired
-            && command is Enter { IsProgram: false } or IOrder
+            && command is Enter { IsProgram: false } or IOfficerCommand
             && MayChair(command.Actor)
-            && (command is IOrder || room.Attendance.Find(command.Actor.Member) is { SitsIn: false })
+            && (command is IOfficerCommand || room.Attendance.Find(command.Actor.Member) is { SitsIn: false })
         )
         {
-            room.SetTerms(draft, room.Terms with { Chaired = true });
+            room.SetTerms(work, room.Terms with { Chaired = true });
         }
     }
 
     // Observers are listed even if they only watch from the console, so that nobody follows a meeting unseen.
-    public void SitIn(Actor observer, Draft draft)
+    public void SitIn(Actor observer, UnitOfWork work)
     {
         if (!room.Proceedings.Observers.Any(it => it.Member == observer.Member))
         {
             room.Attendance.SitIn(NamedPerson.From(observer));
             room.SetProceedings(
-                draft,
+                work,
                 room.Proceedings with
                 {
                     Observers = [.. room.Proceedings.Observers, NamedPerson.From(observer)],

@@ -11,110 +11,113 @@ public sealed class Floor(Room room)
 {
     private readonly FloorTimes _speakingTimes = new();
 
-    public RoomAnswer DecideRaise(RaiseHand raise, Draft draft)
+    public RoomAnswer DecideRaise(RaiseHand raise, UnitOfWork work)
     {
         var member = raise.Actor.Member;
         var refusal =
             room.Attendance.Find(member) is not { Inside: true } ? GatheringRefusals.NotInside
-            : room.Log.Fold.IsMuted(member) ? PostRefusals.Muted
-            : room.Log.Fold.Floor.Speaker?.Member == member ? FloorRefusals.HandSpeaking
+            : room.Log.Projection.IsMuted(member) ? PostRefusals.Muted
+            : room.Log.Projection.Floor.Speaker?.Member == member ? FloorRefusals.HandSpeaking
             : null;
         if (refusal is not null)
         {
             return Refuse(refusal);
         }
 
-        var hand = room.Log.Fold.Floor.HandOf(member);
+        var hand = room.Log.Projection.Floor.HandOf(member);
         if (hand?.Order == raise.Order)
         {
-            return Done with { Seq = hand.Seq, At = draft.At };
+            return Done with { Seq = hand.Seq, At = work.At };
         }
 
-        if (hand is null && room.Log.Fold.Floor.Hands.Length >= RoomLimits.MaxHands)
+        if (hand is null && room.Log.Projection.Floor.Hands.Length >= RoomLimits.MaxHands)
         {
             return Refuse(FloorRefusals.HandsFull);
         }
 
         var kind = raise.Order ? EntryKind.OrderRaised : EntryKind.HandRaised;
         var entry = new Entry(
-            draft.NextSeq,
+            work.NextSeq,
             kind,
-            draft.At,
+            work.At,
             member,
             raise.Actor.Name,
             Value: _speakingTimes.SpokenBy(member)
         );
-        room.Log.Write(draft, entry);
+        room.Log.Write(work, entry);
         return Done with { Seq = entry.Seq, At = entry.At };
     }
 
-    public RoomAnswer DecideLower(LowerHand lower, Draft draft)
+    public RoomAnswer DecideLower(LowerHand lower, UnitOfWork work)
     {
         var own = lower.Member.Length == 0 || lower.Member == lower.Actor.Member;
-        if (own ? !room.Knows(lower.Actor) : !room.IsOfficer(lower.Actor))
+        if (own ? !room.IsVisibleTo(lower.Actor) : !room.IsOfficer(lower.Actor))
         {
             return room.RefuseNonOfficer(lower.Actor);
         }
 
         var member = own ? lower.Actor.Member : lower.Member;
-        if (room.Log.Fold.Floor.HandOf(member) is null)
+        if (room.Log.Projection.Floor.HandOf(member) is null)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
-        var entry = new Entry(draft.NextSeq, EntryKind.HandLowered, draft.At, lower.Actor.Member, Subject: member);
+        var entry = new Entry(work.NextSeq, EntryKind.HandLowered, work.At, lower.Actor.Member, Subject: member);
         if (!own)
         {
-            return room.Log.WriteAudited(draft, entry, FloorActions.Skip);
+            return room.Log.WriteAudited(work, entry, FloorActions.Skip);
         }
 
-        room.Log.Write(draft, entry);
+        room.Log.Write(work, entry);
         return Done with { Seq = entry.Seq, At = entry.At };
     }
 
-    public RoomAnswer DecideGive(GiveFloor give, Draft draft)
+    public RoomAnswer DecideGive(GiveFloor give, UnitOfWork work)
     {
         if (give.IsInvitation)
         {
-            return Invite(give, draft);
+            return Invite(give, work);
         }
 
         var hand =
             give.Member.Length > 0
-                ? room.Log.Fold.Floor.HandOf(give.Member)
+                ? room.Log.Projection.Floor.HandOf(give.Member)
                 : room
-                    .Log.Fold.Floor.Queue.Where(h => room.Attendance.Find(h.Member) is { Inside: true })
+                    .Log.Projection.Floor.Queue.Where(h => room.Attendance.Find(h.Member) is { Inside: true })
                     .MinBy(h => room.Attendance.Find(h.Member)!.IsInGrace);
-        return hand is null ? Refuse(FloorRefusals.Nobody) : Give(give, hand.Member, hand.Name, draft);
+        return hand is null ? Refuse(FloorRefusals.Nobody) : Give(give, hand.Member, hand.Name, work);
     }
 
-    private RoomAnswer Invite(GiveFloor give, Draft draft)
+    private RoomAnswer Invite(GiveFloor give, UnitOfWork work)
     {
-        if (room.Attendance.Find(give.Member) is not { Inside: true } invited || room.Log.Fold.IsMuted(give.Member))
+        if (
+            room.Attendance.Find(give.Member) is not { Inside: true } invited
+            || room.Log.Projection.IsMuted(give.Member)
+        )
         {
             return Refuse(FloorRefusals.CannotInvite);
         }
 
-        return room.Log.Fold.Floor.Speaker?.Member == give.Member
+        return room.Log.Projection.Floor.Speaker?.Member == give.Member
             ? Done with
             {
-                At = draft.At,
+                At = work.At,
             }
-            : Give(give, invited.Member, invited.Name, draft);
+            : Give(give, invited.Member, invited.Name, work);
     }
 
-    private RoomAnswer Give(GiveFloor give, string member, string name, Draft draft)
+    private RoomAnswer Give(GiveFloor give, string member, string name, UnitOfWork work)
     {
         long? until =
-            room.Log.Fold.Floor.Seconds > 0
-                ? (draft.At + room.Terms.ClockSet).AddSeconds(room.Log.Fold.Floor.Seconds).ToUnixTimeMilliseconds()
+            room.Log.Projection.Floor.Seconds > 0
+                ? (work.At + room.Terms.ClockSet).AddSeconds(room.Log.Projection.Floor.Seconds).ToUnixTimeMilliseconds()
                 : null;
         return room.Log.WriteAudited(
-            draft,
+            work,
             new Entry(
-                draft.NextSeq,
+                work.NextSeq,
                 EntryKind.FloorGiven,
-                draft.At,
+                work.At,
                 give.Actor.Member,
                 Subject: member,
                 Text: name,
@@ -124,79 +127,79 @@ public sealed class Floor(Room room)
         );
     }
 
-    public RoomAnswer DecideLowerAllHands(LowerAllHands clear, Draft draft)
+    public RoomAnswer DecideLowerAllHands(LowerAllHands clear, UnitOfWork work)
     {
-        foreach (var hand in room.Log.Fold.Floor.Hands)
+        foreach (var hand in room.Log.Projection.Floor.Hands)
         {
             room.Log.WriteAudited(
-                draft,
-                new Entry(draft.NextSeq, EntryKind.HandLowered, draft.At, clear.Actor.Member, Subject: hand.Member),
+                work,
+                new Entry(work.NextSeq, EntryKind.HandLowered, work.At, clear.Actor.Member, Subject: hand.Member),
                 FloorActions.Skip
             );
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    public RoomAnswer DecideEndFloor(EndFloor end, Draft draft)
+    public RoomAnswer DecideEndFloor(EndFloor end, UnitOfWork work)
     {
-        if (room.Log.Fold.Floor.Speaker is not { } speaker)
+        if (room.Log.Projection.Floor.Speaker is not { } speaker)
         {
-            return room.IsOfficer(end.Actor) ? Done with { At = draft.At } : room.RefuseNonOfficer(end.Actor);
+            return room.IsOfficer(end.Actor) ? Done with { At = work.At } : room.RefuseNonOfficer(end.Actor);
         }
 
-        var entry = new Entry(draft.NextSeq, EntryKind.FloorEnded, draft.At, end.Actor.Member, Subject: speaker.Member);
+        var entry = new Entry(work.NextSeq, EntryKind.FloorEnded, work.At, end.Actor.Member, Subject: speaker.Member);
         if (speaker.Member != end.Actor.Member)
         {
             return room.IsOfficer(end.Actor)
-                ? room.Log.WriteAudited(draft, entry, FloorActions.End)
+                ? room.Log.WriteAudited(work, entry, FloorActions.End)
                 : room.RefuseNonOfficer(end.Actor);
         }
 
-        room.Log.Write(draft, entry);
+        room.Log.Write(work, entry);
         return Done with { Seq = entry.Seq, At = entry.At };
     }
 
-    public RoomAnswer DecidePause(PauseFloor pause, Draft draft)
+    public RoomAnswer DecidePause(PauseFloor pause, UnitOfWork work)
     {
-        if (room.Log.Fold.Floor.Speaker is not { } speaker)
+        if (room.Log.Projection.Floor.Speaker is not { } speaker)
         {
             return Refuse(FloorRefusals.Nobody);
         }
 
         if (speaker.Paused == pause.On)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
-        var now = (draft.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
+        var now = (work.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
         var entry = pause.On
-            ? new Entry(draft.NextSeq, EntryKind.FloorPaused, draft.At, pause.Actor.Member, Value: speaker.EndsAt - now)
-            : new Entry(draft.NextSeq, EntryKind.FloorResumed, draft.At, pause.Actor.Member, Value: speaker.Left + now);
-        return room.Log.WriteAudited(draft, entry, pause.On ? FloorActions.Pause : FloorActions.Resume);
+            ? new Entry(work.NextSeq, EntryKind.FloorPaused, work.At, pause.Actor.Member, Value: speaker.EndsAt - now)
+            : new Entry(work.NextSeq, EntryKind.FloorResumed, work.At, pause.Actor.Member, Value: speaker.Left + now);
+        return room.Log.WriteAudited(work, entry, pause.On ? FloorActions.Pause : FloorActions.Resume);
     }
 
-    public RoomAnswer DecideFloorRules(SetFloorRules rules, Draft draft)
+    public RoomAnswer DecideFloorRules(SetFloorRules rules, UnitOfWork work)
     {
         if (rules.Seconds is < 0 or > RoomLimits.MaxFloorSeconds)
         {
             return Refuse(FloorRefusals.Seconds);
         }
 
-        if (rules.Seconds == room.Log.Fold.Floor.Seconds && rules.Fair == room.Log.Fold.Floor.Fair)
+        if (rules.Seconds == room.Log.Projection.Floor.Seconds && rules.Fair == room.Log.Projection.Floor.Fair)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         return room.Log.WriteAudited(
-            draft,
+            work,
             new Entry(
-                draft.NextSeq,
+                work.NextSeq,
                 EntryKind.FloorRules,
-                draft.At,
+                work.At,
                 rules.Actor.Member,
                 Text: rules.Fair ? FloorState.FairMode : null,
                 Value: rules.Seconds
@@ -206,19 +209,19 @@ public sealed class Floor(Room room)
     }
 
     /// <summary>Takes a member who has just left out of the queue.</summary>
-    public void LowerHandOf(AttendanceMark mark, Draft draft)
+    public void LowerHandOf(AttendanceMark mark, UnitOfWork work)
     {
         if (!mark.Inside)
         {
-            LowerHandOf(mark.Member, draft);
+            LowerHandOf(mark.Member, work);
         }
     }
 
-    public void LowerHandOf(string member, Draft draft)
+    public void LowerHandOf(string member, UnitOfWork work)
     {
-        if (room.Log.Fold.Floor.HandOf(member) is not null)
+        if (room.Log.Projection.Floor.HandOf(member) is not null)
         {
-            room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.HandLowered, draft.At, Subject: member));
+            room.Log.Write(work, new Entry(work.NextSeq, EntryKind.HandLowered, work.At, Subject: member));
         }
     }
 

@@ -7,14 +7,14 @@ namespace Grains.Gatherings;
 [GenerateSerializer, Immutable, Alias("raise-hand")]
 public sealed record RaiseHand(Actor Actor, [property: Id(0)] bool Order) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideRaise(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Floor.DecideRaise(this, work);
 }
 
 /// <summary>Lowers a hand. Members lower their own; an officer can lower anyone's to skip them.</summary>
 [GenerateSerializer, Immutable, Alias("lower-hand")]
 public sealed record LowerHand(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideLower(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Floor.DecideLower(this, work);
 }
 
 /// <summary>
@@ -22,43 +22,43 @@ public sealed record LowerHand(Actor Actor, [property: Id(0)] string Member) : R
 /// is inside.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("give-floor")]
-public sealed record GiveFloor(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor), IOrder
+public sealed record GiveFloor(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor), IOfficerCommand
 {
     /// <summary>The member need not have raised a hand.</summary>
     [Id(1)]
     public bool IsInvitation { get; init; }
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideGive(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Floor.DecideGive(this, work);
 }
 
 /// <summary>Empties the queue, for instance when question time is over. The current speaker keeps the floor.</summary>
 [GenerateSerializer, Immutable, Alias("lower-all-hands")]
-public sealed record LowerAllHands(Actor Actor) : RoomCommand(Actor), IOrder
+public sealed record LowerAllHands(Actor Actor) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideLowerAllHands(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Floor.DecideLowerAllHands(this, work);
 }
 
 /// <summary>Ends the current speaker's turn. The speaker or an officer sends it.</summary>
 [GenerateSerializer, Immutable, Alias("end-floor")]
 public sealed record EndFloor(Actor Actor) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideEndFloor(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Floor.DecideEndFloor(this, work);
 }
 
 /// <summary>Stops and restarts the speaker's time.</summary>
 [GenerateSerializer, Immutable, Alias("pause-floor")]
-public sealed record PauseFloor(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOrder
+public sealed record PauseFloor(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecidePause(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Floor.DecidePause(this, work);
 }
 
 /// <summary>Sets fair mode and the seconds per speaker (0: no limit). The current speaker is unaffected.</summary>
 [GenerateSerializer, Immutable, Alias("set-floor-rules")]
 public sealed record SetFloorRules(Actor Actor, [property: Id(0)] bool Fair, [property: Id(1)] int Seconds)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Floor.DecideFloorRules(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Floor.DecideFloorRules(this, work);
 }
 
 /// <summary>The speaker and the queue of raised hands, derived from the log so that everyone sees the same.</summary>

@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The part of a meeting's room that decides officers' commands: muting a member, setting posting rules, judging an
-/// appeal, recording a decision, and reminding absent members to come. Writes go into the draft, which the grain
+/// appeal, recording a decision, and reminding absent members to come. Writes go into the unit of work, which the grain
 /// commits.
 /// </summary>
 public sealed class Leading(Room room)
@@ -21,7 +21,7 @@ public sealed class Leading(Room room)
         }
     }
 
-    public RoomAnswer DecideMute(Mute mute, Draft draft)
+    public RoomAnswer DecideMute(Mute mute, UnitOfWork work)
     {
         if (room.Attendance.Find(mute.Member) is not { Line: not null } who)
         {
@@ -33,31 +33,31 @@ public sealed class Leading(Room room)
             return Refuse(ModerationRefusals.MuteOfficer);
         }
 
-        return room.Conversation.Mute(mute, who.Name, draft, on =>
+        return room.Conversation.Mute(mute, who.Name, work, on =>
         {
             if (on)
             {
                 // Everybody sees the queue but few may know of the muting, so a separate log entry lowers the hand.
-                room.Floor.LowerHandOf(mute.Member, draft);
+                room.Floor.LowerHandOf(mute.Member, work);
             }
 
-            room.Splitting.MuteInGroup(mute.Member, on, draft);
+            room.Splitting.MuteInGroup(mute.Member, on, work);
         });
     }
 
     /// <summary>Posting rules outlast this gathering, so being its summoner is not enough to set them.</summary>
-    public RoomAnswer DecideRules(SetPostingRules set, Draft draft) =>
+    public RoomAnswer DecideRules(SetPostingRules set, UnitOfWork work) =>
         Rights.AuthorizeOfficer(set.Actor, room.Info.NodePath) is { } refusal
             ? Refuse(OutsideTree.IsOutside(room.Info.NodePath) ? VirtualRefusals.LeaderOnly : refusal)
-            : room.Conversation.Rules.Publish(set, room.Info.Node, draft);
+            : room.Conversation.Rules.Publish(set, room.Info.Node, work);
 
-    public RoomAnswer JudgeAppeal(DecideAppeal decide, Draft draft) =>
+    public RoomAnswer JudgeAppeal(DecideAppeal decide, UnitOfWork work) =>
         room.Conversation.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
         && Rights.AuthorizeSuperior(decide.Actor, room.Info.NodePath) is not null
             ? Refuse(ModerationRefusals.AppealAbove)
-            : room.Conversation.Moderation.JudgeAppeal(decide, draft);
+            : room.Conversation.Moderation.JudgeAppeal(decide, work);
 
-    public RoomAnswer DecideDecision(Decide decide, Draft draft)
+    public RoomAnswer DecideDecision(Decide decide, UnitOfWork work)
     {
         if (!RequestId.IsValid(decide.ClientId))
         {
@@ -66,9 +66,7 @@ public sealed class Leading(Room room)
 
         var text = PlainText.Clean(decide.Text, lines: true);
         var said = new Utterance(EntryKind.Decision, text);
-        if (
-            room.Conversation.Posting.UsedIds.AnswerIfRepeat(decide.Actor, decide.ClientId, said, draft) is { } repeated
-        )
+        if (room.Conversation.Posting.UsedIds.AnswerIfRepeat(decide.Actor, decide.ClientId, said, work) is { } repeated)
         {
             return repeated;
         }
@@ -80,11 +78,11 @@ public sealed class Leading(Room room)
 
         long? item = room.Proceedings.Current > 0 ? room.Proceedings.Current : null;
         return room.Log.WriteAudited(
-            draft,
+            work,
             new Entry(
-                draft.NextSeq,
+                work.NextSeq,
                 EntryKind.Decision,
-                draft.At,
+                work.At,
                 decide.Actor.Member,
                 decide.Actor.Name,
                 decide.ClientId,
@@ -95,30 +93,30 @@ public sealed class Leading(Room room)
         );
     }
 
-    public RoomAnswer DecideSummonAgain(SummonAgain again, Draft draft)
+    public RoomAnswer DecideSummonAgain(SummonAgain again, UnitOfWork work)
     {
         // Skip members who were reminded individually a moment ago.
         var absent = room
             .Attendance.People.Where(static who => who is { Expected: true, Presence: Presence.Absent })
-            .ToLookup(who => IsReminded(who, draft.At), static who => who.Member);
+            .ToLookup(who => IsReminded(who, work.At), static who => who.Member);
         if (
-            draft.At - _lastSummonedAgainAt < RoomLimits.SummonAgainEvery
+            work.At - _lastSummonedAgainAt < RoomLimits.SummonAgainEvery
             || (absent[true].Any() && !absent[false].Any())
         )
         {
             return Refuse(GatheringRefusals.AgainTooSoon);
         }
 
-        draft.Add(new Call(draft.At));
-        draft.News.Add(("again", [.. absent[false]]));
+        work.Add(new Call(work.At));
+        work.News.Add(("again", [.. absent[false]]));
         return room.Log.WriteAudited(
-            draft,
-            new Entry(draft.NextSeq, EntryKind.SummonedAgain, draft.At, again.Actor.Member),
+            work,
+            new Entry(work.NextSeq, EntryKind.SummonedAgain, work.At, again.Actor.Member),
             RoomActions.SummonAgain
         );
     }
 
-    public RoomAnswer DecideRemind(Remind remind, Draft draft)
+    public RoomAnswer DecideRemind(Remind remind, UnitOfWork work)
     {
         if (room.Attendance.Find(remind.Member) is not { Expected: true } who)
         {
@@ -128,21 +126,21 @@ public sealed class Leading(Room room)
         // A member who has come or been excused in the meantime is not reminded.
         if (who.Presence != Presence.Absent)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
-        if (draft.At - _lastSummonedAgainAt < RoomLimits.SummonAgainEvery || IsReminded(who, draft.At))
+        if (work.At - _lastSummonedAgainAt < RoomLimits.SummonAgainEvery || IsReminded(who, work.At))
         {
             return Refuse(GatheringRefusals.AgainTooSoon);
         }
 
-        room.Attendance.Remind(who.Member, draft.At);
+        room.Attendance.Remind(who.Member, work.At);
         room.Attendance.MarkChanged(who.Member);
-        draft.Add(new Call(draft.At, who.Member));
-        draft.Add(new Reminder(who.Member, draft.At));
-        draft.News.Add(("again", [who.Member]));
-        draft.Audit(remind.Actor.Member, RoomActions.Remind, room.Info.Id, who.Member);
-        return Done with { At = draft.At };
+        work.Add(new Call(work.At, who.Member));
+        work.Add(new Reminder(who.Member, work.At));
+        work.News.Add(("again", [who.Member]));
+        work.Audit(remind.Actor.Member, RoomActions.Remind, room.Info.Id, who.Member);
+        return Done with { At = work.At };
     }
 
     private static bool IsReminded(Attendee who, DateTimeOffset now) =>

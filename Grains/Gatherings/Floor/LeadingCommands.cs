@@ -11,16 +11,16 @@ namespace Grains.Gatherings;
 [GenerateSerializer, Immutable, Alias("mute")]
 public sealed record Mute(Actor Actor, [property: Id(0)] string Member, [property: Id(2)] string? Reason)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideMute(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Leading.DecideMute(this, work);
 }
 
 /// <summary>Limits each member to one message every <paramref name="Seconds"/> (0–60; 0 ends slow mode).</summary>
 [GenerateSerializer, Immutable, Alias("set-slow-mode")]
-public sealed record SetSlowMode(Actor Actor, [property: Id(0)] int Seconds) : RoomCommand(Actor), IOrder
+public sealed record SetSlowMode(Actor Actor, [property: Id(0)] int Seconds) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Conversation.SetSlowMode(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Conversation.SetSlowMode(this, work);
 }
 
 /// <summary>
@@ -28,39 +28,39 @@ public sealed record SetSlowMode(Actor Actor, [property: Id(0)] int Seconds) : R
 /// meeting's kind.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("extend")]
-public sealed record Extend(Actor Actor, [property: Id(0)] int Minutes) : RoomCommand(Actor), IOrder
+public sealed record Extend(Actor Actor, [property: Id(0)] int Minutes) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Lifecycle.DecideExtend(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Lifecycle.DecideExtend(this, work);
 }
 
 /// <summary>Puts a decision on record (≤500 characters).</summary>
 [GenerateSerializer, Immutable, Alias("decide")]
 public sealed record Decide(Actor Actor, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideDecision(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Leading.DecideDecision(this, work);
 }
 
 /// <summary>Notifies the absent members again. It is allowed once a minute.</summary>
 [GenerateSerializer, Immutable, Alias("summon-again")]
-public sealed record SummonAgain(Actor Actor) : RoomCommand(Actor), IOrder
+public sealed record SummonAgain(Actor Actor) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideSummonAgain(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Leading.DecideSummonAgain(this, work);
 }
 
 /// <summary>Privately reminds one absent member, at most once a minute. It is audited.</summary>
 [GenerateSerializer, Immutable, Alias("remind")]
-public sealed record Remind(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor), IOrder
+public sealed record Remind(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Leading.DecideRemind(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Leading.DecideRemind(this, work);
 }
 
 /// <summary>Ends the meeting.</summary>
 [GenerateSerializer, Immutable, Alias("close")]
-public sealed record Close(Actor Actor) : RoomCommand(Actor), IOrder
+public sealed record Close(Actor Actor) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Lifecycle.DecideClose(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Lifecycle.DecideClose(this, work);
 }
 
 /// <summary>Stores when a member was reminded individually.</summary>

@@ -44,7 +44,7 @@ internal sealed class BreakoutGrain(
     TimeProvider clock,
     IOptions<RoomOptions> options,
     ILogger<BreakoutGrain> log
-) : Grain, IBreakoutGrain, ILogOwner<GroupRoom, Draft>
+) : Grain, IBreakoutGrain, ILogOwner<GroupRoom, UnitOfWork>
 {
     private static readonly TimeSpan RefreshEvery = TimeSpan.FromSeconds(10);
 
@@ -57,7 +57,7 @@ internal sealed class BreakoutGrain(
     private BreakoutRow? _unappliedRow;
 
     private string Id => this.GetPrimaryKeyString();
-    private RoomTurn<GroupRoom, Draft> Turn => field ??= new(this, journal, log);
+    private RoomTurn<GroupRoom, UnitOfWork> Turn => field ??= new(this, journal, log);
     private RoomTimer Ticks => field ??= new(this, OnTick);
     private GroupRoom? OpenRoom => Turn.State is { IsOpen: true } room ? room : null;
 
@@ -147,20 +147,20 @@ internal sealed class BreakoutGrain(
         return room;
     }
 
-    public Draft Begin(GroupRoom state, string node) => state.Log.Begin(clock.Now(), node);
+    public UnitOfWork Begin(GroupRoom state, string node) => state.Log.Begin(clock.Now(), node);
 
-    public WriteBatch? Seal(GroupRoom state, Draft draft)
+    public WriteBatch? Seal(GroupRoom state, UnitOfWork work)
     {
-        state.Microphones.Check(draft.At);
-        return draft.IsEmpty ? null : draft.ToWrites();
+        state.Microphones.Check(work.At);
+        return work.IsEmpty ? null : work.ToWrites();
     }
 
-    public ValueTask Publish(GroupRoom state, Draft draft)
+    public ValueTask Publish(GroupRoom state, UnitOfWork work)
     {
-        if (draft.IsTick || draft.Entries.Count > 0 || state.Microphones.State.Snapshot != _pushedMicrophones)
+        if (work.IsTick || work.Entries.Count > 0 || state.Microphones.State.Snapshot != _pushedMicrophones)
         {
             _pushedMicrophones = state.Microphones.State.Snapshot;
-            _relays.Publish(state.Log.ToFrame(draft) with { Microphones = _pushedMicrophones, Gone = state.MovedOut });
+            _relays.Publish(state.Log.ToFrame(work) with { Microphones = _pushedMicrophones, Gone = state.MovedOut });
         }
 
         return ValueTask.CompletedTask;
@@ -183,10 +183,10 @@ internal sealed class BreakoutGrain(
     private async Task ApplyRow(BreakoutRow? row)
     {
         (_refreshedAt, _unappliedRow) = (clock.Now(), null);
-        await Turn.Change((room, draft) => room.ApplyRow(row, draft));
+        await Turn.Change((room, work) => room.ApplyRow(row, work));
     }
 
-    private async ValueTask<Func<RoomCommand, Draft, RoomAnswer>> Prepare(GroupRoom room, RoomCommand[] commands)
+    private async ValueTask<Func<RoomCommand, UnitOfWork, RoomAnswer>> Prepare(GroupRoom room, RoomCommand[] commands)
     {
         if (Array.Exists(commands, static it => it is OpenMicrophone))
         {
@@ -231,11 +231,11 @@ internal sealed class BreakoutGrain(
         }
 
         await Turn.Change(
-            static (room, draft) =>
+            static (room, work) =>
             {
-                draft.IsTick = true;
-                room.Conversation.PublishReactions(draft);
-                room.Summary.ReleaseIdleWriter(draft);
+                work.IsTick = true;
+                room.Conversation.PublishReactions(work);
+                room.Summary.ReleaseIdleWriter(work);
             }
         );
     }

@@ -48,8 +48,8 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     public Conversation Conversation { get; }
     public Microphones Microphones { get; }
     public GroupSummary Summary { get; }
-    public Proceedings Proceedings => Log.Fold.Proceedings;
-    public bool IsOpen => Log.Fold.State == GatheringState.Open;
+    public Proceedings Proceedings => Log.Projection.Proceedings;
+    public bool IsOpen => Log.Projection.State == GatheringState.Open;
 
     /// <summary>Those of its speakers who are marked as on site in the hall.</summary>
     public IReadOnlyList<string> SpeakersOnSite { get; set; } = [];
@@ -91,62 +91,63 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     }
 
     /// <summary>Applies what the hall has stored: who belongs here, and whether the group has ended.</summary>
-    public void ApplyRow(BreakoutRow? row, Draft draft)
+    public void ApplyRow(BreakoutRow? row, UnitOfWork work)
     {
         if (row is not { Ended: false })
         {
-            Conversation.PublishReactions(draft);
-            Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Closed, draft.At));
+            Conversation.PublishReactions(work);
+            Log.Write(work, new Entry(work.NextSeq, EntryKind.Closed, work.At));
             return;
         }
 
         var before = People;
-        Reseat(GroupSeat.Read(row.Seats), draft.At);
+        Reseat(GroupSeat.Read(row.Seats), work.At);
         if (!People.SequenceEqual(before) || !People.SequenceEqual(Proceedings.Group!.People))
         {
             var visitors = Array.FindAll(Proceedings.Observers, visitor => !IsSeated(visitor.Member));
             SetProceedings(
-                draft,
+                work,
                 Proceedings with
                 {
                     Group = Proceedings.Group! with { People = People },
                     Observers = visitors,
                 }
             );
-            Summary.ReleaseMovedWriter(draft);
+            Summary.ReleaseMovedWriter(work);
         }
     }
 
-    public RoomAnswer Decide(RoomCommand command, Draft draft) =>
+    public RoomAnswer Decide(RoomCommand command, UnitOfWork work) =>
         command switch
         {
             _ when !IsOpen => Refuse(command, GroupRefusals.NotOut),
-            Exit exit => Release(exit, draft),
+            Exit exit => Release(exit, work),
             _ when RosterScope.CheckOwner(_hall, command.Actor) is { } reset => Refuse(command, reset),
-            Enter { Watching: false } enter when MayEnter(enter.Actor, draft.At) => Admit(enter, draft),
-            CallChair { On: false } call when MayVisit(call.Actor) => SetCall(on: false, draft),
-            _ when !Knows(command.Actor) => Refuse(command, CommonRefusals.NotFound),
+            Enter { Watching: false } enter when MayEnter(enter.Actor, work.At) => Admit(enter, work),
+            CallChair { On: false } call when MayVisit(call.Actor) => SetCall(on: false, work),
+            _ when !IsVisibleTo(command.Actor) => Refuse(command, CommonRefusals.NotFound),
             Post or Edit or OpenMicrophone or WriteSummary when IsMuted(command.Actor.Member) => Refuse(
                 command,
                 PostRefusals.Muted
             ),
-            Post { Picture: null, Clip: null, File: null } post => Conversation.Post(post, draft),
-            Edit edit => Conversation.Edit(edit, draft),
-            TakeBack back => Conversation.TakingBack.Decide(back, draft),
-            CallChair call => IsSeated(call.Actor.Member) ? SetCall(call.On, draft) : Refuse(GroupRefusals.Caller),
-            React react => Conversation.React(react, draft),
-            OpenMicrophone open => Microphones.Open(open, draft),
-            CloseMicrophone close => Microphones.Close(close, draft),
+            Post { Picture: null, Clip: null, File: null } post => Conversation.Post(post, work),
+            Edit edit => Conversation.Edit(edit, work),
+            TakeBack back => Conversation.TakingBack.Decide(back, work),
+            CallChair call => IsSeated(call.Actor.Member) ? SetCall(call.On, work) : Refuse(GroupRefusals.Caller),
+            React react => Conversation.React(react, work),
+            OpenMicrophone open => Microphones.Open(open, work),
+            CloseMicrophone close => Microphones.Close(close, work),
             WriteSummary write => IsSeated(write.Actor.Member)
-                ? Summary.Write(write, draft)
+                ? Summary.Write(write, work)
                 : Refuse(GroupRefusals.Visitor),
             _ => Refuse(command, GroupRefusals.NotHere),
         };
 
-    public void SetProceedings(Draft draft, Proceedings next) =>
-        Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Proceedings, draft.At) { Proceedings = next });
+    public void SetProceedings(UnitOfWork work, Proceedings next) =>
+        Log.Write(work, new Entry(work.NextSeq, EntryKind.Proceedings, work.At) { Proceedings = next });
 
-    public bool Knows(Actor actor) => IsSeated(actor.Member) || (_visits.ContainsKey(actor.Member) && MayVisit(actor));
+    public bool IsVisibleTo(Actor actor) =>
+        IsSeated(actor.Member) || (_visits.ContainsKey(actor.Member) && MayVisit(actor));
 
     public bool IsInside(string member) => _inside.Contains(member) || IsOwnGuest(member);
 
@@ -183,22 +184,22 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         }
     }
 
-    private RoomAnswer SetCall(bool on, Draft draft)
+    private RoomAnswer SetCall(bool on, UnitOfWork work)
     {
         if (Proceedings.Group is { } group && on != group.CalledAt.HasValue)
         {
-            long? at = on ? draft.At.ToUnixTimeMilliseconds() : null;
-            SetProceedings(draft, Proceedings with { Group = group with { CalledAt = at } });
-            draft.Add(SqlWrite.Must($"update breakout set called_at = {at ?? 0} where id = {Log.Id}"));
+            long? at = on ? work.At.ToUnixTimeMilliseconds() : null;
+            SetProceedings(work, Proceedings with { Group = group with { CalledAt = at } });
+            work.Add(SqlWrite.Must($"update breakout set called_at = {at ?? 0} where id = {Log.Id}"));
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    private RoomAnswer Admit(Enter enter, Draft draft)
+    private RoomAnswer Admit(Enter enter, UnitOfWork work)
     {
         var member = enter.Actor.Member;
         if (Rights.AuthorizeSigned(enter.Actor, _hall.NodePath) is { } unsigned)
@@ -208,40 +209,40 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 
         if (!enter.IsProgram)
         {
-            _devices.Add(member, draft.Node, enter.Device);
+            _devices.Add(member, work.Node, enter.Device);
             _inside.Add(member);
         }
 
         if (!IsSeated(member))
         {
-            BeginVisit(enter.Actor, draft);
+            BeginVisit(enter.Actor, work);
         }
 
-        var entrance = Conversation.EntranceOf(enter.Actor, draft.At) with
+        var entrance = Conversation.EntranceOf(enter.Actor, work.At) with
         {
             Officer = false,
             MaySpeak = !IsMuted(member),
             From = GetReadableFrom(member)!.Value,
         };
-        return Done with { At = draft.At, Entrance = entrance };
+        return Done with { At = work.At, Entrance = entrance };
     }
 
-    private void BeginVisit(Actor visitor, Draft draft)
+    private void BeginVisit(Actor visitor, UnitOfWork work)
     {
         _movedOut.Remove(visitor.Member);
         if (_visits.TryAdd(visitor.Member, Log.Head))
         {
-            SetCall(on: false, draft);
+            SetCall(on: false, work);
             if (!_hall.Trial)
             {
-                draft.Audit(visitor.Member, GroupActions.Visit, _hall.Id, Log.Id);
+                work.Audit(visitor.Member, GroupActions.Visit, _hall.Id, Log.Id);
             }
         }
 
         if (!IsAnnounced(visitor.Member))
         {
             SetProceedings(
-                draft,
+                work,
                 Proceedings with
                 {
                     Observers = [.. Proceedings.Observers, NamedPerson.From(visitor)],
@@ -251,10 +252,10 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     }
 
     // A visitor stays announced until this grain sees them leave, so that nobody can listen unannounced.
-    private RoomAnswer Release(Exit exit, Draft draft)
+    private RoomAnswer Release(Exit exit, UnitOfWork work)
     {
         var member = exit.Actor.Member;
-        _devices.Remove(member, draft.Node, exit.Device);
+        _devices.Remove(member, work.Node, exit.Device);
         if (_devices.Has(member))
         {
             return Done;
@@ -268,7 +269,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         if (_visits.Remove(member))
         {
             var others = Array.FindAll(Proceedings.Observers, visitor => visitor.Member != member);
-            SetProceedings(draft, Proceedings with { Observers = others });
+            SetProceedings(work, Proceedings with { Observers = others });
         }
 
         return Done;

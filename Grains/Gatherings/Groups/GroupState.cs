@@ -39,7 +39,7 @@ public enum SummaryStep
 public sealed record WriteSummary(Actor Actor, [property: Id(0)] SummaryStep Step, [property: Id(1)] string? Text)
     : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => new(CommonRefusals.NotFound);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => new(CommonRefusals.NotFound);
 }
 
 /// <summary>
@@ -49,5 +49,5 @@ public sealed record WriteSummary(Actor Actor, [property: Id(0)] SummaryStep Ste
 [GenerateSerializer, Immutable, Alias("call-chair")]
 public sealed record CallChair(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => new(CommonRefusals.NotFound);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => new(CommonRefusals.NotFound);
 }

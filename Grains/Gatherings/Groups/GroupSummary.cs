@@ -9,7 +9,7 @@ internal sealed class GroupSummary(GroupRoom room)
 {
     private DateTimeOffset? _writtenAt;
 
-    public RoomAnswer Write(WriteSummary write, Draft draft)
+    public RoomAnswer Write(WriteSummary write, UnitOfWork work)
     {
         var group = room.Proceedings.Group!;
         var text = write.Text is null ? group.Summary : PlainText.Clean(write.Text, lines: true);
@@ -25,7 +25,7 @@ internal sealed class GroupSummary(GroupRoom room)
             return Refuse(refusal);
         }
 
-        _writtenAt = draft.At;
+        _writtenAt = work.At;
         var next = group with
         {
             Summary = text,
@@ -35,8 +35,8 @@ internal sealed class GroupSummary(GroupRoom room)
         };
         if (next != group)
         {
-            room.SetProceedings(draft, room.Proceedings with { Group = next });
-            draft.Add(
+            room.SetProceedings(work, room.Proceedings with { Group = next });
+            work.Add(
                 SqlWrite.Must(
                     $"update breakout set summary = {text}, handed_in = {next.HandedIn} where id = {room.Log.Id}"
                 )
@@ -45,30 +45,30 @@ internal sealed class GroupSummary(GroupRoom room)
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
     /// <summary>Frees the summary if its writer was moved to another group.</summary>
-    public void ReleaseMovedWriter(Draft draft)
+    public void ReleaseMovedWriter(UnitOfWork work)
     {
         if (room.Proceedings.Group is { IsWriting: true, Writer: { } writer } group && !room.IsSeated(writer.Member))
         {
-            room.SetProceedings(draft, room.Proceedings with { Group = group with { IsWriting = false } });
+            room.SetProceedings(work, room.Proceedings with { Group = group with { IsWriting = false } });
         }
     }
 
     /// <summary>
     /// Frees the summary if its writer is idle, so that a phone which was put away does not block it until the end.
     /// </summary>
-    public void ReleaseIdleWriter(Draft draft)
+    public void ReleaseIdleWriter(UnitOfWork work)
     {
         if (
             room.Proceedings.Group is { IsWriting: true } group
-            && draft.At - (_writtenAt ??= draft.At) >= BreakoutLimits.WriterIdle
+            && work.At - (_writtenAt ??= work.At) >= BreakoutLimits.WriterIdle
         )
         {
-            room.SetProceedings(draft, room.Proceedings with { Group = group with { IsWriting = false } });
+            room.SetProceedings(work, room.Proceedings with { Group = group with { IsWriting = false } });
         }
     }
 }

@@ -25,10 +25,10 @@ public sealed class LateSummaries(Room room)
         }
     }
 
-    public RoomAnswer Write(WriteLateSummary write, Draft draft)
+    public RoomAnswer Write(WriteLateSummary write, UnitOfWork work)
     {
         var member = write.Actor.Member;
-        if (!room.Knows(write.Actor) || !_rows.TryGetValue(write.Group, out var row) || !row.HasSeat(member))
+        if (!room.IsVisibleTo(write.Actor) || !_rows.TryGetValue(write.Group, out var row) || !row.HasSeat(member))
         {
             return Refuse(CommonRefusals.NotFound);
         }
@@ -36,7 +36,7 @@ public sealed class LateSummaries(Room room)
         var text = write.Text is null ? row.Summary : PlainText.Clean(write.Text, lines: true);
         var isStale = write.Replaces is not null && PlainText.Clean(write.Replaces, lines: true) != row.Summary;
         var refusal =
-            room.Log.Fold.IsMuted(member) ? PostRefusals.Muted
+            room.Log.Projection.IsMuted(member) ? PostRefusals.Muted
             : write is { Text: null, Step: not SummaryStep.HandIn } ? null
             : PlainText.CodePoints(text) is 0 or > BreakoutLimits.SummaryCodePoints ? GroupRefusals.SummaryLength
             : isStale && text != row.Summary ? GroupRefusals.SummaryChanged
@@ -49,13 +49,13 @@ public sealed class LateSummaries(Room room)
         if (text != row.Summary)
         {
             _rows[row.Id] = row with { Summary = text };
-            draft.Add(SqlWrite.Must($"update breakout set summary = {text} where id = {row.Id}"));
-            draft.Audit(member, GroupActions.LateSummary, room.Id, row.Id);
+            work.Add(SqlWrite.Must($"update breakout set summary = {text} where id = {row.Id}"));
+            work.Audit(member, GroupActions.LateSummary, room.Id, row.Id);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 }

@@ -35,16 +35,16 @@ public sealed record SplitAnswer([property: Id(0)] Refusal? Refusal, [property: 
 [GenerateSerializer, Immutable, Alias("find-group")]
 public sealed record FindGroup(Actor Actor) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.DecideFindGroup(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Splitting.DecideFindGroup(this, work);
 }
 
 /// <summary>Puts a member or guest into a group. The answer names the group that they have left.</summary>
 [GenerateSerializer, Immutable, Alias("move-to-group")]
 public sealed record MoveToGroup(Actor Actor, [property: Id(0)] string Member, [property: Id(1)] string Group)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.DecideMove(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Splitting.DecideMove(this, work);
 }
 
 /// <summary>Changes the summary of a group that has already ended.</summary>
@@ -60,23 +60,23 @@ public sealed record WriteLateSummary(
     [property: Id(3)] string? Replaces
 ) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.LateSummaries.Write(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Splitting.LateSummaries.Write(this, work);
 }
 
 /// <summary>Moves the groups' end to a later moment, in Unix milliseconds; with null, they return now.</summary>
 [GenerateSerializer, Immutable, Alias("end-groups")]
-public sealed record EndGroups(Actor Actor, [property: Id(0)] long? At) : RoomCommand(Actor), IOrder
+public sealed record EndGroups(Actor Actor, [property: Id(0)] long? At) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.DecideEndGroups(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Splitting.DecideEndGroups(this, work);
 }
 
 /// <summary>A message in the hall that every group is shown.</summary>
 [GenerateSerializer, Immutable, Alias("tell-groups")]
 public sealed record AnnounceToGroups(Actor Actor, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Splitting.DecideAnnouncement(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Splitting.DecideAnnouncement(this, work);
 }
 
 /// <summary>Audit action names. They are stored: never rename one.</summary>

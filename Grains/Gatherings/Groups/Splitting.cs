@@ -47,7 +47,7 @@ public sealed class Splitting(Room room)
         return groups.Length > BreakoutLimits.MaxGroups ? (GroupRefusals.TooMany, []) : (null, groups);
     }
 
-    public Refusal? Split(Actor actor, SplitRequest request, PlannedGroup[] groups, Draft draft)
+    public Refusal? Split(Actor actor, SplitRequest request, PlannedGroup[] groups, UnitOfWork work)
     {
         var question = Texts.Required(() => request.Question);
         if (room.Proceedings.Split is { } running)
@@ -58,49 +58,49 @@ public sealed class Splitting(Room room)
                 : GroupRefusals.Out;
         }
 
-        var endsAt = WallTime(draft) + ((request.Minutes ?? 0) * 60_000L);
+        var endsAt = WallTime(work) + ((request.Minutes ?? 0) * 60_000L);
         var refusal =
             question is null ? GroupRefusals.Question
             : room.Votes.Open is not null ? VoteRefusals.Running
-            : ValidateGroupsEnd(endsAt, draft);
+            : ValidateGroupsEnd(endsAt, work);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var round = draft.NextSeq;
+        var round = work.NextSeq;
         Groups = new GroupsState();
         foreach (var (nth, group) in groups.Index())
         {
             var id = RoomId.OfGroup(room.Id, round, nth + 1);
             Groups.Add(id, group);
-            draft.Add(
+            work.Add(
                 SqlWrite.Must(
                     $"""
                     insert into breakout (id, gathering, round, number, question, name, unit, seats, ended, summary,
                         handed_in, head, fence, alive_at)
                     values ({id}, {room.Id}, {round}, {nth + 1}, {question}, {group.Name}, {group.Unit},
-                        {GroupSeat.Write(group.Seats)}, 0, '', 0, 0, 0, {draft.At})
+                        {GroupSeat.Write(group.Seats)}, 0, '', 0, 0, 0, {work.At})
                     """
                 )
             );
         }
 
         room.Stage.Microphones.State.CloseAll();
-        room.Feeds.EndAll(draft);
-        room.FilmShow.Pause(draft);
+        room.Feeds.EndAll(work);
+        room.FilmShow.Pause(work);
         room.SetProceedings(
-            draft,
+            work,
             room.Proceedings with
             {
                 Split = new GroupSplit(round, question!, request.By!.Value, endsAt, actor.Member),
             }
         );
-        draft.Audit(actor.Member, GroupActions.Split, room.Id, $"{groups.Length}");
+        work.Audit(actor.Member, GroupActions.Split, room.Id, $"{groups.Length}");
         return null;
     }
 
-    public RoomAnswer DecideFindGroup(FindGroup find, Draft draft)
+    public RoomAnswer DecideFindGroup(FindGroup find, UnitOfWork work)
     {
         if (room.Attendance.Find(find.Actor.Member) is not { } who)
         {
@@ -114,7 +114,7 @@ public sealed class Splitting(Room room)
 
         if (Groups.GroupOf(who.Member) is not { } group)
         {
-            Seat(group = Groups.GroupForLatecomer(who.Member), SeatOf(who), draft);
+            Seat(group = Groups.GroupForLatecomer(who.Member), SeatOf(who), work);
         }
 
         return Done with
@@ -123,7 +123,7 @@ public sealed class Splitting(Room room)
         };
     }
 
-    public RoomAnswer DecideMove(MoveToGroup move, Draft draft)
+    public RoomAnswer DecideMove(MoveToGroup move, UnitOfWork work)
     {
         if (room.Chairing.AuthorizeChair(move.Actor) is { } notChair)
         {
@@ -138,7 +138,7 @@ public sealed class Splitting(Room room)
         var (who, from) = (room.Attendance.Find(move.Member), Groups.GroupOf(move.Member));
         if (from == move.Group)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         var refusal =
@@ -154,16 +154,16 @@ public sealed class Splitting(Room room)
 
         if (from is not null)
         {
-            Store(from, Groups.Unseat(move.Member), draft);
+            Store(from, Groups.Unseat(move.Member), work);
         }
 
-        Seat(move.Group, SeatOf(who!), draft);
-        (draft.MovedPeople ??= []).Add(move.Member);
-        draft.Audit(move.Actor.Member, GroupActions.Move, room.Id, move.Member);
-        return Done with { At = draft.At, Group = from };
+        Seat(move.Group, SeatOf(who!), work);
+        (work.MovedPeople ??= []).Add(move.Member);
+        work.Audit(move.Actor.Member, GroupActions.Move, room.Id, move.Member);
+        return Done with { At = work.At, Group = from };
     }
 
-    public RoomAnswer DecideEndGroups(EndGroups end, Draft draft)
+    public RoomAnswer DecideEndGroups(EndGroups end, UnitOfWork work)
     {
         if (room.Chairing.AuthorizeChair(end.Actor) is { } refusal)
         {
@@ -177,26 +177,26 @@ public sealed class Splitting(Room room)
 
         if (end.At is not { } at)
         {
-            CallGroupsBack(draft);
-            draft.Audit(end.Actor.Member, GroupActions.End, room.Id);
+            CallGroupsBack(work);
+            work.Audit(end.Actor.Member, GroupActions.End, room.Id);
         }
         else if (at > split.EndsAt)
         {
-            if (ValidateGroupsEnd(at, draft) is { } tooLong)
+            if (ValidateGroupsEnd(at, work) is { } tooLong)
             {
                 return Refuse(tooLong);
             }
 
-            room.SetProceedings(draft, room.Proceedings with { Split = split with { EndsAt = at } });
+            room.SetProceedings(work, room.Proceedings with { Split = split with { EndsAt = at } });
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    public RoomAnswer DecideAnnouncement(AnnounceToGroups announcement, Draft draft)
+    public RoomAnswer DecideAnnouncement(AnnounceToGroups announcement, UnitOfWork work)
     {
         if (room.Proceedings.Split is not { } split)
         {
@@ -205,40 +205,40 @@ public sealed class Splitting(Room room)
 
         var posted = room.Conversation.Post(
             new Post(announcement.Actor, announcement.ClientId, announcement.Text, null, null),
-            draft
+            work
         );
         if (posted.Refusal is null && posted.Seq > (split.Notice ?? split.Round))
         {
-            room.SetProceedings(draft, room.Proceedings with { Split = split with { Notice = posted.Seq } });
+            room.SetProceedings(work, room.Proceedings with { Split = split with { Notice = posted.Seq } });
         }
 
         return posted;
     }
 
-    public void EndGroupsInTime(Draft draft)
+    public void EndGroupsInTime(UnitOfWork work)
     {
-        if (WallTime(draft) >= room.Proceedings.Split?.EndsAt)
+        if (WallTime(work) >= room.Proceedings.Split?.EndsAt)
         {
-            CallGroupsBack(draft);
+            CallGroupsBack(work);
         }
     }
 
-    public void CallGroupsBack(Draft draft)
+    public void CallGroupsBack(UnitOfWork work)
     {
         if (Groups is not null)
         {
-            draft.Add(SqlWrite.May($"update breakout set ended = 1 where gathering = {room.Id} and ended = 0"));
-            (draft.ChangedGroups ??= []).UnionWith(Groups.Ids);
+            work.Add(SqlWrite.May($"update breakout set ended = 1 where gathering = {room.Id} and ended = 0"));
+            (work.ChangedGroups ??= []).UnionWith(Groups.Ids);
             Groups = null;
-            room.SetProceedings(draft, room.Proceedings with { Split = null, HadGroups = true });
+            room.SetProceedings(work, room.Proceedings with { Split = null, HadGroups = true });
         }
     }
 
-    public void MuteInGroup(string member, bool on, Draft draft)
+    public void MuteInGroup(string member, bool on, UnitOfWork work)
     {
         if (Groups?.GroupOf(member) is { } group)
         {
-            Seat(group, SeatOf(room.Attendance.Find(member)!) with { Muted = on }, draft);
+            Seat(group, SeatOf(room.Attendance.Find(member)!) with { Muted = on }, work);
         }
     }
 
@@ -246,24 +246,24 @@ public sealed class Splitting(Room room)
     /// Has the attendee's group reload their state. Somebody without a group may be visiting any, so then all groups
     /// reload.
     /// </summary>
-    public void RefreshGroupOf(Attendee who, Draft draft)
+    public void RefreshGroupOf(Attendee who, UnitOfWork work)
     {
         if (Groups is not null && (who.Connected || Guests.IsGuest(who.Member)))
         {
-            (draft.ChangedGroups ??= []).UnionWith(Groups.GroupOf(who.Member) is { } own ? [own] : Groups.Ids);
+            (work.ChangedGroups ??= []).UnionWith(Groups.GroupOf(who.Member) is { } own ? [own] : Groups.Ids);
         }
     }
 
-    private void Seat(string group, GroupSeat seat, Draft draft) => Store(group, Groups!.Seat(group, seat), draft);
+    private void Seat(string group, GroupSeat seat, UnitOfWork work) => Store(group, Groups!.Seat(group, seat), work);
 
-    private static void Store(string group, GroupSeat[] seats, Draft draft)
+    private static void Store(string group, GroupSeat[] seats, UnitOfWork work)
     {
-        draft.Add(SqlWrite.Must($"update breakout set seats = {GroupSeat.Write(seats)} where id = {group}"));
-        (draft.ChangedGroups ??= []).Add(group);
+        work.Add(SqlWrite.Must($"update breakout set seats = {GroupSeat.Write(seats)} where id = {group}"));
+        (work.ChangedGroups ??= []).Add(group);
     }
 
-    private Refusal? ValidateGroupsEnd(long endsAt, Draft draft) =>
-        endsAt - WallTime(draft) is <= 0 or > BreakoutLimits.MaxMinutes * 60_000L ? GroupRefusals.Minutes
+    private Refusal? ValidateGroupsEnd(long endsAt, UnitOfWork work) =>
+        endsAt - WallTime(work) is <= 0 or > BreakoutLimits.MaxMinutes * 60_000L ? GroupRefusals.Minutes
         : endsAt > room.Terms.ClosesAt.ToUnixTimeMilliseconds() ? GroupRefusals.PastTheEnd
         : null;
 
@@ -273,7 +273,7 @@ public sealed class Splitting(Room room)
     private bool GoesToAGroup(Attendee who, string leader) =>
         who is { Inside: true, Line: not null } && who.Member != leader && who.Member != room.Chairing.Chair.Member;
 
-    private GroupSeat SeatOf(Attendee who) => new(who.Member, who.Name, room.Log.Fold.IsMuted(who.Member));
+    private GroupSeat SeatOf(Attendee who) => new(who.Member, who.Name, room.Log.Projection.IsMuted(who.Member));
 
-    private long WallTime(Draft draft) => (draft.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
+    private long WallTime(UnitOfWork work) => (work.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
 }

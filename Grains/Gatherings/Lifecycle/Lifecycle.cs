@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The part of a <see cref="Room"/> that opens, extends and closes the meeting, and stores its signed minutes. Each
-/// method changes the room in memory, and adds what must be stored to the turn's <see cref="Draft"/>.
+/// method changes the room in memory, and adds what must be stored to the turn's <see cref="UnitOfWork"/>.
 /// </summary>
 public sealed class Lifecycle(Room room)
 {
@@ -18,43 +18,43 @@ public sealed class Lifecycle(Room room)
     /// Opens the meeting for its planned length, writes the first log entry, and notifies the roster, which the caller
     /// has already frozen.
     /// </summary>
-    public void Open(Draft draft)
+    public void Open(UnitOfWork work)
     {
         var (end, length) = (room.Terms.ClosesAt, room.Terms.ClosesAt - room.Info.OpensAt);
         room.SetTerms(
-            draft,
+            work,
             room.Terms with
             {
                 State = GatheringState.Open,
-                OpenedAt = draft.At,
-                ClosesAt = draft.At + length,
+                OpenedAt = work.At,
+                ClosesAt = work.At + length,
             }
         );
-        room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Opened, draft.At));
-        room.Conversation.Rules.LogCurrentRules(draft);
-        room.Agenda.ShowMaterial(draft);
+        room.Log.Write(work, new Entry(work.NextSeq, EntryKind.Opened, work.At));
+        room.Conversation.Rules.LogCurrentRules(work);
+        room.Agenda.ShowMaterial(work);
         // Notify nobody if the planned end has already passed.
-        if (draft.At < end)
+        if (work.At < end)
         {
-            draft.Add(new Call(draft.At));
+            work.Add(new Call(work.At));
         }
 
         if (room.Info.Trial)
         {
-            SuppressWebhooks(draft);
+            SuppressWebhooks(work);
         }
 
         if (room.Info.Emergency is { } why)
         {
-            draft.Audit(room.Info.Summoner, RoomActions.Emergency, room.Info.Id, why.ToString());
+            work.Audit(room.Info.Summoner, RoomActions.Emergency, room.Info.Id, why.ToString());
         }
 
         if (room.Attendance.People.Count(static w => w.Line is { Granted: true }) is > 0 and var granted)
         {
-            draft.Audit("", VotePolicyActions.Applied, room.Info.Id, $"{granted}");
+            work.Audit("", VotePolicyActions.Applied, room.Info.Id, $"{granted}");
         }
 
-        draft.News.Add(("opened", null));
+        work.News.Add(("opened", null));
     }
 
     /// <summary>
@@ -62,58 +62,58 @@ public sealed class Lifecycle(Room room)
     /// and closes the meeting when its time is over.
     /// </summary>
     /// <param name="clockSet">How far the system clock is now ahead of the room's own clock.</param>
-    public void OnTick(Draft draft, TimeSpan clockSet)
+    public void OnTick(UnitOfWork work, TimeSpan clockSet)
     {
         if ((clockSet - room.Terms.ClockSet).Duration() >= RoomLimits.ClockSlack)
         {
             // The system clock was set. The meeting keeps its length, so announce its end by the new system time.
             var until = room.EndsAt + clockSet;
-            room.SetTerms(draft, room.Terms with { ClockSet = clockSet });
+            room.SetTerms(work, room.Terms with { ClockSet = clockSet });
             room.Log.Write(
-                draft,
-                new Entry(draft.NextSeq, EntryKind.Extended, draft.At, Value: until.ToUnixTimeMilliseconds())
+                work,
+                new Entry(work.NextSeq, EntryKind.Extended, work.At, Value: until.ToUnixTimeMilliseconds())
             );
         }
 
-        foreach (var mark in room.Attendance.EndLingering(draft.At))
+        foreach (var mark in room.Attendance.EndLingering(work.At))
         {
-            draft.Add(mark);
-            room.Floor.LowerHandOf(mark, draft);
+            work.Add(mark);
+            room.Floor.LowerHandOf(mark, work);
         }
 
-        room.Conversation.PublishReactions(draft);
-        room.Polling.PublishPolls(draft);
-        room.Rounds.OnTick(draft);
-        room.Splitting.EndGroupsInTime(draft);
-        new Voting(room, draft).OnTick(room.Overtime.OvertimeBegins);
+        room.Conversation.PublishReactions(work);
+        room.Polling.PublishPolls(work);
+        room.Rounds.OnTick(work);
+        room.Splitting.EndGroupsInTime(work);
+        new Voting(room, work).OnTick(room.Overtime.OvertimeBegins);
         var ended = room.Outage.TakeEndInOutage();
-        if (room.Outage.LostTheMeeting || room.Planning.LacksChair(draft.At))
+        if (room.Outage.LostTheMeeting || room.Planning.LacksChair(work.At))
         {
-            room.Planning.EndAsNotHeld(draft);
+            room.Planning.EndAsNotHeld(work);
         }
         else if (
-            draft.At >= room.EndsAt
+            work.At >= room.EndsAt
             && room.Votes.Open is null
             && room.Rounds.Running is null
-            && !room.Overtime.AwaitsNextVote(draft.At)
+            && !room.Overtime.AwaitsNextVote(work.At)
         )
         {
-            CloseRoom(draft, actor: null, ended);
+            CloseRoom(work, actor: null, ended);
         }
         else if (
             !_warned
-            && draft.At >= room.EndsAt - RoomLimits.WarnBefore
+            && work.At >= room.EndsAt - RoomLimits.WarnBefore
             && room.EndsAt - room.Terms.OpenedAt > RoomLimits.WarnBefore
         )
         {
-            room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Closing, draft.At));
+            room.Log.Write(work, new Entry(work.NextSeq, EntryKind.Closing, work.At));
         }
     }
 
-    public RoomAnswer DecideExtend(Extend extend, Draft draft)
+    public RoomAnswer DecideExtend(Extend extend, UnitOfWork work)
     {
         // If the meeting is already past its end, the extension counts from now.
-        var from = draft.At > room.EndsAt ? draft.At + room.Terms.ClockSet : room.Terms.ClosesAt;
+        var from = work.At > room.EndsAt ? work.At + room.Terms.ClockSet : room.Terms.ClosesAt;
         var longest = room.Overtime.RunningElection is null ? room.Info.Type.MaxLength() : RoomLimits.WholeDay;
         var until = from + TimeSpan.FromMinutes(Math.Clamp(extend.Minutes, 0, 60));
         if (extend.Minutes is < 1 or > 60 || until - room.Terms.ClockSet > room.Terms.OpenedAt + longest)
@@ -122,11 +122,11 @@ public sealed class Lifecycle(Room room)
         }
 
         return room.Log.WriteAudited(
-            draft,
+            work,
             new Entry(
-                draft.NextSeq,
+                work.NextSeq,
                 EntryKind.Extended,
-                draft.At,
+                work.At,
                 extend.Actor.Member,
                 Value: until.ToUnixTimeMilliseconds()
             ),
@@ -134,10 +134,10 @@ public sealed class Lifecycle(Room room)
         );
     }
 
-    public RoomAnswer DecideClose(Close close, Draft draft)
+    public RoomAnswer DecideClose(Close close, UnitOfWork work)
     {
         // Closing prevents all further votes, so an officer who only observes must not overrule the chair.
-        if (room.Info.Type.HoldsVotes() && !room.Chairing.MayChair(close.Actor) && !room.Chairing.ChairIsGone(draft.At))
+        if (room.Info.Type.HoldsVotes() && !room.Chairing.MayChair(close.Actor) && !room.Chairing.ChairIsGone(work.At))
         {
             return Refuse(AgendaRefusals.ChairOnly);
         }
@@ -147,56 +147,56 @@ public sealed class Lifecycle(Room room)
             return Refuse(VoteRefusals.Running);
         }
 
-        var seq = draft.NextSeq;
-        draft.Audit(close.Actor.Member, RoomActions.Close, room.Info.Id);
-        CloseRoom(draft, close.Actor);
-        return Done with { Seq = seq, At = draft.At };
+        var seq = work.NextSeq;
+        work.Audit(close.Actor.Member, RoomActions.Close, room.Info.Id);
+        CloseRoom(work, close.Actor);
+        return Done with { Seq = seq, At = work.At };
     }
 
     /// <summary>Stores a signed version of the minutes. The first one sets the state to Signed.</summary>
-    public void SignMinutes(Draft draft, MinutesVersion signed)
+    public void SignMinutes(UnitOfWork work, MinutesVersion signed)
     {
-        draft.Add(Minutes = signed);
+        work.Add(Minutes = signed);
         if (signed.Body.Record?.Served is { } served)
         {
             room.Info = room.Info with { Type = served.Kind, ForYear = served.ForYear };
-            draft.Add(served);
+            work.Add(served);
         }
 
-        draft.Add(new GatheringTouched());
+        work.Add(new GatheringTouched());
         if (room.Terms.State == GatheringState.Closed)
         {
-            room.SetTerms(draft, room.Terms with { State = GatheringState.Signed });
+            room.SetTerms(work, room.Terms with { State = GatheringState.Signed });
         }
 
-        draft.Audit(
+        work.Audit(
             signed.SignedBy!,
             signed.Reason is null ? MinutesActions.Sign : MinutesActions.Amend,
             room.Info.Id,
             $"version {signed.Version}"
         );
-        draft.News.Add(("signed", null));
+        work.News.Add(("signed", null));
     }
 
     /// <summary>Stops all that runs in the room, writes the closing entry, and marks everybody as gone.</summary>
-    public void EndLog(Draft draft, Actor? actor, DateTimeOffset? ended = null)
+    public void EndLog(UnitOfWork work, Actor? actor, DateTimeOffset? ended = null)
     {
-        room.Splitting.CallGroupsBack(draft);
-        room.Recording.StopRecording(draft, RecordingState.Off);
-        room.Feeds.EndAll(draft);
-        room.FilmShow.End(draft);
-        room.Conference.ForgetConference(draft);
-        room.Rounds.EndAll(draft);
-        room.Conversation.PublishReactions(draft);
+        room.Splitting.CallGroupsBack(work);
+        room.Recording.StopRecording(work, RecordingState.Off);
+        room.Feeds.EndAll(work);
+        room.FilmShow.End(work);
+        room.Conference.ForgetConference(work);
+        room.Rounds.EndAll(work);
+        room.Conversation.PublishReactions(work);
         foreach (var poll in room.Polling.Polls.Running.ToList())
         {
-            room.Polling.EndPoll(draft, poll, actorId: null);
+            room.Polling.EndPoll(work, poll, actorId: null);
         }
 
-        room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Closed, draft.At, actor?.Member));
-        foreach (var mark in room.Attendance.EndAll(ended ?? draft.At))
+        room.Log.Write(work, new Entry(work.NextSeq, EntryKind.Closed, work.At, actor?.Member));
+        foreach (var mark in room.Attendance.EndAll(ended ?? work.At))
         {
-            draft.Add(mark);
+            work.Add(mark);
         }
     }
 
@@ -208,37 +208,37 @@ public sealed class Lifecycle(Room room)
         }
     }
 
-    private void CloseRoom(Draft draft, Actor? actor, DateTimeOffset? ended = null)
+    private void CloseRoom(UnitOfWork work, Actor? actor, DateTimeOffset? ended = null)
     {
-        EndLog(draft, actor, ended);
+        EndLog(work, actor, ended);
         if (room.Info.Trial)
         {
-            EndTrial(draft);
+            EndTrial(work);
             return;
         }
 
-        room.SetTerms(draft, room.Terms with { State = GatheringState.Closed, ClosedAt = ended ?? draft.At });
-        draft.Add(Minutes = MinutesDraft.Write(room));
-        draft.Add(new NotJoined());
-        LapsedPlaces.Mark(room.Info, draft);
-        draft.Add(new GatheringTouched());
-        room.Earnings.RewardAttendance(draft);
-        draft.News.Add(("closed", null));
+        room.SetTerms(work, room.Terms with { State = GatheringState.Closed, ClosedAt = ended ?? work.At });
+        work.Add(Minutes = MinutesDraft.Write(room));
+        work.Add(new NotJoined());
+        LapsedPlaces.Mark(room.Info, work);
+        work.Add(new GatheringTouched());
+        room.Earnings.RewardAttendance(work);
+        work.News.Add(("closed", null));
     }
 
     // The database queues webhook calls when the gathering's state changes. So write the state first, and then cancel
     // those calls.
-    private void SuppressWebhooks(Draft draft)
+    private void SuppressWebhooks(UnitOfWork work)
     {
-        draft.Add(room.Terms);
-        draft.Add(SqlWrite.May(Webhooks.Cancel(room.Id)));
+        work.Add(room.Terms);
+        work.Add(SqlWrite.May(Webhooks.Cancel(room.Id)));
     }
 
     // A trial (a practice run) ends as a meeting that was not held, and the same commit erases its records.
-    private void EndTrial(Draft draft)
+    private void EndTrial(UnitOfWork work)
     {
-        Array.ForEach(Trials.Forget(room.Id), write => draft.Add(write));
-        room.SetTerms(draft, room.Terms with { Proceedings = Proceedings.None });
-        room.Planning.CallOff(draft, GatheringState.NotHeld, reason: null);
+        Array.ForEach(Trials.Forget(room.Id), write => work.Add(write));
+        room.SetTerms(work, room.Terms with { Proceedings = Proceedings.None });
+        room.Planning.CallOff(work, GatheringState.NotHeld, reason: null);
     }
 }

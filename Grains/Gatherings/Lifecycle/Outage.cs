@@ -17,10 +17,10 @@ public sealed class Outage(Room room)
     public bool LostTheMeeting { get; private set; }
 
     /// <summary>Marks a planned meeting as not held, because its whole time passed before it could open.</summary>
-    public void MarkMissed(Draft draft)
+    public void MarkMissed(UnitOfWork work)
     {
-        room.Planning.CallOff(draft, GatheringState.NotHeld, reason: null);
-        draft.Audit("hub", PlanActions.NotHeld, room.Id);
+        room.Planning.CallOff(work, GatheringState.NotHeld, reason: null);
+        work.Audit("hub", PlanActions.NotHeld, room.Id);
     }
 
     /// <summary>

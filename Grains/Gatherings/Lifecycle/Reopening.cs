@@ -23,12 +23,12 @@ public sealed class Reopening(Room room)
     public static bool Marks(Entry entry) => entry is { Kind: EntryKind.Opened, Author: not null };
 
     /// <summary>Points awarded at the first close are kept, because people may have left when it closed.</summary>
-    public void Reopen(Actor actor, Draft draft)
+    public void Reopen(Actor actor, UnitOfWork work)
     {
         var closesAt =
-            room.Terms.ClosesAt > draft.At + MinRemainingTime ? room.Terms.ClosesAt : draft.At + MinRemainingTime;
+            room.Terms.ClosesAt > work.At + MinRemainingTime ? room.Terms.ClosesAt : work.At + MinRemainingTime;
         room.SetTerms(
-            draft,
+            work,
             room.Terms with
             {
                 State = GatheringState.Open,
@@ -37,30 +37,30 @@ public sealed class Reopening(Room room)
                 Chaired = true,
             }
         );
-        room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Opened, draft.At, actor.Member, actor.Name));
-        room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Extended, draft.At, Value: closesAt.Ms()));
+        room.Log.Write(work, new Entry(work.NextSeq, EntryKind.Opened, work.At, actor.Member, actor.Name));
+        room.Log.Write(work, new Entry(work.NextSeq, EntryKind.Extended, work.At, Value: closesAt.Ms()));
         foreach (var who in room.Attendance.People.Where(static who => who.OnSite).ToList())
         {
             // The attendance may have been corrected since the close to say that this person was never there.
             var wasThere = who.Presence == Presence.Present;
-            if (room.Attendance.SetOnSite(who, wasThere, draft.At) is { } mark)
+            if (room.Attendance.SetOnSite(who, wasThere, work.At) is { } mark)
             {
-                draft.Add(mark);
+                work.Add(mark);
             }
 
             if (!wasThere)
             {
-                draft.Add(new OnSiteMark(who.Member, On: false));
+                work.Add(new OnSiteMark(who.Member, On: false));
             }
         }
 
         // The next close writes the draft minutes and these roster flags again.
         room.Lifecycle.Minutes = null;
-        draft.Add(SqlWrite.May($"delete from minutes where gathering = {room.Id} and signed_at is null"));
-        draft.Add(SqlWrite.May($"update roster_line set not_joined = 0, lapsed = 0 where gathering = {room.Id}"));
-        draft.Add(new GatheringTouched());
-        draft.Audit(actor.Member, RoomActions.Reopen, room.Id);
-        draft.News.Add(("opened", null));
+        work.Add(SqlWrite.May($"delete from minutes where gathering = {room.Id} and signed_at is null"));
+        work.Add(SqlWrite.May($"update roster_line set not_joined = 0, lapsed = 0 where gathering = {room.Id}"));
+        work.Add(new GatheringTouched());
+        work.Audit(actor.Member, RoomActions.Reopen, room.Id);
+        work.News.Add(("opened", null));
     }
 
     public void Apply(Entry entry)

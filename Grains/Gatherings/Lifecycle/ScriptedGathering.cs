@@ -42,11 +42,11 @@ public sealed class ScriptedGathering
     /// <summary>Runs the commands as of the given time, and returns the last sequence number of the log.</summary>
     public async Task<long> SubmitAsync(DateTimeOffset at, params IEnumerable<RoomCommand> commands)
     {
-        await WriteAsync(at, draft =>
+        await WriteAsync(at, work =>
         {
             foreach (var command in commands)
             {
-                if (_room.Decide(command, draft).Refusal is { } refusal)
+                if (_room.Decide(command, work).Refusal is { } refusal)
                 {
                     throw new InvalidOperationException($"The room refuses {command}: {refusal.Rule}.");
                 }
@@ -57,16 +57,16 @@ public sealed class ScriptedGathering
 
     /// <summary>Stores the summaries of agenda items for the minutes.</summary>
     public Task WriteGistsAsync(DateTimeOffset at, ItemGist[] gists) =>
-        WriteAsync(at, draft => Array.ForEach(gists, draft.Add));
+        WriteAsync(at, work => Array.ForEach(gists, work.Add));
 
     public Task SignAsync(DateTimeOffset at, Actor actor) =>
-        WriteAsync(at, draft => _room.Lifecycle.SignMinutes(draft, _room.Lifecycle.Minutes!.SignedAs(actor, at)));
+        WriteAsync(at, work => _room.Lifecycle.SignMinutes(work, _room.Lifecycle.Minutes!.SignedAs(actor, at)));
 
-    private async Task WriteAsync(DateTimeOffset at, Action<Draft> decide)
+    private async Task WriteAsync(DateTimeOffset at, Action<UnitOfWork> decide)
     {
-        var draft = _room.Begin(at);
-        decide(draft);
-        if (!draft.IsEmpty && await _journal.AppendAsync(draft.ToWrites()) is not Commit.Done and var outcome)
+        var work = _room.Begin(at);
+        decide(work);
+        if (!work.IsEmpty && await _journal.AppendAsync(work.ToWrites()) is not Commit.Done and var outcome)
         {
             throw new InvalidOperationException($"The gathering could not be written: {outcome}.");
         }

@@ -51,7 +51,7 @@ public sealed record RoomState(
     /// <exception cref="InvalidOperationException">An entry is missing: the caller must read the gap first.</exception>
     public RoomState Apply(IReadOnlyList<Entry> entries)
     {
-        var fold = new RoomFold(this);
+        var fold = new LogProjection(this);
         foreach (var entry in entries)
         {
             fold.Apply(entry);

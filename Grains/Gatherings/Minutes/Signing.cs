@@ -1,10 +1,10 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Decides an officer's request to sign or amend a closed meeting's minutes, and adds the new version to the draft (the
+/// Decides an officer's request to sign or amend a closed meeting's minutes, and adds the new version to the unit of work (the
 /// pending commit). The request must name the latest version, and an amendment needs a reason.
 /// </summary>
-public sealed class Signing(Room room, Draft draft)
+public sealed class Signing(Room room, UnitOfWork work)
 {
     public SignAnswer Sign(Actor actor, int version, string remarks, string? reason, MinutesRecord? record)
     {
@@ -34,8 +34,8 @@ public sealed class Signing(Room room, Draft draft)
             return new SignAnswer(refusal, null);
         }
 
-        var signed = latest.SignedAs(actor, draft.At, note, why.Length > 0 ? why : null, record);
-        room.Lifecycle.SignMinutes(draft, signed);
+        var signed = latest.SignedAs(actor, work.At, note, why.Length > 0 ? why : null, record);
+        room.Lifecycle.SignMinutes(work, signed);
         return new SignAnswer(null, signed);
     }
 

@@ -12,38 +12,38 @@ public sealed record Reschedule(
     [property: Id(2)] FieldValues? Was = null,
     [property: Id(3)] string? Topic = null,
     [property: Id(4)] int? ForYear = null
-) : RoomCommand(Actor), IOrder
+) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override Phase During => Phase.Planned | Phase.Open | Phase.Over;
+    internal override Phase AllowedPhases => Phase.Planned | Phase.Open | Phase.Over;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Planning.DecideReschedule(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Planning.DecideReschedule(this, work);
 }
 
 /// <summary>Cancels a planned meeting. If <paramref name="Quiet"/>, the invited members are not notified.</summary>
 [GenerateSerializer, Immutable, Alias("cancel-meeting")]
 public sealed record CancelMeeting(Actor Actor, [property: Id(0)] string Reason, [property: Id(1)] bool Quiet = false)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override Phase During => Phase.Planned | Phase.Open | Phase.Over;
+    internal override Phase AllowedPhases => Phase.Planned | Phase.Open | Phase.Over;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Planning.DecideCancel(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Planning.DecideCancel(this, work);
 }
 
 /// <summary>A member replies that they will attend. This withdraws any earlier excuse.</summary>
 [GenerateSerializer, Immutable, Alias("accept-invitation")]
 public sealed record AcceptInvitation(Actor Actor) : RoomCommand(Actor)
 {
-    internal override Phase During => Phase.Planned | Phase.Open;
+    internal override Phase AllowedPhases => Phase.Planned | Phase.Open;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft)
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work)
     {
-        draft.Add(
+        work.Add(
             SqlWrite.May(
                 $"insert into meeting_reply (gathering, member) values ({room.Id}, {Actor.Member}) on conflict do nothing"
             )
         );
-        return room.Excusing.DecideWithdraw(new WithdrawExcuse(Actor, Actor.Member), draft, AttendanceActions.Accept);
+        return room.Excusing.DecideWithdraw(new WithdrawExcuse(Actor, Actor.Member), work, AttendanceActions.Accept);
     }
 }
 
@@ -51,21 +51,21 @@ public sealed record AcceptInvitation(Actor Actor) : RoomCommand(Actor)
 [GenerateSerializer, Immutable, Alias("accept-proposal")]
 public sealed record AcceptProposal(Actor Actor, [property: Id(0)] string Proposal, [property: Id(1)] string Title)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override Phase During => Phase.Planned | Phase.Open;
+    internal override Phase AllowedPhases => Phase.Planned | Phase.Open;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft)
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work)
     {
         var items = room.Proceedings.Agenda;
         var answer = room.Decide(
             new SetAgenda(Actor, [.. items, new AgendaItem(Title)], Edits.Was(new { items })),
-            draft
+            work
         );
         if (answer.Refusal is null)
         {
-            draft.Add(SqlWrite.Must(ProposalRows.Close(Proposal, ProposalState.Accepted, "", draft.At)));
-            draft.Audit(Actor.Member, PlanActions.DecideProposal, room.Id);
+            work.Add(SqlWrite.Must(ProposalRows.Close(Proposal, ProposalState.Accepted, "", work.At)));
+            work.Audit(Actor.Member, PlanActions.DecideProposal, room.Id);
         }
 
         return answer;

@@ -6,11 +6,11 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The part of a meeting's room that changes a planned meeting: it reschedules it, starts it early, cancels it, or ends
 /// it as "not held" when no chair turns up. Each method updates the room in memory and adds its SQL, notifications and
-/// audit lines to the draft, which the grain commits.
+/// audit lines to the unit of work, which the grain commits.
 /// </summary>
 public sealed class Planning(Room room)
 {
-    public RoomAnswer DecideReschedule(Reschedule reschedule, Draft draft)
+    public RoomAnswer DecideReschedule(Reschedule reschedule, UnitOfWork work)
     {
         var sent = new
         {
@@ -32,7 +32,7 @@ public sealed class Planning(Room room)
             out var edit
         );
         var (opensAt, place) = (DateTimeOffset.FromUnixTimeMilliseconds(edit.OpensAt), PlainText.Clean(edit.Place));
-        if ((AuthorizeChange(reschedule.Actor, draft.At) ?? clash ?? ValidateNewTime(opensAt, draft.At)) is { } refusal)
+        if ((AuthorizeChange(reschedule.Actor, work.At) ?? clash ?? ValidateNewTime(opensAt, work.At)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -55,18 +55,18 @@ public sealed class Planning(Room room)
 
         if (changed == room.Info)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         if (opensAt != room.Info.OpensAt)
         {
-            room.SetTerms(draft, room.Terms with { ClosesAt = opensAt + (room.Terms.ClosesAt - room.Info.OpensAt) });
-            ForgetReplies(draft);
+            room.SetTerms(work, room.Terms with { ClosesAt = opensAt + (room.Terms.ClosesAt - room.Info.OpensAt) });
+            ForgetReplies(work);
         }
 
         var isMoved = opensAt != room.Info.OpensAt || place != room.Info.Place;
         room.Info = changed;
-        draft.Add(
+        work.Add(
             SqlWrite.May(
                 $"""
                 update gathering set opens_at = {opensAt}, place = {place}, topic = {topic}, for_year = {edit.ForYear},
@@ -75,15 +75,15 @@ public sealed class Planning(Room room)
                 """
             )
         );
-        QueueDutyRecalculation(draft);
+        QueueDutyRecalculation(work);
         if (isMoved)
         {
-            NotifyInvited(draft, Urgency.Meeting, room.Id, reschedule.Actor);
+            NotifyInvited(work, Urgency.Meeting, room.Id, reschedule.Actor);
         }
 
-        draft.Audit(reschedule.Actor.Member, RoomActions.Reschedule, room.Id, $"{opensAt.ToUnixTimeMilliseconds()}");
-        draft.News.Add(("planned", null));
-        return Done with { At = draft.At };
+        work.Audit(reschedule.Actor.Member, RoomActions.Reschedule, room.Id, $"{opensAt.ToUnixTimeMilliseconds()}");
+        work.News.Add(("planned", null));
+        return Done with { At = work.At };
     }
 
     public Refusal? AuthorizeStart(Actor actor) =>
@@ -92,15 +92,15 @@ public sealed class Planning(Room room)
         : null;
 
     /// <summary>Moves the opening to now. The meeting keeps its length, and the members' replies stay valid.</summary>
-    public void BringForward(Actor actor, Draft draft)
+    public void BringForward(Actor actor, UnitOfWork work)
     {
-        room.SetTerms(draft, room.Terms with { ClosesAt = draft.At + (room.Terms.ClosesAt - room.Info.OpensAt) });
-        room.Info = room.Info with { OpensAt = draft.At };
-        draft.Add(
-            SqlWrite.May($"update gathering set opens_at = {draft.At}, revision = revision + 1 where id = {room.Id}")
+        room.SetTerms(work, room.Terms with { ClosesAt = work.At + (room.Terms.ClosesAt - room.Info.OpensAt) });
+        room.Info = room.Info with { OpensAt = work.At };
+        work.Add(
+            SqlWrite.May($"update gathering set opens_at = {work.At}, revision = revision + 1 where id = {room.Id}")
         );
-        draft.Add(SqlWrite.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
-        draft.Audit(actor.Member, PlanActions.Start, room.Id);
+        work.Add(SqlWrite.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
+        work.Audit(actor.Member, PlanActions.Start, room.Id);
     }
 
     /// <summary>Whether this is a command that the Party clerk (党务干事) may give before the meeting opens.</summary>
@@ -109,31 +109,31 @@ public sealed class Planning(Room room)
         && command is SetAgenda or Reschedule or CancelMeeting or AcceptProposal
         && RosterScope.Prepares(room.Info, command.Actor);
 
-    public RoomAnswer DecideCancel(CancelMeeting cancel, Draft draft)
+    public RoomAnswer DecideCancel(CancelMeeting cancel, UnitOfWork work)
     {
         if (room.Terms.State == GatheringState.Cancelled)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         var reason = PlainText.Line(cancel.Reason, RoomLimits.ReasonCodePoints);
-        if ((AuthorizeChange(cancel.Actor, draft.At) ?? (reason is null ? PlanRefusals.Reason : null)) is { } refusal)
+        if ((AuthorizeChange(cancel.Actor, work.At) ?? (reason is null ? PlanRefusals.Reason : null)) is { } refusal)
         {
             return Refuse(refusal);
         }
 
-        CallOff(draft, GatheringState.Cancelled, reason);
+        CallOff(work, GatheringState.Cancelled, reason);
         if (cancel.Quiet)
         {
-            draft.Add(SqlWrite.May($"update gathering set cancelled_quietly = 1 where id = {room.Id}"));
+            work.Add(SqlWrite.May($"update gathering set cancelled_quietly = 1 where id = {room.Id}"));
         }
         else
         {
-            NotifyInvited(draft, Urgency.Soon, Notification.Place, cancel.Actor);
+            NotifyInvited(work, Urgency.Soon, Notification.Place, cancel.Actor);
         }
 
-        draft.Audit(cancel.Actor.Member, PlanActions.Cancel, room.Id);
-        return Done with { At = draft.At };
+        work.Audit(cancel.Actor.Member, PlanActions.Cancel, room.Id);
+        return Done with { At = work.At };
     }
 
     /// <summary>Whether no chair came within the wait, or by the planned end if that is sooner.</summary>
@@ -142,34 +142,34 @@ public sealed class Planning(Room room)
         && (now >= room.EndsAt || now >= room.Terms.OpenedAt + PlanRules.WaitForChair)
         && !room.Chairing.WasChaired;
 
-    public void EndAsNotHeld(Draft draft)
+    public void EndAsNotHeld(UnitOfWork work)
     {
-        room.Lifecycle.EndLog(draft, actor: null);
-        CallOff(draft, GatheringState.NotHeld, reason: null);
-        draft.Audit("hub", PlanActions.NotHeld, room.Id);
+        room.Lifecycle.EndLog(work, actor: null);
+        CallOff(work, GatheringState.NotHeld, reason: null);
+        work.Audit("hub", PlanActions.NotHeld, room.Id);
     }
 
     // Clearing the opening time and the roster keeps the meeting and its absences out of all statistics.
-    public void CallOff(Draft draft, GatheringState state, string? reason)
+    public void CallOff(UnitOfWork work, GatheringState state, string? reason)
     {
-        room.SetTerms(draft, room.Terms with { State = state, OpenedAt = null, ClosedAt = draft.At });
-        ForgetReplies(draft);
-        draft.Add(SqlWrite.May($"delete from roster_line where gathering = {room.Id}"));
-        draft.Add(
+        room.SetTerms(work, room.Terms with { State = state, OpenedAt = null, ClosedAt = work.At });
+        ForgetReplies(work);
+        work.Add(SqlWrite.May($"delete from roster_line where gathering = {room.Id}"));
+        work.Add(
             SqlWrite.May(
                 $"update gathering set frozen = 0, cancel_reason = {reason}, revision = revision + 1 where id = {room.Id}"
             )
         );
-        QueueDutyRecalculation(draft);
-        draft.News.Add(("closed", null));
+        QueueDutyRecalculation(work);
+        work.News.Add(("closed", null));
     }
 
     // A meeting can be planned to fulfil last year's duty, which stays open only while it is planned. So recompute it.
-    private void QueueDutyRecalculation(Draft draft)
+    private void QueueDutyRecalculation(UnitOfWork work)
     {
         if (room.Info.ForYear is not null)
         {
-            draft.Add(new GatheringTouched());
+            work.Add(new GatheringTouched());
         }
     }
 
@@ -190,18 +190,18 @@ public sealed class Planning(Room room)
         return opensAt <= now || opensAt > latest ? GatheringRefusals.OpensAtPast : null;
     }
 
-    private void ForgetReplies(Draft draft)
+    private void ForgetReplies(UnitOfWork work)
     {
-        draft.Add(SqlWrite.May($"delete from meeting_reply where gathering = {room.Id}"));
-        draft.Add(SqlWrite.May($"delete from excuse where gathering = {room.Id}"));
-        draft.Add(SqlWrite.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
+        work.Add(SqlWrite.May($"delete from meeting_reply where gathering = {room.Id}"));
+        work.Add(SqlWrite.May($"delete from excuse where gathering = {room.Id}"));
+        work.Add(SqlWrite.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
     }
 
-    private void NotifyInvited(Draft draft, Urgency urgency, string place, Actor actor)
+    private void NotifyInvited(UnitOfWork work, Urgency urgency, string place, Actor actor)
     {
-        var line = $"{place}/{draft.At.ToUnixTimeMilliseconds()}";
+        var line = $"{place}/{work.At.ToUnixTimeMilliseconds()}";
         Sql members =
             $"select distinct w.member from ({Rosters.Invited(room.Info)}) w where w.member <> {actor.Member}";
-        draft.Add(SqlWrite.May(InboxLines.Add(members, line, urgency, place, draft.At)));
+        work.Add(SqlWrite.May(InboxLines.Add(members, line, urgency, place, work.At)));
     }
 }

@@ -6,13 +6,13 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The part of a meeting's room that decides poll commands: officers prepare, open and close a poll, and members answer
 /// it. A poll only gathers opinions; formal votes are handled elsewhere. A named poll stores each ballot, while an
-/// anonymous one never links a choice to a member. Writes go into the draft, which the grain commits.
+/// anonymous one never links a choice to a member. Writes go into the unit of work, which the grain commits.
 /// </summary>
 public sealed class Polling(Room room)
 {
     public PollsState Polls { get; } = new();
 
-    public RoomAnswer DecidePrepare(PreparePoll prepare, Draft draft)
+    public RoomAnswer DecidePrepare(PreparePoll prepare, UnitOfWork work)
     {
         if (prepare.Form.CleanOrNull() is not { } form)
         {
@@ -34,13 +34,13 @@ public sealed class Polling(Room room)
             return Refuse(PollRefusals.TooMany);
         }
 
-        Put(draft, new PollDraft(form.Id, form));
-        draft.Audit(prepare.Actor.Member, PollActions.Prepare, room.Info.Id, form.Id);
-        return Done with { At = draft.At };
+        Put(work, new PollDraft(form.Id, form));
+        work.Audit(prepare.Actor.Member, PollActions.Prepare, room.Info.Id, form.Id);
+        return Done with { At = work.At };
     }
 
     /// <summary>Deletes a prepared poll. It succeeds even if the poll is already gone.</summary>
-    public RoomAnswer DecideDrop(DropPoll drop, Draft draft)
+    public RoomAnswer DecideDrop(DropPoll drop, UnitOfWork work)
     {
         if (Polls.Opened(drop.Poll) is not null)
         {
@@ -49,21 +49,21 @@ public sealed class Polling(Room room)
 
         if (Polls.Prepared(drop.Poll) is not null)
         {
-            Put(draft, new PollDraft(drop.Poll, Form: null));
-            draft.Audit(drop.Actor.Member, PollActions.Drop, room.Info.Id, drop.Poll);
+            Put(work, new PollDraft(drop.Poll, Form: null));
+            work.Audit(drop.Actor.Member, PollActions.Drop, room.Info.Id, drop.Poll);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    public RoomAnswer DecideOpenPoll(OpenPoll open, Draft draft)
+    public RoomAnswer DecideOpenPoll(OpenPoll open, UnitOfWork work)
     {
         if (Polls.Opened(open.Poll) is { } running)
         {
-            return Done with { Seq = running.Seq, At = draft.At };
+            return Done with { Seq = running.Seq, At = work.At };
         }
 
         if (Polls.Prepared(open.Poll) is not { } form)
@@ -76,14 +76,14 @@ public sealed class Polling(Room room)
             return Refuse(PollRefusals.Voters);
         }
 
-        Put(draft, new PollDraft(form.Id, Form: null));
+        Put(work, new PollDraft(form.Id, Form: null));
         var eligible = room.Attendance.People.Count(w => ValidateBallot(w, form) is null);
         return room.Log.WriteAudited(
-            draft,
+            work,
             new Entry(
-                draft.NextSeq,
+                work.NextSeq,
                 EntryKind.PollOpened,
-                draft.At,
+                work.At,
                 open.Actor.Member,
                 open.Actor.Name,
                 Value: eligible,
@@ -93,7 +93,7 @@ public sealed class Polling(Room room)
         );
     }
 
-    public RoomAnswer DecideClosePoll(ClosePoll close, Draft draft)
+    public RoomAnswer DecideClosePoll(ClosePoll close, UnitOfWork work)
     {
         if (Polls.Opened(close.Poll) is not { } poll)
         {
@@ -102,16 +102,16 @@ public sealed class Polling(Room room)
 
         if (poll.Closed)
         {
-            return Done with { Seq = poll.Seq, At = draft.At };
+            return Done with { Seq = poll.Seq, At = work.At };
         }
 
-        var seq = draft.NextSeq;
-        EndPoll(draft, poll, close.Actor.Member);
-        draft.Audit(close.Actor.Member, PollActions.Close, room.Info.Id, $"{poll.Seq}");
-        return Done with { Seq = seq, At = draft.At };
+        var seq = work.NextSeq;
+        EndPoll(work, poll, close.Actor.Member);
+        work.Audit(close.Actor.Member, PollActions.Close, room.Info.Id, $"{poll.Seq}");
+        return Done with { Seq = seq, At = work.At };
     }
 
-    public RoomAnswer DecideVote(Vote vote, Draft draft)
+    public RoomAnswer DecideVote(Vote vote, UnitOfWork work)
     {
         if (!RequestId.IsValid(vote.ClientId))
         {
@@ -131,7 +131,7 @@ public sealed class Polling(Room room)
         // The device is retrying after a lost reply, possibly after the poll closed or after a newer ballot.
         if (poll.RepeatOf(who.Member, vote.ClientId, vote.Choices) is { } repeat)
         {
-            return Done with { At = draft.At, ClientId = vote.ClientId, Repeat = repeat };
+            return Done with { At = work.At, ClientId = vote.ClientId, Repeat = repeat };
         }
 
         var refusal =
@@ -146,23 +146,23 @@ public sealed class Polling(Room room)
         if (poll.Form.Anonymous)
         {
             poll.Secret.Add(who.Member, vote.ClientId, vote.Choices);
-            draft.Set(poll.Secret);
+            work.Set(poll.Secret);
         }
         else
         {
             if (poll.VoteOf(who.Member) is null)
             {
-                RewardAnswer(draft, poll, who.Member);
+                RewardAnswer(work, poll, who.Member);
             }
 
             var ballot = new Ballot(vote.Poll, who.Member, vote.ClientId, vote.Choices);
             poll.Add(ballot);
-            draft.Add(ballot);
+            work.Add(ballot);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
             ClientId = vote.ClientId,
         };
     }
@@ -176,11 +176,11 @@ public sealed class Polling(Room room)
         (who.Inside || who.LastSeen >= poll.At) && ValidateBallot(who, poll.Form) is null;
 
     // Answering a poll of one's own earns nothing, or one person could collect points alone.
-    private void RewardAnswer(Draft draft, OpenedPoll poll, string member)
+    private void RewardAnswer(UnitOfWork work, OpenedPoll poll, string member)
     {
         if (room.Info.Type.EarnsPoints() && member != poll.OpenedBy && room.Attendance.Find(member) is { Earns: true })
         {
-            draft.Add(new Award(member, PointRules.Poll, room.Earnings.SourceOf(poll.Seq), draft.At));
+            work.Add(new Award(member, PointRules.Poll, room.Earnings.SourceOf(poll.Seq), work.At));
         }
     }
 
@@ -188,21 +188,21 @@ public sealed class Polling(Room room)
     /// Logs the tally of each running poll that has changed. A poll whose counts were lost is closed, so that it can be
     /// held again.
     /// </summary>
-    public void PublishPolls(Draft draft)
+    public void PublishPolls(UnitOfWork work)
     {
         foreach (var poll in Polls.Running.Where(static p => p.Lost).ToList())
         {
-            EndPoll(draft, poll, actorId: null);
+            EndPoll(work, poll, actorId: null);
         }
 
         foreach (var poll in Polls.Running.Where(static p => !p.IsLogUpToDate))
         {
             room.Log.Write(
-                draft,
+                work,
                 new Entry(
-                    draft.NextSeq,
+                    work.NextSeq,
                     EntryKind.PollTally,
-                    draft.At,
+                    work.At,
                     Target: poll.Seq,
                     Value: poll.Turnout,
                     Tally: poll.Tally
@@ -211,15 +211,15 @@ public sealed class Polling(Room room)
         }
     }
 
-    public void EndPoll(Draft draft, OpenedPoll poll, string? actorId)
+    public void EndPoll(UnitOfWork work, OpenedPoll poll, string? actorId)
     {
         var tally = Polls.MayPublishTally(poll) ? poll.Counts : null;
         room.Log.Write(
-            draft,
+            work,
             new Entry(
-                draft.NextSeq,
+                work.NextSeq,
                 EntryKind.PollClosed,
-                draft.At,
+                work.At,
                 actorId,
                 Target: poll.Seq,
                 Value: poll.Turnout,
@@ -238,16 +238,16 @@ public sealed class Polling(Room room)
                 )
             )
             {
-                RewardAnswer(draft, poll, who.Member);
+                RewardAnswer(work, poll, who.Member);
             }
 
-            draft.End(poll.Secret);
+            work.End(poll.Secret);
         }
     }
 
-    private void Put(Draft draft, PollDraft poll)
+    private void Put(UnitOfWork work, PollDraft poll)
     {
-        draft.Add(poll);
+        work.Add(poll);
         Polls.Apply(poll);
     }
 }

@@ -9,33 +9,33 @@ namespace Grains.Gatherings;
 /// works while the meeting is only planned.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("prepare-poll")]
-public sealed record PreparePoll(Actor Actor, [property: Id(0)] PollForm Form) : RoomCommand(Actor), IOrder
+public sealed record PreparePoll(Actor Actor, [property: Id(0)] PollForm Form) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override Phase During => Phase.Planned | Phase.Open;
+    internal override Phase AllowedPhases => Phase.Planned | Phase.Open;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecidePrepare(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Polling.DecidePrepare(this, work);
 }
 
 /// <summary>Deletes a prepared poll.</summary>
 [GenerateSerializer, Immutable, Alias("drop-poll")]
-public sealed record DropPoll(Actor Actor, [property: Id(0)] string Poll) : RoomCommand(Actor), IOrder
+public sealed record DropPoll(Actor Actor, [property: Id(0)] string Poll) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override Phase During => Phase.Planned | Phase.Open;
+    internal override Phase AllowedPhases => Phase.Planned | Phase.Open;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideDrop(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Polling.DecideDrop(this, work);
 }
 
 /// <summary>Opens a prepared poll for answers.</summary>
 [GenerateSerializer, Immutable, Alias("open-poll")]
-public sealed record OpenPoll(Actor Actor, [property: Id(0)] string Poll) : RoomCommand(Actor), IOrder
+public sealed record OpenPoll(Actor Actor, [property: Id(0)] string Poll) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideOpenPoll(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Polling.DecideOpenPoll(this, work);
 }
 
 [GenerateSerializer, Immutable, Alias("close-poll")]
-public sealed record ClosePoll(Actor Actor, [property: Id(0)] string Poll) : RoomCommand(Actor), IOrder
+public sealed record ClosePoll(Actor Actor, [property: Id(0)] string Poll) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideClosePoll(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Polling.DecideClosePoll(this, work);
 }
 
 /// <summary>One member's ballot: indices of the chosen options. Never written to a log.</summary>
@@ -47,7 +47,7 @@ public sealed record Vote(
     [property: Id(2)] int[] Choices
 ) : RoomCommand(Actor), IBallot
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Polling.DecideVote(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Polling.DecideVote(this, work);
 
     /// <summary>Leaves out the choices, so that no log can show them.</summary>
     public override string ToString() => $"{nameof(Vote)} {Poll}";
@@ -202,15 +202,15 @@ public sealed class PollsState
     public OwnVote[] VotesOf(string member) =>
         [.. _opened.Values.OrderBy(static p => p.Seq).Select(p => p.VoteOf(member)).OfType<OwnVote>()];
 
-    public void Apply(PollDraft draft)
+    public void Apply(PollDraft work)
     {
-        if (draft.Form is { } form)
+        if (work.Form is { } form)
         {
-            _prepared[draft.Poll] = form;
+            _prepared[work.Poll] = form;
         }
         else
         {
-            _prepared.Remove(draft.Poll);
+            _prepared.Remove(work.Poll);
         }
     }
 

@@ -5,11 +5,11 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The part of a meeting's room that decides Q&amp;A commands: anyone inside asks a question, and officers merge or
 /// answer it. Up-voting and hiding work as for messages, in <see cref="Conversation"/>. Log entries and writes go into
-/// the draft, which the grain commits.
+/// the unit of work, which the grain commits.
 /// </summary>
 public sealed class QuestionTime(Room room)
 {
-    public RoomAnswer DecideAsk(AskQuestion ask, Draft draft)
+    public RoomAnswer DecideAsk(AskQuestion ask, UnitOfWork work)
     {
         if (!RequestId.IsValid(ask.ClientId))
         {
@@ -18,23 +18,23 @@ public sealed class QuestionTime(Room room)
 
         var text = PlainText.Clean(ask.Text);
         var said = new Utterance(EntryKind.Question, text);
-        if (room.Conversation.Posting.UsedIds.AnswerIfRepeat(ask.Actor, ask.ClientId, said, draft) is { } repeated)
+        if (room.Conversation.Posting.UsedIds.AnswerIfRepeat(ask.Actor, ask.ClientId, said, work) is { } repeated)
         {
             return repeated;
         }
 
         var refusal =
             room.Attendance.Find(ask.Actor.Member) is not { Inside: true } ? GatheringRefusals.NotInside
-            : room.Log.Fold.IsMuted(ask.Actor.Member) ? PostRefusals.Muted
+            : room.Log.Projection.IsMuted(ask.Actor.Member) ? PostRefusals.Muted
             : !room.Conversation.Rules.HasAccepted(ask.Actor.Member) ? PostRefusals.Rules
             : PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints ? FloorRefusals.QuestionText
-            : room.Log.Fold.Questions.Open >= RoomLimits.MaxQuestions ? FloorRefusals.QuestionTooMany
+            : room.Log.Projection.Questions.Open >= RoomLimits.MaxQuestions ? FloorRefusals.QuestionTooMany
             : room.Steering.AuthorizeWrite(ask.Actor)
                 ?? room.Conversation.Posting.SpendRateLimit(
                     ask.Actor.Member,
-                    room.Log.Fold.SlowSeconds,
+                    room.Log.Projection.SlowSeconds,
                     room.IsOfficer(ask.Actor),
-                    draft.At
+                    work.At
                 );
         if (refusal is not null)
         {
@@ -42,19 +42,19 @@ public sealed class QuestionTime(Room room)
         }
 
         var entry = new Entry(
-            draft.NextSeq,
+            work.NextSeq,
             EntryKind.Question,
-            draft.At,
+            work.At,
             ask.Actor.Member,
             ask.Actor.Name,
             ask.ClientId,
             Text: text
         );
-        room.Log.Write(draft, entry);
+        room.Log.Write(work, entry);
         return Done with { Seq = entry.Seq, At = entry.At, ClientId = ask.ClientId };
     }
 
-    public RoomAnswer DecideMerge(MergeQuestion merge, Draft draft)
+    public RoomAnswer DecideMerge(MergeQuestion merge, UnitOfWork work)
     {
         if (
             FindVisible(merge.Seq) is not { MergedInto: null, Answered: false }
@@ -69,17 +69,17 @@ public sealed class QuestionTime(Room room)
         {
             if (room.Conversation.Reactions.Set(merge.Into, QuestionState.UpVote, member, on: true))
             {
-                draft.Add(new ReactionWrite(merge.Into, member, QuestionState.UpVote, true, draft.At));
+                work.Add(new ReactionWrite(merge.Into, member, QuestionState.UpVote, true, work.At));
             }
         }
 
-        NotifyAuthors(FlowEvent.Merged, merge.Actor, [FindVisible(merge.Seq)!], draft);
+        NotifyAuthors(FlowEvent.Merged, merge.Actor, [FindVisible(merge.Seq)!], work);
         return room.Log.WriteAudited(
-            draft,
+            work,
             new Entry(
-                draft.NextSeq,
+                work.NextSeq,
                 EntryKind.QuestionMerged,
-                draft.At,
+                work.At,
                 merge.Actor.Member,
                 Target: merge.Seq,
                 Value: merge.Into
@@ -88,7 +88,7 @@ public sealed class QuestionTime(Room room)
         );
     }
 
-    public RoomAnswer DecideAnswer(AnswerQuestion answer, Draft draft)
+    public RoomAnswer DecideAnswer(AnswerQuestion answer, UnitOfWork work)
     {
         var text = PlainText.Clean(answer.Text, lines: true);
         if (FindVisible(answer.Seq) is not { MergedInto: null })
@@ -101,16 +101,16 @@ public sealed class QuestionTime(Room room)
             return Refuse(FloorRefusals.QuestionAnswer);
         }
 
-        var answered = room.Log.Fold.Questions.All.Where(it =>
+        var answered = room.Log.Projection.Questions.All.Where(it =>
             it.Entry.Seq == answer.Seq || it.MergedInto == answer.Seq
         );
-        NotifyAuthors(FlowEvent.Answered, answer.Actor, answered, draft);
+        NotifyAuthors(FlowEvent.Answered, answer.Actor, answered, work);
         return room.Log.WriteAudited(
-            draft,
+            work,
             new Entry(
-                draft.NextSeq,
+                work.NextSeq,
                 EntryKind.QuestionAnswered,
-                draft.At,
+                work.At,
                 answer.Actor.Member,
                 answer.Actor.Name,
                 Target: answer.Seq,
@@ -121,17 +121,17 @@ public sealed class QuestionTime(Room room)
     }
 
     // The notification names only the meeting's topic, because what is said in a meeting must not leave it.
-    private void NotifyAuthors(FlowEvent outcome, Actor actor, IEnumerable<QuestionState> questions, Draft draft)
+    private void NotifyAuthors(FlowEvent outcome, Actor actor, IEnumerable<QuestionState> questions, UnitOfWork work)
     {
-        if (!draft.IsTrial)
+        if (!work.IsTrial)
         {
             var notice = new FlowNotice(Flow.Question, outcome, room.Info.Topic, $"/room/{room.Info.Id}?questions");
             var authors = questions.Select(static it => it.Entry.Author!).Where(static it => !Guests.IsGuest(it));
-            draft.Add(notice.Send(authors, actor.Member, draft.At), actor.Member);
+            work.Add(notice.Send(authors, actor.Member, work.At), actor.Member);
         }
     }
 
     /// <summary>Returns the question unless it is missing or hidden.</summary>
     private QuestionState? FindVisible(long seq) =>
-        room.Log.Fold.Questions.Find(seq) is { Hidden: false } question ? question : null;
+        room.Log.Projection.Questions.Find(seq) is { Hidden: false } question ? question : null;
 }

@@ -8,25 +8,25 @@ namespace Grains.Gatherings;
 public sealed record AskQuestion(Actor Actor, [property: Id(0)] string ClientId, [property: Id(1)] string Text)
     : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Questions.DecideAsk(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Questions.DecideAsk(this, work);
 }
 
 /// <summary>Merges one question into another. Anyone who up-voted either counts once.</summary>
 [GenerateSerializer, Immutable, Alias("merge-question")]
 public sealed record MergeQuestion(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] long Into)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Questions.DecideMerge(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Questions.DecideMerge(this, work);
 }
 
 /// <summary>Marks a question as answered. <paramref name="Text"/> is empty if it was answered orally.</summary>
 [GenerateSerializer, Immutable, Alias("answer-question")]
 public sealed record AnswerQuestion(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] string Text)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Questions.DecideAnswer(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Questions.DecideAnswer(this, work);
 }
 
 /// <summary>A question's current state: its log entry, updated by later entries.</summary>

@@ -18,9 +18,9 @@ public enum RecordingState
 
 /// <summary>The chair's command to start or stop recording.</summary>
 [GenerateSerializer, Immutable, Alias("set-recording")]
-public sealed record SetRecording(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOrder
+public sealed record SetRecording(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Recording.DecideRecording(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Recording.DecideRecording(this, work);
 }
 
 /// <summary>

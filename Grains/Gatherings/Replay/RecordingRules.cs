@@ -28,7 +28,7 @@ public sealed class RecordingRules(Room room)
             && (vote.Rule != VoteRule.Resolution || VoteTopics.IsPersonal(vote.Topic))
         );
 
-    public RoomAnswer DecideRecording(SetRecording set, Draft draft)
+    public RoomAnswer DecideRecording(SetRecording set, UnitOfWork work)
     {
         if (room.Chairing.AuthorizeChair(set.Actor) is { } notChair)
         {
@@ -37,7 +37,7 @@ public sealed class RecordingRules(Room room)
 
         if (set.On == (room.Proceedings.Recording == RecordingState.On) && room.Proceedings.RecordingPaused is null)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         if (set.On && ValidateRecording() is { } refusal)
@@ -55,19 +55,19 @@ public sealed class RecordingRules(Room room)
         // A presenter is looking at what they share, and would not notice that it is now recorded.
         if (set.On && room.Proceedings.Screen?.By != set.Actor.Member)
         {
-            room.Feeds.EndScreen(draft);
+            room.Feeds.EndScreen(work);
         }
 
         room.SetProceedings(
-            draft,
+            work,
             room.Proceedings with
             {
                 Recording = set.On ? RecordingState.On : RecordingState.Off,
                 RecordingPaused = null,
             }
         );
-        draft.Audit(set.Actor.Member, set.On ? RecordingActions.Start : RecordingActions.Stop, room.Id);
-        return Done with { At = draft.At };
+        work.Audit(set.Actor.Member, set.On ? RecordingActions.Start : RecordingActions.Stop, room.Id);
+        return Done with { At = work.At };
     }
 
     /// <summary>
@@ -84,11 +84,11 @@ public sealed class RecordingRules(Room room)
     }
 
     /// <summary>Ends a recording that may not or cannot go on. Only the chair begins it again.</summary>
-    public void CheckRecording(Draft draft)
+    public void CheckRecording(UnitOfWork work)
     {
         if (room.Proceedings.Recording == RecordingState.On && (IsAboutPeople || CannotStoreSound))
         {
-            StopRecording(draft, IsAboutPeople ? RecordingState.Barred : RecordingState.Failed);
+            StopRecording(work, IsAboutPeople ? RecordingState.Barred : RecordingState.Failed);
         }
     }
 
@@ -100,11 +100,11 @@ public sealed class RecordingRules(Room room)
         : CannotStoreSound ? RecordingRefusals.Disk
         : null;
 
-    public void StopRecording(Draft draft, RecordingState why)
+    public void StopRecording(UnitOfWork work, RecordingState why)
     {
         if (room.Proceedings is { Recording: RecordingState.On } or { RecordingPaused: true })
         {
-            room.SetProceedings(draft, room.Proceedings with { Recording = why, RecordingPaused = null });
+            room.SetProceedings(work, room.Proceedings with { Recording = why, RecordingPaused = null });
         }
     }
 }

@@ -26,7 +26,7 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
     }
 
     /// <summary>When the meeting closes, flags everybody whom a roster frozen now would leave out.</summary>
-    internal static void Mark(GatheringInfo info, Draft draft)
+    internal static void Mark(GatheringInfo info, UnitOfWork work)
     {
         if (info.InvitesByList() && info.Type != GatheringType.Secretaries)
         {
@@ -34,10 +34,10 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
         }
 
         Sql secretaries =
-            $"select o.member from office o where o.role in ('Secretary', 'Deputy') and {Rosters.Held($"{draft.At}")}";
+            $"select o.member from office o where o.role in ('Secretary', 'Deputy') and {Rosters.Held($"{work.At}")}";
         Sql keeping =
-            info.Type == GatheringType.Secretaries ? secretaries : Rosters.Invited(info with { OpensAt = draft.At });
-        draft.Add(
+            info.Type == GatheringType.Secretaries ? secretaries : Rosters.Invited(info with { OpensAt = work.At });
+        work.Add(
             SqlWrite.May(
                 $"""
                 update roster_line set lapsed = 1 where gathering = {info.Id}

@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// Runs the rounds of opinions (大家说) of one gathering. In a round the chair asks a question, members write anonymous
 /// opinions and judge each other's, and the result is a ranking. This class opens, times and closes rounds and checks
 /// who may take part; <see cref="RoundPlay"/> does the writing and judging. It runs in the gathering grain's turns, and
-/// collects its database writes in the turn's <see cref="Draft"/>.
+/// collects its database writes in the turn's <see cref="UnitOfWork"/>.
 /// </summary>
 public sealed class OpinionRounds(Room room)
 {
@@ -51,13 +51,13 @@ public sealed class OpinionRounds(Room room)
     /// Gives a running round the time back that an outage took. Every turn begins with this, because the first commit
     /// erases the evidence of the outage.
     /// </summary>
-    public void AddOutage(Draft draft)
+    public void AddOutage(UnitOfWork work)
     {
         (var outage, _outage) = (_outage, TimeSpan.Zero);
         if (outage > TimeSpan.Zero && Running is { } round)
         {
-            Prolong(draft, round, outage);
-            Publish(draft);
+            Prolong(work, round, outage);
+            Publish(work);
         }
     }
 
@@ -70,13 +70,13 @@ public sealed class OpinionRounds(Room room)
         }
     }
 
-    public RoomAnswer Open(OpenRound open, Draft draft)
+    public RoomAnswer Open(OpenRound open, UnitOfWork work)
     {
         var question = PlainText.Clean(open.Question);
         if (_rounds.Find(it => it.Request == open.ClientId && it.AskedBy == open.Actor.Member) is { } known)
         {
             var repeat = (known.Question, known.Minutes) == (question, open.Minutes) ? Repeat.Same : Repeat.Changed;
-            return Done with { Seq = known.Seq, At = draft.At, Repeat = repeat };
+            return Done with { Seq = known.Seq, At = work.At, Repeat = repeat };
         }
 
         if ((room.Chairing.AuthorizeChair(open.Actor) ?? CheckOpening(open, question)) is { } refusal)
@@ -84,30 +84,30 @@ public sealed class OpinionRounds(Room room)
             return Refuse(refusal);
         }
 
-        PublishAll(draft);
+        PublishAll(work);
         var length = TimeSpan.FromMinutes(open.Minutes);
         var round = new RoundRow(
             _rounds.Count + 1,
             open.ClientId,
-            draft.NextSeq,
+            work.NextSeq,
             question,
             open.Minutes,
             open.Actor.Member,
-            draft.At,
-            draft.At + (length * RoundLimits.WritingShare),
-            draft.At + length,
+            work.At,
+            work.At + (length * RoundLimits.WritingShare),
+            work.At + length,
             RoundStage.Writing,
             People: null,
             Version: 0
         );
         _rounds.Add(round);
-        draft.Add(round);
+        work.Add(round);
         _play = new RoundPlay(room.Id, round.Number, new RoundSecrets(), Random.Shared);
-        _play.Seal(draft);
-        return PublishAndAudit(open, RoundActions.Open, draft) with { Seq = round.Seq };
+        _play.Seal(work);
+        return PublishAndAudit(open, RoundActions.Open, work) with { Seq = round.Seq };
     }
 
-    public RoomAnswer Extend(ExtendRound extend, Draft draft)
+    public RoomAnswer Extend(ExtendRound extend, UnitOfWork work)
     {
         if (room.Chairing.AuthorizeChair(extend.Actor) is { } refusal)
         {
@@ -127,14 +127,14 @@ public sealed class OpinionRounds(Room room)
         var more = round.OpenedAt.AddMinutes(extend.Minutes) - round.EndsAt;
         if (more <= TimeSpan.Zero)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
-        Prolong(draft, round, more);
-        return PublishAndAudit(extend, RoundActions.Time, draft);
+        Prolong(work, round, more);
+        return PublishAndAudit(extend, RoundActions.Time, work);
     }
 
-    public RoomAnswer Advance(AdvanceRound advance, Draft draft)
+    public RoomAnswer Advance(AdvanceRound advance, UnitOfWork work)
     {
         if (room.Chairing.AuthorizeChair(advance.Actor) is { } refusal)
         {
@@ -148,31 +148,31 @@ public sealed class OpinionRounds(Room room)
 
         if (round.Stage >= advance.To)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         switch (advance.To)
         {
             case RoundStage.Judging:
-                EndWriting(draft, round);
-                return PublishAndAudit(advance, RoundActions.Time, draft);
+                EndWriting(work, round);
+                return PublishAndAudit(advance, RoundActions.Time, work);
             case RoundStage.Closed:
-                Close(draft, round);
-                return PublishAndAudit(advance, RoundActions.Close, draft);
+                Close(work, round);
+                return PublishAndAudit(advance, RoundActions.Close, work);
             case RoundStage.Published when !round.IsRunning:
-                PublishAll(draft);
-                return PublishAndAudit(advance, RoundActions.Publish, draft);
+                PublishAll(work);
+                return PublishAndAudit(advance, RoundActions.Publish, work);
             default:
                 return Refuse(advance.To == RoundStage.Published ? RoundRefusals.Running : CommonRefusals.Invalid);
         }
     }
 
-    public RoomAnswer Move(RoundMove move, Draft draft)
+    public RoomAnswer Move(RoundMove move, UnitOfWork work)
     {
         var member = move.Actor.Member;
         if (room.Attendance.Find(member) is not { Inside: true } who)
         {
-            return Refuse(room.Knows(move.Actor) ? GatheringRefusals.NotInside : CommonRefusals.NotFound);
+            return Refuse(room.IsVisibleTo(move.Actor) ? GatheringRefusals.NotInside : CommonRefusals.NotFound);
         }
 
         if (Running is not { } round || round.Number != move.Round || _play is null)
@@ -185,7 +185,7 @@ public sealed class OpinionRounds(Room room)
             return Refuse(RoundRefusals.NotOnRoster);
         }
 
-        DropUnanswered(draft);
+        DropUnanswered(work);
         _play.IsWriting = round.Stage == RoundStage.Writing;
         _play.SavesJudgments = room.Attendance.MembersInside > LargeRoom;
         if (move is GiveOpinion { Named: true })
@@ -194,41 +194,41 @@ public sealed class OpinionRounds(Room room)
         }
 
         var cannotWrite =
-            room.Log.Fold.IsMuted(member) ? PostRefusals.Muted
+            room.Log.Projection.IsMuted(member) ? PostRefusals.Muted
             : !room.Conversation.Rules.HasAccepted(member) ? PostRefusals.Rules
             : null;
-        return _play.Decide(move, draft, cannotWrite);
+        return _play.Decide(move, work, cannotWrite);
     }
 
     /// <summary>
     /// Ends the writing or the round when its time is up. A round whose encrypted state was lost is closed, so that it
     /// can be held again.
     /// </summary>
-    public void OnTick(Draft draft)
+    public void OnTick(UnitOfWork work)
     {
-        DropUnanswered(draft);
-        if (Running is { } round && (_play is null || draft.At >= round.EndsAt))
+        DropUnanswered(work);
+        if (Running is { } round && (_play is null || work.At >= round.EndsAt))
         {
-            Close(draft, round);
+            Close(work, round);
         }
-        else if (Running is { Stage: RoundStage.Writing } writing && draft.At >= writing.WritingEndsAt)
+        else if (Running is { Stage: RoundStage.Writing } writing && work.At >= writing.WritingEndsAt)
         {
-            EndWriting(draft, writing);
+            EndWriting(work, writing);
         }
 
-        Publish(draft);
+        Publish(work);
     }
 
     /// <summary>When the gathering ends, closes the running round and publishes every result.</summary>
-    public void EndAll(Draft draft)
+    public void EndAll(UnitOfWork work)
     {
         if (Running is { } round)
         {
-            Close(draft, round);
+            Close(work, round);
         }
 
-        PublishAll(draft);
-        Publish(draft);
+        PublishAll(work);
+        Publish(work);
     }
 
     private static bool MayTakePart(Attendee who) => who.Line is not null && !Guests.IsGuest(who.Member);
@@ -245,48 +245,48 @@ public sealed class OpinionRounds(Room room)
         : _rounds.Count >= RoundLimits.MaxRounds ? RoundRefusals.TooMany
         : null;
 
-    private void DropUnanswered(Draft draft)
+    private void DropUnanswered(UnitOfWork work)
     {
-        Array.ForEach(_unanswered, id => draft.Add(new OpinionRows(room.Id, _rounds.Count).Delete(id)));
+        Array.ForEach(_unanswered, id => work.Add(new OpinionRows(room.Id, _rounds.Count).Delete(id)));
         _unanswered = [];
     }
 
-    private void Prolong(Draft draft, RoundRow round, TimeSpan more)
+    private void Prolong(UnitOfWork work, RoundRow round, TimeSpan more)
     {
         var writingEndsAt = round.Stage == RoundStage.Writing ? round.WritingEndsAt + more : round.WritingEndsAt;
-        Put(draft, round with { WritingEndsAt = writingEndsAt, EndsAt = round.EndsAt + more });
+        Put(work, round with { WritingEndsAt = writingEndsAt, EndsAt = round.EndsAt + more });
     }
 
-    private void EndWriting(Draft draft, RoundRow round)
+    private void EndWriting(UnitOfWork work, RoundRow round)
     {
-        _play?.ReleaseAll(draft);
-        new OpinionRows(room.Id, round.Number).ForgetOrder(draft, round.OpenedAt);
-        Put(draft, round with { Stage = RoundStage.Judging, WritingEndsAt = draft.At });
+        _play?.ReleaseAll(work);
+        new OpinionRows(room.Id, round.Number).ForgetOrder(work, round.OpenedAt);
+        Put(work, round with { Stage = RoundStage.Judging, WritingEndsAt = work.At });
     }
 
-    private void Close(Draft draft, RoundRow round)
+    private void Close(UnitOfWork work, RoundRow round)
     {
-        DropUnanswered(draft);
+        DropUnanswered(work);
         var rows = new OpinionRows(room.Id, round.Number);
         if (_play is null)
         {
-            draft.Add(rows.WithoutOrder());
+            work.Add(rows.WithoutOrder());
         }
         else
         {
-            _play.ReleaseAll(draft);
+            _play.ReleaseAll(work);
             foreach (var result in OpinionResult.GetAll(_play.Box))
             {
-                draft.Add(rows.Store(result));
+                work.Add(rows.Store(result));
             }
 
-            Reward(draft, round, _play.Box);
+            Reward(work, round, _play.Box);
         }
 
-        rows.ForgetOrder(draft, round.OpenedAt);
-        draft.Set(new BallotCount(rows.SealName, Counts: null));
+        rows.ForgetOrder(work, round.OpenedAt);
+        work.Set(new BallotCount(rows.SealName, Counts: null));
         var stage = _play?.Opinions == 0 ? RoundStage.Empty : RoundStage.Closed;
-        Put(draft, round with { Stage = stage, EndsAt = draft.At, People = _play?.Box.People });
+        Put(work, round with { Stage = stage, EndsAt = work.At, People = _play?.Box.People });
         _play = null;
     }
 
@@ -294,7 +294,7 @@ public sealed class OpinionRounds(Room room)
     /// Awards a study point for taking part. The ledger of points names who earned one. Where that would reveal how
     /// they judged or what they wrote, everybody who could have taken part earns it, as in an anonymous poll.
     /// </summary>
-    private void Reward(Draft draft, RoundRow round, RoundSecrets box)
+    private void Reward(UnitOfWork work, RoundRow round, RoundSecrets box)
     {
         if (!room.Info.Type.EarnsPoints() || box.People == 0)
         {
@@ -308,29 +308,29 @@ public sealed class OpinionRounds(Room room)
         {
             if ((wouldReveal && CouldTakePart(who, round)) || box.FindParticipant(who.Member) is { TookPart: true })
             {
-                draft.Add(new Award(who.Member, PointRules.Poll, room.Earnings.SourceOf(round.Seq), draft.At));
+                work.Add(new Award(who.Member, PointRules.Poll, room.Earnings.SourceOf(round.Seq), work.At));
             }
         }
     }
 
-    private void PublishAll(Draft draft)
+    private void PublishAll(UnitOfWork work)
     {
         foreach (var round in _rounds.FindAll(static it => it.Stage == RoundStage.Closed))
         {
-            Put(draft, round with { Stage = RoundStage.Published });
+            Put(work, round with { Stage = RoundStage.Published });
         }
     }
 
-    private void Put(Draft draft, RoundRow round) => draft.Add(_rounds[round.Number - 1] = round);
+    private void Put(UnitOfWork work, RoundRow round) => work.Add(_rounds[round.Number - 1] = round);
 
-    private RoomAnswer PublishAndAudit(RoomCommand order, string action, Draft draft)
+    private RoomAnswer PublishAndAudit(RoomCommand order, string action, UnitOfWork work)
     {
-        Publish(draft);
-        draft.Audit(order.Actor.Member, action, room.Id, $"{_rounds.Count}");
-        return Done with { At = draft.At };
+        Publish(work);
+        work.Audit(order.Actor.Member, action, room.Id, $"{_rounds.Count}");
+        return Done with { At = work.At };
     }
 
-    private void Publish(Draft draft)
+    private void Publish(UnitOfWork work)
     {
         if (_rounds is not [.., var last])
         {
@@ -348,7 +348,7 @@ public sealed class OpinionRounds(Room room)
         );
         if (notice != room.Proceedings.Round)
         {
-            room.SetProceedings(draft, room.Proceedings with { Round = notice });
+            room.SetProceedings(work, room.Proceedings with { Round = notice });
         }
 
         long ToWallClock(DateTimeOffset time) => (time + room.Terms.ClockSet).ToUnixTimeMilliseconds();

@@ -99,16 +99,16 @@ public sealed class OpinionRows(string gathering, int round)
     /// Afterwards nothing stored says which opinions came in together, or in which order the room's people accepted the posting
     /// rules, which they do just before they write.
     /// </summary>
-    public void ForgetOrder(Draft draft, DateTimeOffset openedAt)
+    public void ForgetOrder(UnitOfWork work, DateTimeOffset openedAt)
     {
         Sql consents = $"""
             at >= {HubCalendar.Usual.FirstMoment(openedAt, daysAgo: 0)}
                 and member in (select member from roster_line where gathering = {gathering})
             """;
-        draft.Add(SqlWrite.May($"update opinion set batch = 1 where {InRound}"));
-        draft.Rewrites =
+        work.Add(SqlWrite.May($"update opinion set batch = 1 where {InRound}"));
+        work.Rewrites =
         [
-            .. draft.Rewrites,
+            .. work.Rewrites,
             (UnorderedTable.Opinions, InRound),
             (UnorderedTable.PostingConsents, consents),
         ];

@@ -39,27 +39,27 @@ public sealed record OpenRound(
     [property: Id(0)] string ClientId,
     [property: Id(1)] string Question,
     [property: Id(2)] int Minutes
-) : RoomCommand(Actor), IOrder
+) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Open(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Rounds.Open(this, work);
 }
 
 /// <summary>Extends the round to this many minutes in all, if that is longer than before.</summary>
 [GenerateSerializer, Immutable, Alias("extend-round")]
 public sealed record ExtendRound(Actor Actor, [property: Id(0)] int Round, [property: Id(1)] int Minutes)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Extend(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Rounds.Extend(this, work);
 }
 
 /// <summary>Takes the round to a later stage now.</summary>
 [GenerateSerializer, Immutable, Alias("advance-round")]
 public sealed record AdvanceRound(Actor Actor, [property: Id(0)] int Round, [property: Id(1)] RoundStage To)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Advance(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Rounds.Advance(this, work);
 }
 
 /// <summary>
@@ -68,7 +68,7 @@ public sealed record AdvanceRound(Actor Actor, [property: Id(0)] int Round, [pro
 [GenerateSerializer, Immutable, Alias("round-move")]
 public abstract record RoundMove(Actor Actor, [property: Id(0)] int Round) : RoomCommand(Actor)
 {
-    internal sealed override RoomAnswer DecideIn(Room room, Draft draft) => room.Rounds.Move(this, draft);
+    internal sealed override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Rounds.Move(this, work);
 
     /// <summary>Leaves out who did what, so that no log can show it.</summary>
     public sealed override string ToString() => GetType().Name;

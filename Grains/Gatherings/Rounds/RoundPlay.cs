@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The rules of writing, joining and judging opinions in one running round. It changes the round's secret state in
-/// <see cref="RoundSecrets"/> and adds the database writes to the turn's <see cref="Draft"/>. The caller has checked that
+/// <see cref="RoundSecrets"/> and adds the database writes to the turn's <see cref="UnitOfWork"/>. The caller has checked that
 /// the member may take part.
 /// </summary>
 internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, Random random)
@@ -25,17 +25,17 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
     public int Opinions => box.Cards.Count(static it => it.Text is not null);
 
     /// <param name="cannotWrite">The refusal to give if the member tries to write, such as for a muted member.</param>
-    public RoomAnswer Decide(RoundMove move, Draft draft, Refusal? cannotWrite = null)
+    public RoomAnswer Decide(RoundMove move, UnitOfWork work, Refusal? cannotWrite = null)
     {
         var player = box.FindParticipant(move.Actor.Member) ?? new RoundParticipant();
         var (tookPart, before) = (player.TookPart, StateOf(player));
         var refusal = move switch
         {
-            GiveOpinion give => Give(player, give, cannotWrite, draft),
+            GiveOpinion give => Give(player, give, cannotWrite, work),
             JoinOpinion join => Join(player, join),
-            WithdrawOpinion withdraw => Withdraw(player, withdraw, draft),
-            JudgeOpinion judge => Judge(player, judge, draft.At),
-            DealOpinion deal => Deal(player, deal.More, draft.At),
+            WithdrawOpinion withdraw => Withdraw(player, withdraw, work),
+            JudgeOpinion judge => Judge(player, judge, work.At),
+            DealOpinion deal => Deal(player, deal.More, work.At),
             _ => null,
         };
         if (refusal is not null)
@@ -47,25 +47,25 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         {
             box.SetParticipant(move.Actor.Member, player);
             box.People += (player.TookPart ? 1 : 0) - (tookPart ? 1 : 0);
-            Seal(draft);
+            Seal(work);
         }
 
         var alike = move is ViewRound { Typed.Length: > 0 } look ? FindSimilar(look.Typed) : null;
-        return Done with { At = draft.At, Hand = HandOf(player) with { Alike = alike } };
+        return Done with { At = work.At, Hand = HandOf(player) with { Alike = alike } };
     }
 
     /// <summary>Has the round's state stored, encrypted, when the turn commits.</summary>
-    public void Seal(Draft draft) => draft.Set(_rows.SealName, box.Seal);
+    public void Seal(UnitOfWork work) => work.Set(_rows.SealName, box.Seal);
 
     /// <summary>
     /// Unsigned opinions are released in batches, so that somebody who sees a neighbour submit one does not learn which
     /// it was. Signed ones hide nobody, and so do not count towards the batch.
     /// </summary>
-    private void ReleaseFullBatch(Draft draft)
+    private void ReleaseFullBatch(UnitOfWork work)
     {
         if (box.Cards.Count(static it => it is { IsWaiting: true, Author: null }) >= RoundLimits.MinAnonymousGroup)
         {
-            ReleaseAll(draft);
+            ReleaseAll(work);
         }
     }
 
@@ -73,7 +73,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
     /// Releases every waiting opinion. A signed one loses its signature if the name would leave too few possible
     /// authors for the unsigned ones.
     /// </summary>
-    public void ReleaseAll(Draft draft)
+    public void ReleaseAll(UnitOfWork work)
     {
         var unsigned = box.Cards.Count(static it => it is { Text: not null, Author: null });
         foreach (
@@ -81,22 +81,22 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         )
         {
             card.Author = unsigned is > 0 and < RoundLimits.MinPossibleAuthors ? null : card.Author;
-            Release(card, draft);
+            Release(card, work);
         }
 
-        Seal(draft);
+        Seal(work);
     }
 
     private static (OpinionCard?, OpinionCard?, OpinionCard?, Stance) StateOf(RoundParticipant player) =>
         (player.Own, player.Dealt, player.Last, player.LastStance);
 
-    private void Release(OpinionCard card, Draft draft)
+    private void Release(OpinionCard card, UnitOfWork work)
     {
         card.IsReleased = true;
-        draft.Add(_rows.Insert(card, batch: box.Cards.Count));
+        work.Add(_rows.Insert(card, batch: box.Cards.Count));
     }
 
-    private Refusal? Give(RoundParticipant player, GiveOpinion give, Refusal? cannotWrite, Draft draft)
+    private Refusal? Give(RoundParticipant player, GiveOpinion give, Refusal? cannotWrite, UnitOfWork work)
     {
         if (!RequestId.IsValid(give.Key) || give.Key.Length < RoundLimits.MinKeyLength)
         {
@@ -133,11 +133,11 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         player.Adopt(card);
         if (!give.Named)
         {
-            ReleaseFullBatch(draft);
+            ReleaseFullBatch(work);
         }
         else if (Writers - box.Cards.Count(static it => it.Author is not null) >= RoundLimits.MinPossibleAuthors)
         {
-            Release(card, draft);
+            Release(card, work);
         }
 
         return null;
@@ -190,7 +190,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         player.Last.Counts[(int)(player.LastStance = stance)]++;
     }
 
-    private Refusal? Withdraw(RoundParticipant player, WithdrawOpinion withdraw, Draft draft)
+    private Refusal? Withdraw(RoundParticipant player, WithdrawOpinion withdraw, UnitOfWork work)
     {
         if (player.Own is not { } card || card.Id != withdraw.Opinion)
         {
@@ -202,13 +202,13 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         if (card.Owners == 0)
         {
             (card.Text, card.Author) = (null, null);
-            draft.Add(_rows.Delete(card.Id));
+            work.Add(_rows.Delete(card.Id));
         }
         else if (wasSigned)
         {
             // It stays for those who joined it.
             card.Author = null;
-            draft.Add(_rows.Unsign(card));
+            work.Add(_rows.Unsign(card));
         }
 
         return null;

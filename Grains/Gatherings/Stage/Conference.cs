@@ -9,7 +9,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed partial class Conference(Room room)
 {
-    public RoomAnswer DecideConference(SetConference set, Draft draft)
+    public RoomAnswer DecideConference(SetConference set, UnitOfWork work)
     {
         if (room.Chairing.AuthorizeChair(set.Actor) is { } refusal)
         {
@@ -24,23 +24,23 @@ public sealed partial class Conference(Room room)
 
         if (link is not null || room.Proceedings.ConferenceAt is not null)
         {
-            draft.Add(SqlWrite.Must($"update gathering set conference = {link} where id = {room.Id}"));
-            var at = Math.Max(draft.At.ToUnixTimeMilliseconds(), (room.Proceedings.ConferenceAt ?? 0) + 1);
-            room.SetProceedings(draft, room.Proceedings with { ConferenceAt = link is null ? null : at });
-            draft.Audit(set.Actor.Member, StageActions.Conference, room.Id);
+            work.Add(SqlWrite.Must($"update gathering set conference = {link} where id = {room.Id}"));
+            var at = Math.Max(work.At.ToUnixTimeMilliseconds(), (room.Proceedings.ConferenceAt ?? 0) + 1);
+            room.SetProceedings(work, room.Proceedings with { ConferenceAt = link is null ? null : at });
+            work.Audit(set.Actor.Member, StageActions.Conference, room.Id);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    public RoomAnswer DecideFollow(FollowConference follow, Draft draft)
+    public RoomAnswer DecideFollow(FollowConference follow, UnitOfWork work)
     {
         if (room.Attendance.Find(follow.Actor.Member) is not { Inside: true } who)
         {
-            return Refuse(room.Knows(follow.Actor) ? GatheringRefusals.NotInside : CommonRefusals.NotFound);
+            return Refuse(room.IsVisibleTo(follow.Actor) ? GatheringRefusals.NotInside : CommonRefusals.NotFound);
         }
 
         if (room.Proceedings.ConferenceAt is null)
@@ -50,27 +50,27 @@ public sealed partial class Conference(Room room)
 
         if (!who.IsInConference)
         {
-            room.Attendance.FollowConference(who, draft.At);
-            draft.Add(
+            room.Attendance.FollowConference(who, work.At);
+            work.Add(
                 SqlWrite.May(
-                    $"update roster_line set conference_at = {draft.At} where gathering = {room.Id} and member = {who.Member}"
+                    $"update roster_line set conference_at = {work.At} where gathering = {room.Id} and member = {who.Member}"
                 )
             );
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    public void ForgetConference(Draft draft)
+    public void ForgetConference(UnitOfWork work)
     {
         if (room.Proceedings.ConferenceAt is not null)
         {
-            draft.Add(SqlWrite.May($"update gathering set conference = null where id = {room.Id}"));
-            draft.Add(SqlWrite.May($"update roster_line set conference_at = null where gathering = {room.Id}"));
-            room.SetProceedings(draft, room.Proceedings with { ConferenceAt = null });
+            work.Add(SqlWrite.May($"update gathering set conference = null where id = {room.Id}"));
+            work.Add(SqlWrite.May($"update roster_line set conference_at = null where gathering = {room.Id}"));
+            room.SetProceedings(work, room.Proceedings with { ConferenceAt = null });
         }
     }
 

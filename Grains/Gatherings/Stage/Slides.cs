@@ -39,7 +39,7 @@ public sealed record StagePointer([property: Id(0), JsonRequired] int X, [proper
 [GenerateSerializer, Immutable, Alias("show-page")]
 public sealed record ShowPage(Actor Actor, [property: Id(0)] StagePage? Page) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Stage.DecideShow(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Stage.DecideShow(this, work);
 }
 
 /// <summary>Audit action names. They are stored: never rename one.</summary>

@@ -13,7 +13,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
 
     private bool IsTooFullForFreeTalk => room.Attendance.Counts.Inside > VoiceLimits.MaxFreeRoom;
 
-    public RoomAnswer DecideVoice(SetVoice set, Draft draft)
+    public RoomAnswer DecideVoice(SetVoice set, UnitOfWork work)
     {
         if (room.Chairing.AuthorizeChair(set.Actor) is { } refusal)
         {
@@ -23,7 +23,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
         var voice = Proceedings.Stored(set.Mode);
         if (voice == room.Proceedings.Voice)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         if (voice == VoiceMode.Free && IsTooFullForFreeTalk)
@@ -31,12 +31,12 @@ public sealed class Stage(Room room) : IMicrophoneHost
             return Refuse(VoiceRefusals.TooFullForFreeTalk);
         }
 
-        room.SetProceedings(draft, room.Proceedings with { Voice = voice });
-        draft.Audit(set.Actor.Member, VoiceActions.Mode, room.Id, $"{set.Mode}");
-        return Done with { At = draft.At };
+        room.SetProceedings(work, room.Proceedings with { Voice = voice });
+        work.Audit(set.Actor.Member, VoiceActions.Mode, room.Id, $"{set.Mode}");
+        return Done with { At = work.At };
     }
 
-    public RoomAnswer DecideLecturer(NameLecturer naming, Draft draft)
+    public RoomAnswer DecideLecturer(NameLecturer naming, UnitOfWork work)
     {
         if (room.Chairing.AuthorizeChair(naming.Actor) is { } refusal)
         {
@@ -56,17 +56,17 @@ public sealed class Stage(Room room) : IMicrophoneHost
 
         if (lecturer != room.Proceedings.Lecturer)
         {
-            room.SetProceedings(draft, room.Proceedings with { Lecturer = lecturer });
-            draft.Audit(naming.Actor.Member, VoiceActions.Lecturer, room.Id, naming.Member ?? "");
+            room.SetProceedings(work, room.Proceedings with { Lecturer = lecturer });
+            work.Audit(naming.Actor.Member, VoiceActions.Lecturer, room.Id, naming.Member ?? "");
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    public RoomAnswer DecideShow(ShowPage show, Draft draft)
+    public RoomAnswer DecideShow(ShowPage show, UnitOfWork work)
     {
         var (actorId, current) = (show.Actor.Member, room.Proceedings.Stage);
         if (AuthorizePresent(show.Actor) is { } refusal)
@@ -90,8 +90,8 @@ public sealed class Stage(Room room) : IMicrophoneHost
                 return Refuse(taken);
             }
 
-            room.Feeds.EndScreen(draft);
-            room.FilmShow.EndVideo(draft);
+            room.Feeds.EndScreen(work);
+            room.FilmShow.EndVideo(work);
         }
 
         var next = show.Page is { } page
@@ -103,17 +103,17 @@ public sealed class Stage(Room room) : IMicrophoneHost
             : null;
         if (next != current)
         {
-            room.SetProceedings(draft, room.Proceedings with { Stage = next });
-            NoteShown(next, staying, draft);
+            room.SetProceedings(work, room.Proceedings with { Stage = next });
+            NoteShown(next, staying, work);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
-    private void NoteShown(StagePage? page, StagePage? before, Draft draft)
+    private void NoteShown(StagePage? page, StagePage? before, UnitOfWork work)
     {
         if (page is null || page.Page == before?.Page)
         {
@@ -124,10 +124,10 @@ public sealed class Stage(Room room) : IMicrophoneHost
             update deck set left_on = {page.Page}, shown = case when shown < {page.Shown} then {page.Shown} else shown end
             where id = {page.Deck}
             """;
-        draft.Add(SqlWrite.May(shown));
+        work.Add(SqlWrite.May(shown));
         if (before is null)
         {
-            draft.Audit(page.By, StageActions.Show, room.Id, page.Deck);
+            work.Audit(page.By, StageActions.Show, room.Id, page.Deck);
         }
     }
 
@@ -136,8 +136,8 @@ public sealed class Stage(Room room) : IMicrophoneHost
 
     /// <summary>Why the person may put nothing on stage now; null if they may.</summary>
     public Refusal? AuthorizePresent(Actor actor) =>
-        !IsOnStage(actor) ? (room.Knows(actor) ? StageRefusals.PresenterOnly : CommonRefusals.NotFound)
-        : room.Log.Fold.IsMuted(actor.Member) ? PostRefusals.Muted
+        !IsOnStage(actor) ? (room.IsVisibleTo(actor) ? StageRefusals.PresenterOnly : CommonRefusals.NotFound)
+        : room.Log.Projection.IsMuted(actor.Member) ? PostRefusals.Muted
         : null;
 
     /// <summary>Null if what the person shows next may take the place of the screen or the video on stage.</summary>
@@ -152,12 +152,12 @@ public sealed class Stage(Room room) : IMicrophoneHost
     private bool IsOnStage(Actor actor) => room.Chairing.IsChair(actor) || LecturesOrHasFloor(actor.Member);
 
     private bool LecturesOrHasFloor(string member) =>
-        member == room.Proceedings.Lecturer?.Member || member == room.Log.Fold.Floor.Speaker?.Member;
+        member == room.Proceedings.Lecturer?.Member || member == room.Log.Projection.Floor.Speaker?.Member;
 
     Refusal? IMicrophoneHost.AuthorizeSpeaking(Actor actor) =>
         !room.IsOpen ? GatheringRefusals.NotOpen
         : room.Proceedings.Voice is null ? VoiceRefusals.TextOnly
-        : room.Log.Fold.IsMuted(actor.Member) ? PostRefusals.Muted
+        : room.Log.Projection.IsMuted(actor.Member) ? PostRefusals.Muted
         : room.Proceedings.Voice == VoiceMode.Free || IsOnStage(actor) ? null
         : VoiceRefusals.NotYourTurn;
 

@@ -2,7 +2,7 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Tracks the commands of one call to a room's grain until each has an answer, so that a command that throws fails
-/// alone. <see cref="RoomTurn{TState, TDraft}"/> tries them together. After an exception, the command that caused it is
+/// alone. <see cref="RoomTurn{TState, TWork}"/> tries them together. After an exception, the command that caused it is
 /// refused and the others are tried again in order. If the cause is unknown, each attempt takes half as many until it
 /// is isolated.
 /// </summary>

@@ -4,10 +4,10 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Implemented by a grain that owns an append-only log, such as a gathering or a chat. Its
-/// <see cref="RoomTurn{TState, TDraft}"/> calls these methods to load the state and, for each change, to begin a draft,
+/// <see cref="RoomTurn{TState, TWork}"/> calls these methods to load the state and, for each change, to begin a unit of work,
 /// build the writes and publish the result.
 /// </summary>
-public interface ILogOwner<TState, TDraft> : IGrainBase
+public interface ILogOwner<TState, TWork> : IGrainBase
     where TState : class
 {
     /// <summary>Loads the state from the database. Returns null if the log does not exist.</summary>
@@ -20,19 +20,19 @@ public interface ILogOwner<TState, TDraft> : IGrainBase
     /// </param>
     Task<TState?> Load(TState? discarded, bool takesFence, CancellationToken cancellation);
 
-    /// <summary>Creates the draft in which a turn collects its changes.</summary>
+    /// <summary>Creates the unit of work in which a turn collects its changes.</summary>
     /// <param name="node">The web node that sent the commands, or an empty string.</param>
-    TDraft Begin(TState state, string node);
+    TWork Begin(TState state, string node);
 
     /// <summary>
-    /// Completes the draft after the turn's decisions. Returns the batch to commit, or null if there is nothing to
+    /// Completes the unit of work after the turn's decisions. Returns the batch to commit, or null if there is nothing to
     /// store.
     /// </summary>
-    WriteBatch? Seal(TState state, TDraft draft);
+    WriteBatch? Seal(TState state, TWork work);
 
     /// <summary>
     /// Sends the turn's results to subscribers and members. It is called after the commit, and also if there was
     /// nothing to store.
     /// </summary>
-    ValueTask Publish(TState state, TDraft draft);
+    ValueTask Publish(TState state, TWork work);
 }

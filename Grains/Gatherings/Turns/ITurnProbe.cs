@@ -1,7 +1,7 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Lets tests inject an exception at each step of a <see cref="RoomTurn{TState, TDraft}"/>. None is registered in
+/// Lets tests inject an exception at each step of a <see cref="RoomTurn{TState, TWork}"/>. None is registered in
 /// production.
 /// </summary>
 internal interface ITurnProbe

@@ -16,7 +16,7 @@ namespace Grains.Gatherings;
 /// log. A full disk is different: the grain then reloads and stays, so that people keep their seats and can go on
 /// reading.
 /// </remarks>
-public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> owner, IJournal journal, ILogger log)
+public sealed partial class RoomTurn<TState, TWork>(ILogOwner<TState, TWork> owner, IJournal journal, ILogger log)
     where TState : class
 {
     /// <summary>Each fault costs a reload, so after this many the rest of the batch is refused as busy.</summary>
@@ -39,7 +39,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
     private DateTimeOffset? _diskFullAt;
 
     /// <summary>Reads what the commands need, writes nothing, and returns the function that decides each.</summary>
-    public delegate ValueTask<Func<RoomCommand, TDraft, RoomAnswer>> Preparation(TState state, RoomCommand[] commands);
+    public delegate ValueTask<Func<RoomCommand, TWork, RoomAnswer>> Preparation(TState state, RoomCommand[] commands);
 
     /// <summary>
     /// The state, which between turns matches what is committed. Any turn may replace the object, so do not keep a
@@ -75,25 +75,25 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
     }
 
     /// <summary>Runs a change that no rule refuses. Returns null once it is committed, or why it failed.</summary>
-    public Task<Refusal?> Change(Action<TState, TDraft> change) =>
+    public Task<Refusal?> Change(Action<TState, TWork> change) =>
         Run(
-            (state, draft) =>
+            (state, work) =>
             {
-                change(state, draft);
+                change(state, work);
                 return null;
             }
         );
 
     /// <summary>Runs one decision. Returns null once it is committed, or else the refusal.</summary>
-    public Task<Refusal?> Run(Func<TState, TDraft, Refusal?> decide) =>
-        Run((state, draft) => ValueTask.FromResult(decide(state, draft)), static refusal => refusal);
+    public Task<Refusal?> Run(Func<TState, TWork, Refusal?> decide) =>
+        Run((state, work) => ValueTask.FromResult(decide(state, work)), static refusal => refusal);
 
     /// <summary>
     /// Runs one decision that may read the database, and returns its answer after the commit. If the turn fails,
     /// <paramref name="refuse"/> builds the answer instead.
     /// </summary>
     public async Task<TAnswer> Run<TAnswer>(
-        Func<TState, TDraft, ValueTask<TAnswer>> decide,
+        Func<TState, TWork, ValueTask<TAnswer>> decide,
         Func<Refusal, TAnswer> refuse
     )
     {
@@ -104,10 +104,10 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
 
         try
         {
-            var draft = owner.Begin(state, node: "");
-            var answer = await decide(state, draft);
+            var work = owner.Begin(state, node: "");
+            var answer = await decide(state, work);
             _probe?.Reached(_id, TurnStep.Decided);
-            return await CommitAndPublish(state, draft) is { } failure ? refuse(failure) : answer;
+            return await CommitAndPublish(state, work) is { } failure ? refuse(failure) : answer;
         }
         catch (Exception fault)
         {
@@ -151,14 +151,14 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
                 var decide = await prepare(state, attempt);
                 _probe?.Reached(_id, TurnStep.Prepared);
                 hasBegun = true;
-                var draft = owner.Begin(state, node);
+                var work = owner.Begin(state, node);
                 batch.Decide(command =>
                 {
-                    var answer = decide(command, draft);
+                    var answer = decide(command, work);
                     _probe?.Reached(_id, TurnStep.Decided, command);
                     return answer;
                 });
-                batch.Settle(await CommitAndPublish(state, draft));
+                batch.Settle(await CommitAndPublish(state, work));
             }
             // A database error before anything was decided has changed no state, so it goes to the sender, which
             // retries.
@@ -173,9 +173,9 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
     }
 
     /// <summary>Commits and publishes, or returns why it could not. If it throws, nothing was stored.</summary>
-    private async ValueTask<Refusal?> CommitAndPublish(TState state, TDraft draft)
+    private async ValueTask<Refusal?> CommitAndPublish(TState state, TWork work)
     {
-        var writes = owner.Seal(state, draft);
+        var writes = owner.Seal(state, work);
         _probe?.Reached(_id, TurnStep.Sealed);
         if (writes is not null && await Store(writes) is { } failure)
         {
@@ -185,7 +185,7 @@ public sealed partial class RoomTurn<TState, TDraft>(ILogOwner<TState, TDraft> o
         try
         {
             _probe?.Reached(_id, TurnStep.Publishing);
-            await owner.Publish(state, draft);
+            await owner.Publish(state, work);
         }
         catch (Exception fault)
         {

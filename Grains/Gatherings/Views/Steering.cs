@@ -15,7 +15,7 @@ public interface ISteeredRoom
 
     bool HasFloor(string member);
 
-    void SetProceedings(Draft draft, Proceedings next);
+    void SetProceedings(UnitOfWork work, Proceedings next);
 }
 
 /// <summary>
@@ -36,11 +36,11 @@ public sealed class Steering(ISteeredRoom room, PostingState posting)
             ? SteeringRefusals.Paused
             : null;
 
-    public RoomAnswer DecidePin(PinMessage pin, Draft draft)
+    public RoomAnswer DecidePin(PinMessage pin, UnitOfWork work)
     {
         if (Pins.Contains(pin.Seq) == pin.On)
         {
-            return Done with { At = draft.At };
+            return Done with { At = work.At };
         }
 
         if (pin.On && posting.Find(pin.Seq) is not { Hidden: false, Question: false })
@@ -53,22 +53,22 @@ public sealed class Steering(ISteeredRoom room, PostingState posting)
             return Refuse(SteeringRefusals.TooManyPins);
         }
 
-        SetPins(draft, pin.On ? [.. Pins, pin.Seq] : Without(pin.Seq));
-        draft.Audit(pin.Actor.Member, pin.On ? SteeringActions.Pin : SteeringActions.Unpin, room.Id, $"{pin.Seq}");
-        return Done with { At = draft.At };
+        SetPins(work, pin.On ? [.. Pins, pin.Seq] : Without(pin.Seq));
+        work.Audit(pin.Actor.Member, pin.On ? SteeringActions.Pin : SteeringActions.Unpin, room.Id, $"{pin.Seq}");
+        return Done with { At = work.At };
     }
 
-    public RoomAnswer DecidePause(PauseWriting pause, Draft draft)
+    public RoomAnswer DecidePause(PauseWriting pause, UnitOfWork work)
     {
         if ((room.Proceedings.Paused ?? false) != pause.On)
         {
-            room.SetProceedings(draft, room.Proceedings with { Paused = pause.On ? true : null });
-            draft.Audit(pause.Actor.Member, pause.On ? SteeringActions.Pause : SteeringActions.Resume, room.Id);
+            room.SetProceedings(work, room.Proceedings with { Paused = pause.On ? true : null });
+            work.Audit(pause.Actor.Member, pause.On ? SteeringActions.Pause : SteeringActions.Resume, room.Id);
         }
 
         return Done with
         {
-            At = draft.At,
+            At = work.At,
         };
     }
 
@@ -76,7 +76,7 @@ public sealed class Steering(ISteeredRoom room, PostingState posting)
     /// Unpins a message that is hidden, or is edited by anyone but the chair or the lecturer, who did not choose the
     /// new text.
     /// </summary>
-    public void UnpinIfChanged(Draft draft, Entry entry)
+    public void UnpinIfChanged(UnitOfWork work, Entry entry)
     {
         if (
             entry is { Kind: EntryKind.Hidden or EntryKind.Edited, Target: { } target }
@@ -84,12 +84,12 @@ public sealed class Steering(ISteeredRoom room, PostingState posting)
             && (entry.Kind == EntryKind.Hidden || !room.Leads(entry.Author!))
         )
         {
-            SetPins(draft, Without(target));
+            SetPins(work, Without(target));
         }
     }
 
     private long[] Without(long seq) => Array.FindAll(Pins, it => it != seq);
 
-    private void SetPins(Draft draft, long[] pins) =>
-        room.SetProceedings(draft, room.Proceedings with { Pins = pins.Length > 0 ? pins : null });
+    private void SetPins(UnitOfWork work, long[] pins) =>
+        room.SetProceedings(work, room.Proceedings with { Pins = pins.Length > 0 ? pins : null });
 }

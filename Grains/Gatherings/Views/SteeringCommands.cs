@@ -7,16 +7,16 @@ namespace Grains.Gatherings;
 [GenerateSerializer, Immutable, Alias("pin-message")]
 public sealed record PinMessage(Actor Actor, [property: Id(0)] long Seq, [property: Id(1)] bool On)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Steering.DecidePin(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Steering.DecidePin(this, work);
 }
 
 /// <summary>Pauses or resumes writing. In a pause only officers, the lecturer and the speaker can write.</summary>
 [GenerateSerializer, Immutable, Alias("pause-writing")]
-public sealed record PauseWriting(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOrder
+public sealed record PauseWriting(Actor Actor, [property: Id(0)] bool On) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Steering.DecidePause(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Steering.DecidePause(this, work);
 }
 
 /// <summary>The errors about pins and paused writing.</summary>

@@ -16,14 +16,14 @@ public sealed record OpenMicrophone(
     [property: Id(2)] bool Resume
 ) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Stage.Microphones.Open(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Stage.Microphones.Open(this, work);
 }
 
 /// <summary>Closes one's own microphone, or as an officer anyone's.</summary>
 [GenerateSerializer, Immutable, Alias("close-microphone")]
 public sealed record CloseMicrophone(Actor Actor, [property: Id(0)] int Number) : RoomCommand(Actor)
 {
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Stage.Microphones.Close(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Stage.Microphones.Close(this, work);
 }
 
 /// <summary>An open microphone, as the room sees it.</summary>

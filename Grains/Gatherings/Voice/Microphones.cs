@@ -30,12 +30,12 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
     /// <summary>Keeps the microphones open when the room's state is reloaded from the database.</summary>
     public void TakeOver(Microphones discarded) => State = discarded.State;
 
-    public RoomAnswer Open(OpenMicrophone open, Draft draft)
+    public RoomAnswer Open(OpenMicrophone open, UnitOfWork work)
     {
         var member = open.Actor.Member;
-        if (!host.IsAt(member, draft.Node, open.Device))
+        if (!host.IsAt(member, work.Node, open.Device))
         {
-            return Refuse(people.Knows(open.Actor) ? GatheringRefusals.NotInside : CommonRefusals.NotFound);
+            return Refuse(people.IsVisibleTo(open.Actor) ? GatheringRefusals.NotInside : CommonRefusals.NotFound);
         }
 
         var refusal =
@@ -43,18 +43,18 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
             : host.AuthorizeSpeaking(open.Actor) is { } silenced ? silenced
             : open.Resume ? State.ValidateResume(member, open.Tap)
             : host.AuthorizeNew(open.Actor);
-        if (refusal is not null || !State.TryMakeRoom(open.Actor, host.PrecedenceOf, draft.At))
+        if (refusal is not null || !State.TryMakeRoom(open.Actor, host.PrecedenceOf, work.At))
         {
             return Refuse(refusal ?? VoiceRefusals.AllInUse);
         }
 
-        var number = State.Open(open, draft.Node, host.IsOnSite(member), draft.At);
-        return Done with { Seq = number, At = draft.At };
+        var number = State.Open(open, work.Node, host.IsOnSite(member), work.At);
+        return Done with { Seq = number, At = work.At };
     }
 
-    public RoomAnswer Close(CloseMicrophone close, Draft draft)
+    public RoomAnswer Close(CloseMicrophone close, UnitOfWork work)
     {
-        if (!people.Knows(close.Actor))
+        if (!people.IsVisibleTo(close.Actor))
         {
             return Refuse(CommonRefusals.NotFound);
         }
@@ -65,7 +65,7 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
         }
 
         State.Close(close.Number);
-        return Done with { At = draft.At };
+        return Done with { At = work.At };
     }
 
     /// <summary>

@@ -17,11 +17,11 @@ public enum VoiceMode
 
 /// <summary>The chair's command to change who can be heard.</summary>
 [GenerateSerializer, Immutable, Alias("set-voice")]
-public sealed record SetVoice(Actor Actor, [property: Id(0)] VoiceMode Mode) : RoomCommand(Actor), IOrder
+public sealed record SetVoice(Actor Actor, [property: Id(0)] VoiceMode Mode) : RoomCommand(Actor), IOfficerCommand
 {
-    internal override Phase During => Phase.Planned | Phase.Open;
+    internal override Phase AllowedPhases => Phase.Planned | Phase.Open;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Stage.DecideVoice(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Stage.DecideVoice(this, work);
 }
 
 /// <summary>
@@ -35,11 +35,11 @@ public sealed record SetVoice(Actor Actor, [property: Id(0)] VoiceMode Mode) : R
 [GenerateSerializer, Immutable, Alias("name-lecturer")]
 public sealed record NameLecturer(Actor Actor, [property: Id(0)] string? Member, [property: Id(1)] string? Name)
     : RoomCommand(Actor),
-        IOrder
+        IOfficerCommand
 {
-    internal override Phase During => Phase.Planned | Phase.Open;
+    internal override Phase AllowedPhases => Phase.Planned | Phase.Open;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Stage.DecideLecturer(this, draft);
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Stage.DecideLecturer(this, work);
 }
 
 /// <summary>Audit action names. They are stored: never rename one.</summary>

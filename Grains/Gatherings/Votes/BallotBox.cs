@@ -126,19 +126,19 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
             .. cast.WriteIns.Select(person => (Lines * Choices) + PlaceOf(person)),
         ];
 
-    public void Take(CastBallot cast, Draft draft)
+    public void Take(CastBallot cast, UnitOfWork work)
     {
         var places = PlacesOf(cast);
         if (IsSealed)
         {
             Tally.Add(cast.Actor.Member, cast.ClientId, places);
-            draft.Set(Tally);
+            work.Set(Tally);
         }
         else
         {
             var ballot = new Ballot(Key, cast.Actor.Member, cast.ClientId, places);
             Add(ballot);
-            draft.Add(ballot);
+            work.Add(ballot);
         }
     }
 

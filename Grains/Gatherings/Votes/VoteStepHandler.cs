@@ -1,7 +1,7 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Handles the steps of a formal vote (<see cref="VoteOrder"/>) inside a turn of the gathering's grain. It checks who
+/// Handles the steps of a formal vote (<see cref="VoteStep"/>) inside a turn of the gathering's grain. It checks who
 /// may take the step and consults the vote's <see cref="IVoteTopic"/>, then lets <see cref="Voting"/> change the room.
 /// It does all reading first, so a database failure leaves the room as it was.
 /// </summary>
@@ -15,7 +15,7 @@ internal sealed class VoteStepHandler(
     private const int MaxVotes = 200;
     private const int MaxNames = 500;
 
-    public async Task<VoteAnswer> Decide(Room room, Draft draft, Actor actor, VoteOrder order)
+    public async Task<VoteAnswer> Decide(Room room, UnitOfWork work, Actor actor, VoteStep order)
     {
         room.Votes.NoteArrivals();
         return order switch
@@ -24,28 +24,28 @@ internal sealed class VoteStepHandler(
             CloseVote
             or EnterCount
             or ConfirmCount
-            or SendOpinion when room.Knows(actor) && actor.CheckOwner() is { } reset => reset,
+            or SendOpinion when room.IsVisibleTo(actor) && actor.CheckOwner() is { } reset => reset,
             OpenVote or CloseVote or VoidVote when room.Chairing.AuthorizeChair(actor) is not null =>
                 AgendaRefusals.ChairOnly,
-            OpenVote open => await Open(room, draft, actor, open.Asked),
+            OpenVote open => await Open(room, work, actor, open.Asked),
             CloseVote close when room.Votes.Find(close.Vote) is { } box => await Close(
                 room,
-                draft,
+                work,
                 actor,
                 box,
                 close.Hands ?? Marks.None
             ),
-            VoidVote end when room.Votes.Find(end.Vote) is { } box => Void(room, draft, actor, box, end.Reason),
-            EnterCount enter when room.Votes.Find(enter.Vote) is { } box => Enter(room, draft, actor, box, enter.Count),
+            VoidVote end when room.Votes.Find(end.Vote) is { } box => Void(room, work, actor, box, end.Reason),
+            EnterCount enter when room.Votes.Find(enter.Vote) is { } box => Enter(room, work, actor, box, enter.Count),
             ConfirmCount confirm when room.Votes.Find(confirm.Vote) is { } box => await Confirm(
                 room,
-                draft,
+                work,
                 actor,
                 box,
                 confirm.Version
             ),
-            AnnounceVote announce => await Announce(room, draft, actor, announce),
-            SendOpinion opinion => AddWrittenOpinion(room, draft, actor, opinion),
+            AnnounceVote announce => await Announce(room, work, actor, announce),
+            SendOpinion opinion => AddWrittenOpinion(room, work, actor, opinion),
             _ => CommonRefusals.NotFound,
         };
     }
@@ -63,7 +63,7 @@ internal sealed class VoteStepHandler(
         : await phones.Allows(room.Info.Node, calendar.DateOf(now)) ? Enum.GetValues<VoteMethod>()
         : [VoteMethod.Open, VoteMethod.Paper];
 
-    private async Task<VoteAnswer> Open(Room room, Draft draft, Actor actor, VoteRequest request)
+    private async Task<VoteAnswer> Open(Room room, UnitOfWork work, Actor actor, VoteRequest request)
     {
         if (room.Votes.Find(request.Id) is { } known)
         {
@@ -79,7 +79,7 @@ internal sealed class VoteStepHandler(
         }
 
         var proposal = TopicOf(request.Topic) is { } topic
-            ? await topic.Propose(MeetingOf(room, draft.At), request)
+            ? await topic.Propose(MeetingOf(room, work.At), request)
             : VoteRefusals.Topic;
         if (proposal.Motion is not { } motion)
         {
@@ -98,14 +98,13 @@ internal sealed class VoteStepHandler(
             ),
             not VoteMethod.Paper when room.Votes.Late => VoteRefusals.OnPaper,
             VoteMethod.Open when motion.Secret || motion.Candidates.Length > 0 => VoteRefusals.Secret,
-            VoteMethod.Phone when !await phones.Allows(room.Info.Node, calendar.DateOf(draft.At)) =>
-                VoteRefusals.Phones,
-            _ => new Voting(room, draft).Open(actor, request, motion),
+            VoteMethod.Phone when !await phones.Allows(room.Info.Node, calendar.DateOf(work.At)) => VoteRefusals.Phones,
+            _ => new Voting(room, work).Open(actor, request, motion),
         };
         if (answer.Refusal is null)
         {
-            draft.Add(
-                new Changes().May(CommandWrite.Made(actor.Member, draft.At, room.Info.Id, request.Id)),
+            work.Add(
+                new Changes().May(CommandWrite.Made(actor.Member, work.At, room.Info.Id, request.Id)),
                 actor.Member
             );
         }
@@ -123,7 +122,7 @@ internal sealed class VoteStepHandler(
         : room.Votes.All.Length >= MaxVotes ? VoteRefusals.TooMany
         : null;
 
-    private async Task<VoteAnswer> Close(Room room, Draft draft, Actor actor, BallotBox box, Marks hands) =>
+    private async Task<VoteAnswer> Close(Room room, UnitOfWork work, Actor actor, BallotBox box, Marks hands) =>
         box.Vote switch
         {
             { State: VoteState.Closed } => VoteAnswer.Done,
@@ -132,30 +131,30 @@ internal sealed class VoteStepHandler(
             { Method: VoteMethod.Phone } when box.Ballots < VoteThresholds.MinVotersOnPhones && !box.Lost =>
                 VoteRefusals.FewBallots,
             _ when hands.Total > room.Votes.HandsLeft() => new VoteAnswer(VoteRefusals.Hands, "hands"),
-            _ => await Conclude(room, draft, actor, box, hands, confirmed: null),
+            _ => await Conclude(room, work, actor, box, hands, confirmed: null),
         };
 
-    private static VoteAnswer Void(Room room, Draft draft, Actor actor, BallotBox box, string? typed) =>
+    private static VoteAnswer Void(Room room, UnitOfWork work, Actor actor, BallotBox box, string? typed) =>
         box.Vote.State switch
         {
             VoteState.Void => VoteAnswer.Done,
             VoteState.Closed => VoteRefusals.Over,
             _ => PlainText.Line(typed, RoomLimits.ReasonCodePoints) is { } reason
-                ? new Voting(room, draft).Void(box, actor.Member, reason)
+                ? new Voting(room, work).Void(box, actor.Member, reason)
                 : new VoteAnswer(VoteRefusals.Reason, "reason"),
         };
 
-    private static VoteAnswer Enter(Room room, Draft draft, Actor actor, BallotBox box, PaperCount count) =>
+    private static VoteAnswer Enter(Room room, UnitOfWork work, Actor actor, BallotBox box, PaperCount count) =>
         box switch
         {
             _ when room.Chairing.AuthorizeChair(actor) is not null && !box.IsScrutineer(actor.Member) =>
                 VoteRefusals.ScrutineerOnly,
             { Vote.Method: not VoteMethod.Paper } => VoteRefusals.NotPaper,
             { IsOpen: false } => VoteRefusals.Over,
-            _ => new Voting(room, draft).Enter(actor, box, count),
+            _ => new Voting(room, work).Enter(actor, box, count),
         };
 
-    private async Task<VoteAnswer> Confirm(Room room, Draft draft, Actor actor, BallotBox box, long version)
+    private async Task<VoteAnswer> Confirm(Room room, UnitOfWork work, Actor actor, BallotBox box, long version)
     {
         if (!box.IsScrutineer(actor.Member))
         {
@@ -179,7 +178,7 @@ internal sealed class VoteStepHandler(
 
         string[] confirmed = [.. box.Vote.Confirmed!, actor.Member];
         return confirmed.Length < Voting.MinScrutineers
-            ? new Voting(room, draft).Publish(
+            ? new Voting(room, work).Publish(
                 box,
                 box.Vote with
                 {
@@ -188,19 +187,19 @@ internal sealed class VoteStepHandler(
                 actor.Member,
                 VoteActions.Confirm
             )
-            : await Conclude(room, draft, actor, box, Marks.None, confirmed);
+            : await Conclude(room, work, actor, box, Marks.None, confirmed);
     }
 
     private async Task<VoteAnswer> Conclude(
         Room room,
-        Draft draft,
+        UnitOfWork work,
         Actor actor,
         BallotBox box,
         Marks hands,
         string[]? confirmed
     )
     {
-        var voting = new Voting(room, draft);
+        var voting = new Voting(room, work);
         if (voting.IsLost(box))
         {
             return VoteRefusals.Over;
@@ -210,13 +209,13 @@ internal sealed class VoteStepHandler(
         {
             Confirmed = confirmed,
         };
-        var conclusion = await TopicOf(counted.Topic)!.Conclude(MeetingOf(room, draft.At), counted);
+        var conclusion = await TopicOf(counted.Topic)!.Conclude(MeetingOf(room, work.At), counted);
         return conclusion.Changes.Refusal is { } refusal ? refusal : voting.Close(actor, box, counted, conclusion);
     }
 
-    private async Task<VoteAnswer> Announce(Room room, Draft draft, Actor actor, AnnounceVote request)
+    private async Task<VoteAnswer> Announce(Room room, UnitOfWork work, Actor actor, AnnounceVote request)
     {
-        if (!room.VoteAccess.RunsVotes(actor) || !room.Info.IsAhead(room.Terms, draft.At))
+        if (!room.VoteAccess.RunsVotes(actor) || !room.Info.IsAhead(room.Terms, work.At))
         {
             return room.VoteAccess.RunsVotes(actor) ? GatheringRefusals.HasOpened : AgendaRefusals.ChairOnly;
         }
@@ -230,15 +229,15 @@ internal sealed class VoteStepHandler(
         if (announced is not null && !request.On)
         {
             room.Votes.Announced.Remove(announced);
-            draft.Set(new BallotCount(announced.Key, Counts: null));
-            draft.Add(
+            work.Set(new BallotCount(announced.Key, Counts: null));
+            work.Add(
                 changes.Must($"delete from announced_vote where gathering = {room.Id} and subject = {request.Subject}"),
                 actor.Member
             );
         }
         else if (announced is null && request.On)
         {
-            var offers = await Offers(MeetingOf(room, draft.At));
+            var offers = await Offers(MeetingOf(room, work.At));
             if (
                 Array.Find(offers, one =>
                     one.Subject == request.Subject && one.Topic is VoteTopics.Admission or VoteTopics.Conversion
@@ -250,7 +249,7 @@ internal sealed class VoteStepHandler(
             }
 
             room.Votes.Announced.Add(new WrittenOpinions(vote));
-            draft.Add(
+            work.Add(
                 changes.Must(
                     $"insert into announced_vote (gathering, subject, topic, title) values ({room.Id}, {vote.Subject}, {vote.Topic}, {vote.Title})"
                 ),
@@ -261,11 +260,11 @@ internal sealed class VoteStepHandler(
         return VoteAnswer.Done;
     }
 
-    private static VoteAnswer AddWrittenOpinion(Room room, Draft draft, Actor actor, SendOpinion opinion)
+    private static VoteAnswer AddWrittenOpinion(Room room, UnitOfWork work, Actor actor, SendOpinion opinion)
     {
         if (
             (
-                room.Info.IsAhead(room.Terms, draft.At)
+                room.Info.IsAhead(room.Terms, work.At)
                     ? room.VoteAccess.AuthorizeVoter(actor)
                     : VoteRefusals.OpinionLate
             ) is
@@ -281,7 +280,7 @@ internal sealed class VoteStepHandler(
         }
 
         opinions.Set(actor.Member, opinion.Choice);
-        draft.Set(opinions.Seal());
+        work.Set(opinions.Seal());
         return VoteAnswer.Done;
     }
 

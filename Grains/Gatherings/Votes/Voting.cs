@@ -2,9 +2,9 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Opens, counts and closes formal votes during one turn of a gathering's grain. It changes only the room's state and
-/// the turn's pending writes (the draft); <see cref="VoteStepHandler"/> does the database reads beforehand.
+/// the turn's unit of work; <see cref="VoteStepHandler"/> does the database reads beforehand.
 /// </summary>
-public sealed class Voting(Room room, Draft draft)
+public sealed class Voting(Room room, UnitOfWork work)
 {
     public const int MinScrutineers = 2;
     private const int MaxScrutineers = 10;
@@ -56,7 +56,7 @@ public sealed class Voting(Room room, Draft draft)
         LapseOpinions(box);
         if (box.IsSealed)
         {
-            draft.Set(box.Tally);
+            work.Set(box.Tally);
         }
 
         return Publish(box, vote, actor.Member, VoteActions.Open);
@@ -80,7 +80,7 @@ public sealed class Voting(Room room, Draft draft)
         }
 
         box.Rolls.Came.Add(who.Member);
-        box.Take(cast, draft);
+        box.Take(cast, work);
         return null;
     }
 
@@ -117,7 +117,7 @@ public sealed class Voting(Room room, Draft draft)
             return VoteAnswer.Done;
         }
 
-        box.Rolls.Entered = new EnteredCount(draft.NextSeq, count);
+        box.Rolls.Entered = new EnteredCount(work.NextSeq, count);
         return Publish(box, box.Vote with { Confirmed = [] }, actor.Member, VoteActions.Count);
     }
 
@@ -137,10 +137,10 @@ public sealed class Voting(Room room, Draft draft)
         if (Votes.OpinionsOn(counted) is { } opinions)
         {
             opinions.KeepOnly([]);
-            draft.Set(opinions.Seal());
+            work.Set(opinions.Seal());
         }
 
-        draft.Add(conclusion.Changes, actor.Member);
+        work.Add(conclusion.Changes, actor.Member);
         End(box, counted with { Result = result, Resolution = conclusion.Resolution }, actor.Member, VoteActions.Close);
         Votes.ApplyExclusions(box);
         return VoteAnswer.Done;
@@ -162,7 +162,7 @@ public sealed class Voting(Room room, Draft draft)
         {
             Void(box, Hub, "系统故障后无法读取已收到的票，须重新投票");
         }
-        else if (draft.At >= overtimeBegins + Overtime)
+        else if (work.At >= overtimeBegins + Overtime)
         {
             Void(box, Hub, "会议预定结束 60 分钟后仍未结束表决");
         }
@@ -174,9 +174,9 @@ public sealed class Voting(Room room, Draft draft)
     /// <summary>Stores the vote's new state, shows it to the room and audits the step.</summary>
     public VoteAnswer Publish(BallotBox box, VoteRecord vote, string actorId, string action)
     {
-        box.Vote = vote with { Version = draft.NextSeq };
-        room.Log.Write(draft, new Entry(draft.NextSeq, EntryKind.Vote, draft.At) { Vote = box.Vote });
-        draft.Add(box.Row(draft.At));
+        box.Vote = vote with { Version = work.NextSeq };
+        room.Log.Write(work, new Entry(work.NextSeq, EntryKind.Vote, work.At) { Vote = box.Vote });
+        work.Add(box.Row(work.At));
         Audit(box, actorId, action);
         if (Votes.Late)
         {
@@ -190,7 +190,7 @@ public sealed class Voting(Room room, Draft draft)
     {
         if (box.IsSealed)
         {
-            draft.End(box.Tally);
+            work.End(box.Tally);
         }
 
         // These are cleared, because with them a reader of the database could subtract one vote from another, or the
@@ -291,11 +291,11 @@ public sealed class Voting(Room room, Draft draft)
             notices.Push(member, NoticeKinds.Me, member);
             if (ring)
             {
-                notices.May(new Notification(member, Urgency.Soon, draft.At, VoteNoticeTarget.Kind).Line);
+                notices.May(new Notification(member, Urgency.Soon, work.At, VoteNoticeTarget.Kind).Line);
             }
         }
 
-        draft.Add(notices, Hub);
+        work.Add(notices, Hub);
     }
 
     /// <summary>Discards the written opinions of members who turned out to be present.</summary>
@@ -305,12 +305,12 @@ public sealed class Voting(Room room, Draft draft)
         {
             opinions.KeepOnly(box.Rolls.Base.Except(box.Rolls.Came));
             box.Rolls.Written = opinions.Sum.Total;
-            draft.Set(opinions.Seal());
+            work.Set(opinions.Seal());
         }
     }
 
     private void Audit(BallotBox box, string actorId, string action) =>
-        draft.Audit(actorId, action, room.Id, box.Vote.Id);
+        work.Audit(actorId, action, room.Id, box.Vote.Id);
 
     private static Candidate Named(Attendee who) => new(who.Member, who.Name);
 }

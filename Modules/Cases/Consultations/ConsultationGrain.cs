@@ -82,8 +82,8 @@ internal sealed class ConsultationGrain(
             ?? Repeat.Changed;
         return found.Head > 0
             ? new ConsultationAnswer(null, 0, clock.Now(), found.Brief(HasMoved(ask.Actor, found)), repeat)
-            : await Decide(ask.Actor, (thread, draft) =>
-                ValueTask.FromResult<(Refusal?, long)>((null, draft.RulesOf(thread).Begin(ask)))
+            : await Decide(ask.Actor, (thread, work) =>
+                ValueTask.FromResult<(Refusal?, long)>((null, work.RulesOf(thread).Begin(ask)))
             );
     }
 
@@ -95,13 +95,13 @@ internal sealed class ConsultationGrain(
         }
 
         var repeat = command is Say say ? Turn.State.Taken(say)?.Repeat : null;
-        var answer = await Decide(command.Actor, async (thread, draft) =>
+        var answer = await Decide(command.Actor, async (thread, work) =>
         {
-            var (refusal, seq) = draft.RulesOf(thread).Decide(command);
+            var (refusal, seq) = work.RulesOf(thread).Decide(command);
             if (refusal is null && command is ChooseAfterWait choice)
             {
-                draft.IsForAskerAlone = true;
-                refusal = await Choose(thread, choice, draft);
+                work.IsForAskerAlone = true;
+                refusal = await Choose(thread, choice, work);
             }
 
             return (refusal, seq);
@@ -150,21 +150,21 @@ internal sealed class ConsultationGrain(
 
     public ConsultationDraft Begin(ConsultationThread state, string node) => new(clock.Now());
 
-    public WriteBatch? Seal(ConsultationThread state, ConsultationDraft draft) =>
+    public WriteBatch? Seal(ConsultationThread state, ConsultationDraft work) =>
         state.IsChanged ? state.ToFacts() : null;
 
     // Not awaited: who misses it sees by the head that something is missing, and reads it.
-    public ValueTask Publish(ConsultationThread state, ConsultationDraft draft)
+    public ValueTask Publish(ConsultationThread state, ConsultationDraft work)
     {
         if (state.IsChanged)
         {
-            var push = new ConsultationPush(state.Brief(draft.AskerHasMoved), [.. state.Written]);
+            var push = new ConsultationPush(state.Brief(work.AskerHasMoved), [.. state.Written]);
             foreach (var member in state.Alerted.Distinct())
             {
                 GrainFactory.Notify(member, new Notice(NoticeKinds.Inbox, Id));
             }
 
-            foreach (var party in draft.Readers(state.Row.Member))
+            foreach (var party in work.Readers(state.Row.Member))
             {
                 GrainFactory.Notify(party, new MemberPush(Contents: [push]));
             }
@@ -181,31 +181,31 @@ internal sealed class ConsultationGrain(
         Func<ConsultationThread, ConsultationDraft, ValueTask<(Refusal? Refusal, long Seq)>> decide
     ) =>
         Turn.Run(
-            async (thread, draft) =>
+            async (thread, work) =>
             {
                 var member = thread.Row.Member;
                 var asker = actor?.Member == member ? actor : await organisation.Actor(member, CancellationToken.None);
-                draft.AskerHasMoved = asker is null || HasMoved(asker, thread);
-                draft.Parties = await consultations.Parties(thread.Row, draft.At);
-                var (refusal, seq) = await decide(thread, draft);
+                work.AskerHasMoved = asker is null || HasMoved(asker, thread);
+                work.Parties = await consultations.Parties(thread.Row, work.At);
+                var (refusal, seq) = await decide(thread, work);
                 if (refusal is not null)
                 {
                     return new ConsultationAnswer(refusal);
                 }
 
-                thread.Change(thread.Row with { WakesAt = draft.AskerHasMoved ? null : WaitOf(thread).WakesAt });
-                return new ConsultationAnswer(null, seq, draft.At, thread.Brief(draft.AskerHasMoved));
+                thread.Change(thread.Row with { WakesAt = work.AskerHasMoved ? null : WaitOf(thread).WakesAt });
+                return new ConsultationAnswer(null, seq, work.At, thread.Brief(work.AskerHasMoved));
             },
             static refusal => new ConsultationAnswer(refusal)
         );
 
-    private async ValueTask<(Refusal?, long)> DoWhatIsDue(ConsultationThread thread, ConsultationDraft draft)
+    private async ValueTask<(Refusal?, long)> DoWhatIsDue(ConsultationThread thread, ConsultationDraft work)
     {
-        if (!draft.AskerHasMoved && thread.Row is { WaitingSince: { } since } row)
+        if (!work.AskerHasMoved && thread.Row is { WaitingSince: { } since } row)
         {
-            var desk = draft.Parties!.Officers;
+            var desk = work.Parties!.Officers;
             var onDuty = row.Stage == WaitStage.Begun ? await duty.OnDuty(row.Node, desk, since) : null;
-            WaitOf(thread).Tick(desk, onDuty, draft.At);
+            WaitOf(thread).Tick(desk, onDuty, work.At);
         }
 
         return (null, 0);
@@ -214,11 +214,11 @@ internal sealed class ConsultationGrain(
     /// <summary>
     /// The question above is opened first. Where this one's commit then fails, the next try finds that question.
     /// </summary>
-    private async Task<Refusal?> Choose(ConsultationThread thread, ChooseAfterWait choice, ConsultationDraft draft)
+    private async Task<Refusal?> Choose(ConsultationThread thread, ChooseAfterWait choice, ConsultationDraft work)
     {
         var it = thread.Row;
-        var isLate = it.WaitingSince + options.Value.FirstReplyLimit <= draft.At;
-        if (!isLate && !(choice.AsksAbove && await consultations.IsStranded(it, draft.Parties!)))
+        var isLate = it.WaitingSince + options.Value.FirstReplyLimit <= work.At;
+        if (!isLate && !(choice.AsksAbove && await consultations.IsStranded(it, work.Parties!)))
         {
             return ConsultationRefusals.InTime;
         }

@@ -96,7 +96,7 @@ internal sealed class EvaluationService(
         {
             factory
                 .GetGrain<IBranchGrain>(evaluation.Node)
-                .PushNotice(new Notice(ElectionNotices.Changed, id))
+                .QueueNotice(new Notice(ElectionNotices.Changed, id))
                 .Ignore();
         }
 

@@ -135,7 +135,7 @@ internal sealed class PostElections(
                 : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(actor, request.RequestId, [request.Choice]);
         if (refusal is null)
         {
-            grains.GetGrain<IBranchGrain>(election.Node).PushNotice(new Notice(ElectionNotices.Changed, id)).Ignore();
+            grains.GetGrain<IBranchGrain>(election.Node).QueueNotice(new Notice(ElectionNotices.Changed, id)).Ignore();
         }
 
         return refusal;

@@ -124,9 +124,9 @@ internal sealed class VotingRoom(IGatheringGrain? grain)
     public async Task<Answer<T>> Read<T>(Func<IGatheringGrain, Task<T?>> read)
         where T : class => Answers.Found(grain is null ? null : await read(grain));
 
-    public async Task<Answer> Conduct(Actor actor, VoteOrder order)
+    public async Task<Answer> Conduct(Actor actor, VoteStep order)
     {
-        var (refusal, field) = grain is null ? CommonRefusals.NotFound : await grain.RunVoteOrder(actor, order);
+        var (refusal, field) = grain is null ? CommonRefusals.NotFound : await grain.RunVoteStep(actor, order);
         return refusal is not null && field is not null
             ? Answers.Refused(refusal, field, refusal)
             : Answers.Done(refusal);

@@ -192,7 +192,7 @@ public sealed class CensusService(
             await done.FindAndCompare(actor.Member, CommandWrite.Making(id));
         }
 
-        grains.GetGrain<IBranchGrain>(node.Id).PushNotice(new Notice(Kind, id)).Ignore();
+        grains.GetGrain<IBranchGrain>(node.Id).QueueNotice(new Notice(Kind, id)).Ignore();
         NotifyOfficers(node.Path, id, now).Ignore();
         return null;
     }

@@ -38,14 +38,14 @@ internal sealed class ReflectionThread : IModeratedThread
     public PostingState Posting { get; }
     public Moderation Moderation { get; }
 
-    public Draft Begin(DateTimeOffset now) => new(Id, _fence, Head, now);
+    public UnitOfWork Begin(DateTimeOffset now) => new(Id, _fence, Head, now);
 
     public (string Rule, string Source)? EarnedBy(long seq) =>
         _worths.GetValueOrDefault(seq, Worth.Nothing) == Worth.Point
             ? (PointRules.Reflection, $"{Id}/{_restored.GetValueOrDefault(seq, seq)}")
             : null;
 
-    public RoomAnswer Say(Post post, PairSet article, OwnTexts own, bool officer, Draft draft)
+    public RoomAnswer Say(Post post, PairSet article, OwnTexts own, bool officer, UnitOfWork work)
     {
         if (!RequestId.IsValid(post.ClientId))
         {
@@ -57,7 +57,7 @@ internal sealed class ReflectionThread : IModeratedThread
         post = isTopic && post.ReplyTo is null ? post with { ReplyTo = Topic.Opening } : post;
         var text = PlainText.Clean(post.Text, lines: true);
         var said = new Utterance(EntryKind.Message, text, post.ReplyTo, post.Picture?.Media, post.Clip?.Media);
-        if (Posting.UsedIds.AnswerIfRepeat(post.Actor, post.ClientId, said, draft) is { } repeated)
+        if (Posting.UsedIds.AnswerIfRepeat(post.Actor, post.ClientId, said, work) is { } repeated)
         {
             return repeated with { Worth = _worths.GetValueOrDefault(repeated.Seq, Worth.Nothing) };
         }
@@ -71,7 +71,7 @@ internal sealed class ReflectionThread : IModeratedThread
             // A thread shows replies under what they answer, so nobody would find this one.
             : post.ReplyTo is { } target && Posting.IsHidden(target) ? PostRefusals.Target
             : Posting.ValidateTarget(post.ReplyTo)
-                ?? Posting.SpendRateLimit(post.Actor.Member, slowSeconds: 0, officer, draft.At);
+                ?? Posting.SpendRateLimit(post.Actor.Member, slowSeconds: 0, officer, work.At);
         if (refusal is not null)
         {
             return new RoomAnswer(refusal, ClientId: post.ClientId);
@@ -82,9 +82,9 @@ internal sealed class ReflectionThread : IModeratedThread
             ? Worth.Nothing
             : ReflectionRules.Judge(post.Actor, post.Clip, pairs, article, _texts.Values.Concat(own.Texts));
         var entry = new Entry(
-            draft.NextSeq,
+            work.NextSeq,
             EntryKind.Message,
-            draft.At,
+            work.At,
             post.Actor.Member,
             post.Actor.Name,
             post.ClientId,
@@ -93,8 +93,8 @@ internal sealed class ReflectionThread : IModeratedThread
             Clip: post.Clip
         );
         _worths[entry.Seq] = worth;
-        Write(draft, entry);
-        draft.Add(
+        Write(work, entry);
+        work.Add(
             new ReflectionWrite(
                 entry.Seq,
                 post.Actor.Member,
@@ -102,31 +102,31 @@ internal sealed class ReflectionThread : IModeratedThread
                 post.ReplyTo,
                 _roots[entry.Seq],
                 worth,
-                draft.At
+                work.At
             )
         );
         if (post.ReplyTo is { } to && Posting.AuthorOf(to) is { } answered && answered != post.Actor.Member)
         {
-            draft.Add(new PersonalCall(entry.Seq, post.Actor.Member, draft.At, answered));
+            work.Add(new PersonalCall(entry.Seq, post.Actor.Member, work.At, answered));
         }
 
         if (isTopic)
         {
-            draft.Add(new TopicReplied(draft.At));
+            work.Add(new TopicReplied(work.At));
         }
 
         own.Texts.Add(pairs);
         if (EarnedBy(entry.Seq) is { } earned)
         {
-            draft.Add(new Award(post.Actor.Member, earned.Rule, earned.Source, draft.At));
+            work.Add(new Award(post.Actor.Member, earned.Rule, earned.Source, work.At));
         }
 
         return new RoomAnswer(null, entry.Seq, entry.At, entry.ClientId, Worth: worth);
     }
 
-    public void Write(Draft draft, Entry entry)
+    public void Write(UnitOfWork work, Entry entry)
     {
-        draft.Add(entry);
+        work.Add(entry);
         Apply(entry);
         if (entry is { Kind: EntryKind.Hidden or EntryKind.Restored, Target: { } target })
         {
@@ -134,7 +134,7 @@ internal sealed class ReflectionThread : IModeratedThread
                 entry.Kind == EntryKind.Restored ? null
                 : IsOwn(entry) ? Gone.TakenBack
                 : Gone.Hidden;
-            draft.Add(new ReflectionGone(target, gone, entry.Seq));
+            work.Add(new ReflectionGone(target, gone, entry.Seq));
         }
     }
 

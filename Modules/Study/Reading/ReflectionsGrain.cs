@@ -21,12 +21,12 @@ internal sealed class ReflectionsGrain(
     TimeProvider clock,
     IOptions<RoomOptions> options,
     ILogger<ReflectionsGrain> log
-) : Grain, IReflectionsGrain, ILogOwner<ReflectionThread, Draft>
+) : Grain, IReflectionsGrain, ILogOwner<ReflectionThread, UnitOfWork>
 {
     private (long Version, PairSet Pairs) _article;
 
     private string Id => this.GetPrimaryKeyString();
-    private RoomTurn<ReflectionThread, Draft> Turn => field ??= new(this, journal, log);
+    private RoomTurn<ReflectionThread, UnitOfWork> Turn => field ??= new(this, journal, log);
 
     public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id)
     {
@@ -51,16 +51,16 @@ internal sealed class ReflectionsGrain(
         return await Turn.Submit(node, commands, id, (thread, some) => Prepare(thread, some, doors));
     }
 
-    public Draft Begin(ReflectionThread state, string node) => state.Begin(clock.Now());
+    public UnitOfWork Begin(ReflectionThread state, string node) => state.Begin(clock.Now());
 
-    public WriteBatch? Seal(ReflectionThread state, Draft draft) =>
-        draft.IsEmpty ? null : draft.ToWrites() with { BelowItem = true };
+    public WriteBatch? Seal(ReflectionThread state, UnitOfWork work) =>
+        work.IsEmpty ? null : work.ToWrites() with { BelowItem = true };
 
-    public ValueTask Publish(ReflectionThread state, Draft draft)
+    public ValueTask Publish(ReflectionThread state, UnitOfWork work)
     {
-        draft.NotifyMembers(GrainFactory);
+        work.NotifyMembers(GrainFactory);
         // A flag makes no entry, so nobody notices it.
-        if (RoomId.IsTopic(Id) && draft.Entries.Count > 0)
+        if (RoomId.IsTopic(Id) && work.Entries.Count > 0)
         {
             GrainFactory.Notify(MemberNotifications.OpenPages, new Notice(Topic.Notice, ""));
         }
@@ -96,7 +96,7 @@ internal sealed class ReflectionsGrain(
         return thread;
     }
 
-    private async ValueTask<Func<RoomCommand, Draft, RoomAnswer>> Prepare(
+    private async ValueTask<Func<RoomCommand, UnitOfWork, RoomAnswer>> Prepare(
         ReflectionThread thread,
         RoomCommand[] commands,
         Dictionary<string, ThreadEntry?> doors
@@ -109,28 +109,28 @@ internal sealed class ReflectionsGrain(
             thread.ThreadNode = await database.First<string>($"select node from study_item where id = {Id}") ?? "";
         }
 
-        return (command, draft) =>
+        return (command, work) =>
             doors[command.Actor.Member] is { } entry
-                ? Decide(command, entry, draft)
+                ? Decide(command, entry, work)
                 : new RoomAnswer(CommonRefusals.NotFound);
 
-        RoomAnswer Decide(RoomCommand command, ThreadEntry entry, Draft draft) =>
+        RoomAnswer Decide(RoomCommand command, ThreadEntry entry, UnitOfWork work) =>
             command switch
             {
-                IOrder when !entry.Officer => new RoomAnswer(RightRefusals.OfficerOnly),
-                Post post => thread.Say(post, _article.Pairs, own[post.Actor.Member], entry.Officer, draft),
-                TakeBack back => thread.Moderation.TakeBack(back, draft),
-                Flag flag => thread.Moderation.Flag(flag, draft),
-                Hide hide => thread.Moderation.Hide(hide, draft),
-                DismissFlags dismiss => thread.Moderation.Dismiss(dismiss, draft),
-                Appeal appeal => thread.Moderation.Appeal(appeal, draft),
-                EscalateAppeal escalate => thread.Moderation.Escalate(escalate, draft),
+                IOfficerCommand when !entry.Officer => new RoomAnswer(RightRefusals.OfficerOnly),
+                Post post => thread.Say(post, _article.Pairs, own[post.Actor.Member], entry.Officer, work),
+                TakeBack back => thread.Moderation.TakeBack(back, work),
+                Flag flag => thread.Moderation.Flag(flag, work),
+                Hide hide => thread.Moderation.Hide(hide, work),
+                DismissFlags dismiss => thread.Moderation.Dismiss(dismiss, work),
+                Appeal appeal => thread.Moderation.Appeal(appeal, work),
+                EscalateAppeal escalate => thread.Moderation.Escalate(escalate, work),
                 DecideAppeal decide
                     when thread.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
                         && Rights.AuthorizeSuperior(decide.Actor, entry.Path) is not null => new RoomAnswer(
                     ModerationRefusals.AppealAbove
                 ),
-                DecideAppeal decide => thread.Moderation.JudgeAppeal(decide, draft),
+                DecideAppeal decide => thread.Moderation.JudgeAppeal(decide, work),
                 _ => new RoomAnswer(CommonRefusals.Invalid),
             };
     }

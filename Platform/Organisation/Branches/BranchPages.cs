@@ -9,7 +9,7 @@ public static class BranchPages
     /// </summary>
     public static Changes NotifyPage(this Changes changes, string node, string kind, string id)
     {
-        changes.AfterCommit(grains => grains.GetGrain<IBranchGrain>(node).PushNotice(new Notice(kind, id)).Ignore());
+        changes.AfterCommit(grains => grains.GetGrain<IBranchGrain>(node).QueueNotice(new Notice(kind, id)).Ignore());
         return ChangesWorklist(kind) ? changes.NotifyWorklist(node) : changes;
     }
 

@@ -33,7 +33,7 @@ public interface IBranchGrain : IGrainWithStringKey
     /// once.
     /// </summary>
     [Alias("notice"), AlwaysInterleave]
-    Task PushNotice(Notice notice);
+    Task QueueNotice(Notice notice);
 
     /// <summary>Returns the sorted ids of the online members. The caller must show them to officers only.</summary>
     [Alias("online"), AlwaysInterleave]

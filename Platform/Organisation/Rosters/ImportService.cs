@@ -198,7 +198,7 @@ public sealed class ImportService(
     {
         foreach (var node in plan.Roots().Take(MaxTold))
         {
-            grains.GetGrain<IBranchGrain>(node).PushNotice(new Notice("organisation", node)).Ignore();
+            grains.GetGrain<IBranchGrain>(node).QueueNotice(new Notice("organisation", node)).Ignore();
         }
     }
 

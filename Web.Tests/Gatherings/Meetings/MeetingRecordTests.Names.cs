@@ -73,9 +73,7 @@ public sealed partial class MeetingRecordTests
         );
         var room = hub.GrainFactory.GetGrain<IGatheringGrain>(id);
         Assert.Null(
-            (
-                await room.RunVoteOrder(chair, new EnterCount("v-paper", new(new(3, 3, 3, 0), [new(3, 0, 0)], [])))
-            ).Refusal
+            (await room.RunVoteStep(chair, new EnterCount("v-paper", new(new(3, 3, 3, 0), [new(3, 0, 0)], [])))).Refusal
         );
         var version = (await room.GetVotes(await hub.ActorAsync(other)))!.Entered!.Version;
         await Do(hider, $"{id}/votes/v-paper/confirm", new { version });

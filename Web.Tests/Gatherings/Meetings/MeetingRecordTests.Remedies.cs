@@ -214,9 +214,9 @@ public sealed partial class MeetingRecordTests
     {
         var (id, chair) = (await VoteFixture.SeatAsync(hub), await As(Secretary));
         var motion = new VoteRequest("v-1", Motions.Resolution, VoteMethod.Open, Title: "年度计划");
-        foreach (var order in new VoteOrder[] { new OpenVote(motion), new CloseVote("v-1") })
+        foreach (var order in new VoteStep[] { new OpenVote(motion), new CloseVote("v-1") })
         {
-            Assert.Null((await hub.GrainFactory.GetGrain<IGatheringGrain>(id).RunVoteOrder(chair, order)).Refusal);
+            Assert.Null((await hub.GrainFactory.GetGrain<IGatheringGrain>(id).RunVoteStep(chair, order)).Refusal);
         }
 
         await hub.SubmitAsync(id, new Close(chair));

@@ -55,9 +55,9 @@ public sealed record VoteFixture(string Meeting = "g-none")
                 """
             );
         var (id, chair) = (await SeatAsync(hub), await hub.ActorAsync(Tenant.Officer));
-        foreach (var order in new VoteOrder[] { Motion(Closed), new CloseVote(Closed), Motion(Open) })
+        foreach (var order in new VoteStep[] { Motion(Closed), new CloseVote(Closed), Motion(Open) })
         {
-            Assert.Null((await hub.GrainFactory.GetGrain<IGatheringGrain>(id).RunVoteOrder(chair, order)).Refusal);
+            Assert.Null((await hub.GrainFactory.GetGrain<IGatheringGrain>(id).RunVoteStep(chair, order)).Refusal);
         }
 
         return new VoteFixture(id);

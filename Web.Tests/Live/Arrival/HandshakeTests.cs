@@ -24,7 +24,7 @@ public sealed class HandshakeTests : IAsyncLifetime
         TimeProvider.System.GetUtcNow().AddDays(1)
     );
     private static readonly byte[] Large = [.. Enumerable.Range(0, 3_000_000).Select(static nth => (byte)(nth % 251))];
-    private readonly HeldAdmissionQueue _door = new();
+    private readonly HeldAdmissions _door = new();
     private readonly HttpClient _browser = new(
         new SocketsHttpHandler
         {

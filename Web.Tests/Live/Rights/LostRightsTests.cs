@@ -331,7 +331,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
                 "WatchRoster" => secretary.DoAsync("Excuse", room, Tenant.Member.Id, words),
                 "WatchBranch" => Hub
                     .GrainFactory.GetGrain<IBranchGrain>(Tenant.Branch)
-                    .PushNotice(new Notice("desk", words)),
+                    .QueueNotice(new Notice("desk", words)),
                 _ => (Task)
                     secretary.DoAsync("Post", item.Length > 0 ? item : room, new { clientId = words, text = words }),
             }

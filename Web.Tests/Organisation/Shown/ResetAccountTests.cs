@@ -97,8 +97,8 @@ public sealed class ResetAccountTests(HubServer hub) : IClassFixture<HubServer>,
 
         static RoomCommand Ballot(Actor actor) => new CastBallot(actor, "v-open", Moves.Request(), [Choice.Aye], []);
 
-        async Task ConductAsync(Person by, VoteOrder order, Refusal? refused = null) =>
-            Assert.Equal(refused, (await room.RunVoteOrder(await hub.ActorAsync(by), order)).Refusal);
+        async Task ConductAsync(Person by, VoteStep order, Refusal? refused = null) =>
+            Assert.Equal(refused, (await room.RunVoteStep(await hub.ActorAsync(by), order)).Refusal);
     }
 
     [Fact]

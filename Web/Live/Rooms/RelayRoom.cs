@@ -38,7 +38,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     private readonly FrameWriter _frames = new(gathering);
     private readonly RosterChanges _roster = new();
     private readonly SortedList<long, RoomFrame> _early = [];
-    private RoomFold? _fold;
+    private LogProjection? _fold;
     private GatheringInfo? _info;
     private DateTimeOffset? _openedAt;
     private DateTimeOffset? _closedAt;
@@ -88,7 +88,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
             {
                 Generation++;
                 Epoch = snapshot.Epoch;
-                _fold = new RoomFold(snapshot.State);
+                _fold = new LogProjection(snapshot.State);
                 _openedAt = snapshot.Info.OpensAt;
                 _ring.Reset(snapshot.State.Head);
                 _snapshot = null;

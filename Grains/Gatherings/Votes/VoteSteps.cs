@@ -16,12 +16,12 @@ public sealed record CastBallot(
 ) : RoomCommand(Actor), IBallot
 {
     // A retry gets the same answer after the meeting has ended.
-    internal override Phase During => Phase.Open | Phase.Over;
+    internal override Phase AllowedPhases => Phase.Open | Phase.Over;
 
-    internal override RoomAnswer DecideIn(Room room, Draft draft)
+    internal override RoomAnswer DecideIn(Room room, UnitOfWork work)
     {
         var repeat = room.Votes.Find(Vote)?.RepeatOf(this);
-        return new(new Voting(room, draft).Cast(this), At: draft.At, ClientId: ClientId) { Repeat = repeat };
+        return new(new Voting(room, work).Cast(this), At: work.At, ClientId: ClientId) { Repeat = repeat };
     }
 
     /// <summary>Leaves out the voter and the choices, so that no log can show them.</summary>
@@ -32,34 +32,34 @@ public sealed record CastBallot(
 /// A step in running a vote. Unlike a <see cref="RoomCommand"/>, it may read the database. Sent twice, it happens once.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("vote-order")]
-public abstract record VoteOrder;
+public abstract record VoteStep;
 
 [GenerateSerializer, Immutable, Alias("open-vote")]
-public sealed record OpenVote([property: Id(0)] VoteRequest Asked) : VoteOrder;
+public sealed record OpenVote([property: Id(0)] VoteRequest Asked) : VoteStep;
 
 /// <summary>The show of hands comes with the close, so that nobody can raise a hand and then vote on a phone.</summary>
 [GenerateSerializer, Immutable, Alias("close-vote")]
-public sealed record CloseVote([property: Id(0)] string Vote, [property: Id(1)] Marks? Hands = null) : VoteOrder;
+public sealed record CloseVote([property: Id(0)] string Vote, [property: Id(1)] Marks? Hands = null) : VoteStep;
 
 [GenerateSerializer, Immutable, Alias("void-vote")]
-public sealed record VoidVote([property: Id(0)] string Vote, [property: Id(1)] string? Reason) : VoteOrder;
+public sealed record VoidVote([property: Id(0)] string Vote, [property: Id(1)] string? Reason) : VoteStep;
 
 [GenerateSerializer, Immutable, Alias("enter-count")]
-public sealed record EnterCount([property: Id(0)] string Vote, [property: Id(1)] PaperCount Count) : VoteOrder;
+public sealed record EnterCount([property: Id(0)] string Vote, [property: Id(1)] PaperCount Count) : VoteStep;
 
 /// <summary>A scrutineer confirms the <see cref="EnteredCount"/> of this version.</summary>
 [GenerateSerializer, Immutable, Alias("confirm-count")]
-public sealed record ConfirmCount([property: Id(0)] string Vote, [property: Id(1)] long Version) : VoteOrder;
+public sealed record ConfirmCount([property: Id(0)] string Vote, [property: Id(1)] long Version) : VoteStep;
 
 /// <summary>Puts a person's admission or conversion on the agenda of a planned meeting, or takes it off.</summary>
 [GenerateSerializer, Immutable, Alias("announce-vote")]
-public sealed record AnnounceVote([property: Id(0)] string Subject, [property: Id(1)] bool On) : VoteOrder;
+public sealed record AnnounceVote([property: Id(0)] string Subject, [property: Id(1)] bool On) : VoteStep;
 
 /// <summary>
 /// The written opinion (书面意见) of a member who will be absent from the vote. A later one replaces an earlier one.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("send-opinion")]
-public sealed record SendOpinion([property: Id(0)] string Subject, [property: Id(1)] Choice Choice) : VoteOrder
+public sealed record SendOpinion([property: Id(0)] string Subject, [property: Id(1)] Choice Choice) : VoteStep
 {
     /// <summary>Leaves out the choice, so that no log can show it.</summary>
     public override string ToString() => nameof(SendOpinion);

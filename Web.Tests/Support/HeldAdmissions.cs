@@ -6,11 +6,11 @@ using Web.Live;
 namespace Web.Tests.Support;
 
 /// <summary>A turnstile before a node that has no time for anybody, for as long as a test says.</summary>
-public sealed class HeldAdmissionQueue
+public sealed class HeldAdmissions
 {
     private TaskCompletionSource? _work;
 
-    public HeldAdmissionQueue() =>
+    public HeldAdmissions() =>
         Turnstile = new(new LiveOptions { HandshakesPerCore = 0 }, TestDate.Clock, 1, () =>
             _work?.Task ?? Task.CompletedTask
         );
@@ -19,8 +19,8 @@ public sealed class HeldAdmissionQueue
 
     public static void AddTo(IServiceCollection services) =>
         services
-            .AddSingleton<HeldAdmissionQueue>()
-            .AddSingleton(static it => it.GetRequiredService<HeldAdmissionQueue>().Turnstile);
+            .AddSingleton<HeldAdmissions>()
+            .AddSingleton(static it => it.GetRequiredService<HeldAdmissions>().Turnstile);
 
     public void Hold()
     {
@@ -44,12 +44,12 @@ public sealed class HeldAdmissionQueue
 /// <summary>A hub with its client, whose turnstile can be held.</summary>
 public sealed class CrowdedHub : HubServer, IStartupFilter
 {
-    public CrowdedHub() => Adjust = services => HeldAdmissionQueue.AddTo(services.AddSingleton<IStartupFilter>(this));
+    public CrowdedHub() => Adjust = services => HeldAdmissions.AddTo(services.AddSingleton<IStartupFilter>(this));
 
     /// <summary>Stands in for TLS: every request has come over a connection that waited so.</summary>
     public HandshakeWait? Handshake { get; set; }
 
-    public HeldAdmissionQueue Door => Services.GetRequiredService<HeldAdmissionQueue>();
+    public HeldAdmissions Door => Services.GetRequiredService<HeldAdmissions>();
 
     protected override bool ServesClient => true;
 

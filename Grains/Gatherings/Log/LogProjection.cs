@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// <see cref="RoomLimits.SnapshotMessages"/> messages and the pinned notices, and ignores changes to other messages. It
 /// is not thread-safe: a grain uses it within its turn, and a web node's relay under a lock.
 /// </summary>
-public sealed class RoomFold
+public sealed class LogProjection
 {
     private readonly LinkedList<RoomMessage> _messages = new();
     private readonly Dictionary<long, LinkedListNode<RoomMessage>> _bySeq = [];
@@ -15,7 +15,7 @@ public sealed class RoomFold
     private readonly List<RoomMessage> _notices;
     private IReadOnlyList<PollState> _polls;
 
-    public RoomFold(RoomState from)
+    public LogProjection(RoomState from)
     {
         Head = from.Head;
         State = from.State;

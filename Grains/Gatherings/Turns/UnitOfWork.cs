@@ -11,7 +11,7 @@ namespace Grains.Gatherings;
 /// <param name="fence">The fencing token that the room was loaded with.</param>
 /// <param name="head">The sequence number of the last log entry before this turn.</param>
 /// <param name="node">The web node that sent the commands.</param>
-public sealed class Draft(string gathering, long fence, long head, DateTimeOffset at, string node = "")
+public sealed class UnitOfWork(string gathering, long fence, long head, DateTimeOffset at, string node = "")
 {
     private readonly List<Entry> _entries = [];
     private readonly List<AttendanceMark> _marks = [];
