@@ -1,4 +1,3 @@
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Grains.VirtualBranches;

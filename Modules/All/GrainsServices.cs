@@ -3,7 +3,6 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 using Modules.Registry;
 using Modules.Study;
-using Platform.Storage;
 
 namespace Modules;
 

@@ -15,7 +15,6 @@ using Modules.Admin;
 using Modules.Meetings;
 using Platform.Http;
 using Platform.Organisation;
-using Platform.Storage;
 using Web.Live;
 
 namespace Web.Hosting;

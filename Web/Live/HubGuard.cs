@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Logging;
 using Platform.Http;
 using Platform.Organisation;
-using Platform.Storage;
 
 namespace Web.Live;
 

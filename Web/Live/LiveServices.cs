@@ -12,7 +12,6 @@ using Microsoft.Extensions.Options;
 using Platform.Http;
 using Platform.Organisation;
 using Platform.Sockets;
-using Platform.Storage;
 
 namespace Web.Live;
 

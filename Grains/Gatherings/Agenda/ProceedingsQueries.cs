@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Grains.Gatherings;
 
 /// <summary>Reads a meeting's gists: the notes that the minute-taker wrote for each agenda item.</summary>

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;

@@ -1,5 +1,4 @@
 using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;

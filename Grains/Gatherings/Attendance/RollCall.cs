@@ -1,4 +1,3 @@
-using Platform.Storage;
 using static Grains.Gatherings.RoomAnswers;
 
 namespace Grains.Gatherings;

@@ -1,5 +1,4 @@
 using Platform.Organisation;
-using Platform.Storage;
 
 namespace Grains.Gatherings;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Grains.Gatherings;
 
 /// <summary>The state of a member's proposal for a meeting's agenda. The names are stored; never rename one.</summary>

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;

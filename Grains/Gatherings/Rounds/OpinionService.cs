@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Grains.Gatherings;
 
 /// <param name="Opinions">Those that are to be merged into it, up to 200. Each must stand behind it.</param>

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Caching.Memory;
-using Platform.Storage;
 
 namespace Grains.Gatherings;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Grains.Gatherings;
 
 /// <summary>The rounds of a gathering as they are stored.</summary>

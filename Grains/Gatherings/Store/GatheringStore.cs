@@ -1,7 +1,6 @@
 using System.Data.Common;
 using Dapper;
 using Platform.Organisation;
-using Platform.Storage;
 
 namespace Grains.Gatherings;
 

@@ -1,6 +1,5 @@
 using Grains.Members;
 using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;

@@ -1,7 +1,6 @@
 using System.Data.Common;
 using Microsoft.Extensions.DependencyInjection;
 using Platform.Organisation;
-using Platform.Storage;
 
 namespace Grains.Gatherings;
 

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Platform.Organisation;
-using Platform.Storage;
 
 namespace Grains.Gatherings;
 

@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Admin;
 
 /// <summary>Who has looked at lists with the member on them.</summary>

@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using Dapper;
 using Modules.Cases;
 using Modules.Registry;
-using Platform.Storage;
 
 namespace Modules.Admin;
 

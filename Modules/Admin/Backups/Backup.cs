@@ -2,7 +2,6 @@ using System.Data;
 using System.Data.Common;
 using System.IO.Compression;
 using Dapper;
-using Platform.Storage;
 using Platform.Storage.Backups;
 using Platform.Storage.Journal;
 

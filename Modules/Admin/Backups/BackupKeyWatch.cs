@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Admin;
 
 /// <summary>Warns while the daily backups that are kept need different keys: the operators' copy opens only some of them.</summary>

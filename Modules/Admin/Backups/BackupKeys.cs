@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Options;
-using Platform.Storage;
 using Platform.Storage.Backups;
 
 namespace Modules.Admin;

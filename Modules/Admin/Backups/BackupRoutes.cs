@@ -1,8 +1,6 @@
 using System.Reflection;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Platform.Http;
-using Platform.Storage;
 using Platform.Storage.Backups;
 
 namespace Modules.Admin;

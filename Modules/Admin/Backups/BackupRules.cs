@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using Grains.Gatherings;
 using Modules.Registry;
 using Platform.Notifications;
-using Platform.Storage;
 using Platform.Storage.Backups;
 
 namespace Modules.Admin;

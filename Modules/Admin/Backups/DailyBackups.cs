@@ -1,7 +1,6 @@
 using Dapper;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Platform.Storage;
 using Platform.Storage.Backups;
 
 namespace Modules.Admin;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Microsoft.Extensions.Options;
-using Platform.Storage;
 using Platform.Storage.Backups;
 
 namespace Modules.Admin;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Platform.Storage;
 using Platform.Storage.Backups;
 
 namespace Modules.Admin;

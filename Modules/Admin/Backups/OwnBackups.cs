@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Microsoft.Extensions.Options;
-using Platform.Storage;
 using Platform.Storage.Backups;
 using Platform.Storage.Journal;
 

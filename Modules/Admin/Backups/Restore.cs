@@ -2,7 +2,6 @@ using System.Data.Common;
 using System.Security.Cryptography;
 using Dapper;
 using Platform.Notifications;
-using Platform.Storage;
 using Platform.Storage.Audit;
 using Platform.Storage.Backups;
 using Platform.Storage.Journal;

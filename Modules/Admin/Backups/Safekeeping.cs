@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Admin;
 
 /// <summary>What the hub's data needs from the top secretary.</summary>

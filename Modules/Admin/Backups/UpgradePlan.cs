@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Platform.Storage;
 using Platform.Storage.Backups;
 using Platform.Storage.Migrations;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Admin;
 
 /// <summary>The small files in the data folder by which 企业微信 and 微信 check who owns the domain.</summary>

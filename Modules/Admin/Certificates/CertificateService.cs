@@ -1,6 +1,5 @@
 using System.Buffers.Text;
 using Microsoft.AspNetCore.Http;
-using Platform.Http;
 
 namespace Modules.Admin;
 

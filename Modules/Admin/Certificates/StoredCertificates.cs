@@ -1,5 +1,4 @@
 using System.Net.Security;
-using Platform.Http;
 
 namespace Modules.Admin;
 

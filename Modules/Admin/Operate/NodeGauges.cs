@@ -1,7 +1,5 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Hosting;
-using Platform.Http;
-using Platform.Storage;
 
 namespace Modules.Admin;
 

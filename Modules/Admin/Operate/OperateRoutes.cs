@@ -2,8 +2,6 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Modules.Meetings;
-using Platform.Http;
-using Platform.Organisation;
 using Platform.Storage.Queries;
 
 namespace Modules.Admin;

@@ -2,7 +2,6 @@ using Dapper;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Platform.Notifications;
-using Platform.Storage;
 
 namespace Modules.Admin;
 

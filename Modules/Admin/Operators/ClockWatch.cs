@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Logging;
-using Platform.Storage;
 
 namespace Modules.Admin;
 

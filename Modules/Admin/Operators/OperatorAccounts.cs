@@ -1,7 +1,5 @@
 using System.Data.Common;
 using System.Text.RegularExpressions;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Audit;
 using Platform.Storage.Journal;
 

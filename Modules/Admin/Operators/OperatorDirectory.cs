@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Admin;
 
 internal sealed class OperatorDirectory(HubDatabase database) : IFeature, IOperatorDirectory

@@ -1,6 +1,4 @@
 using Microsoft.AspNetCore.Http;
-using Platform.Http;
-using Platform.Organisation;
 
 namespace Modules.Admin;
 

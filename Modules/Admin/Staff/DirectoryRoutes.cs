@@ -2,8 +2,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
 using Modules.Registry;
-using Platform.Http;
-using Platform.Organisation;
 
 namespace Modules.Admin;
 

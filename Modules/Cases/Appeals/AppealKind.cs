@@ -1,6 +1,4 @@
 using Dapper;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Cases;
 

@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Http;
-using Platform.Http;
 
 namespace Modules.Cases;
 

@@ -1,6 +1,4 @@
 using System.Text.Json;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Cases;

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Cases;
 
 /// <summary>News of a case, for its parties and its desk.</summary>

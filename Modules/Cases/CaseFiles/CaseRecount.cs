@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Cases;
 
 /// <summary>Counts again the deadlines of the open cases that run over a holiday.</summary>

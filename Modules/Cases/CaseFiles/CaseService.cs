@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Cases;
 
 /// <summary>A case as its kind hands it to the engine.</summary>

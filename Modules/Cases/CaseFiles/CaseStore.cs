@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Cases;
 
 /// <summary>Reads cases into files, and says in statements what has changed in one.</summary>

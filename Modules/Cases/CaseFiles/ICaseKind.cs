@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Cases;
 
 /// <summary>The names are stored; never rename one.</summary>

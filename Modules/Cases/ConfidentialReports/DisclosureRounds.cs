@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Platform.Storage;
 
 namespace Modules.Cases;
 

@@ -2,8 +2,6 @@ using System.Security.Cryptography;
 using Dapper;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Options;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Cases;
 

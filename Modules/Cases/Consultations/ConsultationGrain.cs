@@ -1,7 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Platform.Organisation;
 using Platform.Storage.Journal;
 
 namespace Modules.Cases;

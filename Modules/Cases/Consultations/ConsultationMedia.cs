@@ -1,6 +1,4 @@
 using Grains.Gatherings;
-using Platform.Http;
-using Platform.Organisation;
 
 namespace Modules.Cases;
 

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Cases;
 
 /// <summary>Consultations that have an answer or wait for one.</summary>

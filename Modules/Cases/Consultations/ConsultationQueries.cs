@@ -1,7 +1,5 @@
 using Dapper;
 using Microsoft.Extensions.Options;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Cases;
 

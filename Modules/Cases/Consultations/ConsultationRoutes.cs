@@ -3,8 +3,6 @@ using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
 using Modules.Meetings;
-using Platform.Http;
-using Platform.Organisation;
 
 namespace Modules.Cases;
 

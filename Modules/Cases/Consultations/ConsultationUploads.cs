@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Cases;
 
 /// <summary>Pictures and files for a consultation, also for one that was never opened.</summary>

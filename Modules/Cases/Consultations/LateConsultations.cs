@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Options;
-using Platform.Storage;
 
 namespace Modules.Cases;
 

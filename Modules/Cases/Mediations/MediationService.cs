@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Cases;
 
 /// <summary>Raises mediations, and takes the steps that only they have.</summary>

@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Modules.Meetings;
-using Platform.Storage;
 
 namespace Modules.Cases;
 

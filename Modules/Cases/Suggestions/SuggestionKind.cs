@@ -1,7 +1,5 @@
 using System.Globalization;
 using Grains.Gatherings;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Cases;
 

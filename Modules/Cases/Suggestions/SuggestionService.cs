@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Cases;
 
 /// <summary>Makes, follows and merges suggestions. Everything else about them is a step of the engine.</summary>

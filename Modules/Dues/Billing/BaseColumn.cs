@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Dues;
 
 /// <summary>The columns of a table of bases.</summary>

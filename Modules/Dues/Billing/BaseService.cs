@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Dues;
 
 internal sealed record EnterBase(

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Platform.Organisation;
 using static Modules.Dues.BaseColumn;
 
 namespace Modules.Dues;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Dapper;
-using Platform.Organisation;
 
 namespace Modules.Dues;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Dues;
 
 /// <summary>Bills each month, and follows branches that move. A new month does not hold up the moves.</summary>

@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Dues;
 
 internal sealed class DuesData : IFeature, IPersonalData

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Dues;
 
 /// <summary>Reminders of dues, for members and for finance officers.</summary>

@@ -2,8 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using Dapper;
 using Modules.Registry;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Dues;
 

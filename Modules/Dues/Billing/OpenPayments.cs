@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Dues;
 
 /// <summary>Money that is on its way has to arrive before dues stop asking the providers about it.</summary>

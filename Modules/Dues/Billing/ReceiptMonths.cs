@@ -1,5 +1,4 @@
 using Modules.Registry;
-using Platform.Storage;
 
 namespace Modules.Dues;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Dues;
 
 /// <summary>The payments that the books have, or that wait for a second officer, however they were entered.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Dues;
 
 /// <param name="IsOwnEntry">It rests on what a finance officer has entered about themselves.</param>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Dues;
 
 /// <summary>What a statement holds. With any problem, nothing is written.</summary>

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Dues;
 
 /// <summary>A merged branch hands over its months and entries in the tree's own commit.</summary>

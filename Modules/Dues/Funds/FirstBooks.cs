@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Dues;
 
 /// <summary>Opens the books of a branch that runs a hub on its own.</summary>

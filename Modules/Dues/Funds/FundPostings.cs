@@ -1,4 +1,3 @@
-using Platform.Storage;
 using static Modules.Dues.FundAccount;
 
 namespace Modules.Dues;

@@ -1,8 +1,5 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Platform.Http;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Dues;
 

@@ -1,4 +1,3 @@
-using Platform.Http;
 using static Modules.Dues.Money;
 
 namespace Modules.Dues;

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Elections;
 
 /// <summary>News of elections and evaluations.</summary>

@@ -1,6 +1,3 @@
-using Platform.Http;
-using Platform.Organisation;
-
 namespace Modules.Elections;
 
 /// <summary>民主评议党员登记表: a page for each person. What Hub does not know is left for the pen.</summary>

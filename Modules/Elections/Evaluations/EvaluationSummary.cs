@@ -1,6 +1,3 @@
-using Platform.Http;
-using Platform.Organisation;
-
 namespace Modules.Elections;
 
 /// <summary>民主评议党员汇总表, alone or as a part of the handbook.</summary>

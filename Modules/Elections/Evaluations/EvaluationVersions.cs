@@ -1,7 +1,5 @@
 using System.Text.Json;
 using Dapper;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Elections;
 

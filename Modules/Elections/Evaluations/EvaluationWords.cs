@@ -1,5 +1,3 @@
-using Platform.Http;
-
 namespace Modules.Elections;
 
 /// <summary>The wording that an evaluation's Word files share.</summary>

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Elections;
 
 /// <summary>Moves elections to posts on when a stage ends. A step that fails is still due at the next turn.</summary>

@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Elections;
 

@@ -1,5 +1,4 @@
 using Dapper;
-using Platform.Organisation;
 
 namespace Modules.Elections;
 

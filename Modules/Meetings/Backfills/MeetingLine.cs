@@ -1,7 +1,5 @@
 using System.Text.RegularExpressions;
 using Grains.Gatherings;
-using Platform.Organisation;
-using Platform.Storage;
 using static Modules.Meetings.MeetingColumns;
 
 namespace Modules.Meetings;

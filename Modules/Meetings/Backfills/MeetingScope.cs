@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Platform.Organisation;
 using static Modules.Meetings.MeetingColumns;
 
 namespace Modules.Meetings;

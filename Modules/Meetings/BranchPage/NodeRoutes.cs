@@ -3,8 +3,6 @@ using Grains.Gatherings;
 using Grains.VirtualBranches;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Platform.Http;
-using Platform.Organisation;
 using Platform.Storage.Queries;
 
 namespace Modules.Meetings;

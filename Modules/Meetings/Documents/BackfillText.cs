@@ -1,5 +1,3 @@
-using Platform.Http;
-
 namespace Modules.Meetings;
 
 /// <summary>How a file says that a meeting is 补录.</summary>

@@ -1,8 +1,5 @@
 using System.Text;
 using Microsoft.Extensions.Logging;
-using Platform.Http;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

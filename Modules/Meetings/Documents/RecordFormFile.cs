@@ -3,7 +3,6 @@ using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
 using Grains.Gatherings;
-using Platform.Http;
 
 namespace Modules.Meetings;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Grains.Gatherings;
-using Platform.Http;
 using SkiaSharp;
 
 namespace Modules.Meetings;

@@ -1,7 +1,4 @@
 using Grains.Gatherings;
-using Platform.Http;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

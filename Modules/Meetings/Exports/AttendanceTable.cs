@@ -1,6 +1,5 @@
 using System.Globalization;
 using Grains.Gatherings;
-using Platform.Organisation;
 
 namespace Modules.Meetings;
 

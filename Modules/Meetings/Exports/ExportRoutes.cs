@@ -2,9 +2,6 @@ using System.Runtime.CompilerServices;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Platform.Http;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Meetings;
 
 /// <summary>Stores the figures of gatherings that have ended, or whose attendance has been corrected since they were stored.</summary>

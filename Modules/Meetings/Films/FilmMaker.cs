@@ -2,8 +2,6 @@ using System.Globalization;
 using System.Security.Cryptography;
 using Grains.Gatherings;
 using Microsoft.Extensions.Hosting;
-using Platform.Http;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using Dapper;
 using Grains.Gatherings;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

@@ -3,8 +3,6 @@ using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Gatherings;
 using Grains.Members;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Modules.Meetings;

@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Meetings;

@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Builder;
-using Platform.Organisation;
 
 namespace Modules.Meetings;
 

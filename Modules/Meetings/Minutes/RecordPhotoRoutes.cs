@@ -2,8 +2,6 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Platform.Http;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

@@ -1,7 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Platform.Http;
 
 namespace Modules.Meetings;
 

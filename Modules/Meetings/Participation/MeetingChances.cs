@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Options;
-using Platform.Organisation;
 
 namespace Modules.Meetings;
 

@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Meetings;
 
 /// <summary>The year's attendance as the cells of a workbook.</summary>

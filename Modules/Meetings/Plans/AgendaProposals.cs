@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Gatherings;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Meetings;

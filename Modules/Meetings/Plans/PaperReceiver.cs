@@ -1,8 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
-using Platform.Http;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

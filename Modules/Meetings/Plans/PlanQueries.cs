@@ -1,6 +1,5 @@
 using Dapper;
 using Grains.Gatherings;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Meetings;

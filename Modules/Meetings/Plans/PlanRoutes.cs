@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Platform.Http;
 
 namespace Modules.Meetings;
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using Grains.Gatherings;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

@@ -1,8 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Platform.Http;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

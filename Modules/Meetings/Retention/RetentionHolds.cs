@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Platform.Storage;
 using Platform.Storage.Audit;
 using Platform.Storage.Journal;
 

@@ -1,5 +1,3 @@
-using Platform.Http;
-
 namespace Modules.Meetings;
 
 /// <summary>Shortens routes that change something about a gathering.</summary>

@@ -2,8 +2,6 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
-using Platform.Http;
-using Platform.Organisation;
 
 namespace Modules.Meetings;
 

@@ -1,8 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Platform.Http;
-using Platform.Organisation;
 using Platform.Storage.Queries;
 
 namespace Modules.Meetings;

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Meetings;
 
 /// <summary>Gatherings follow their node through the tree.</summary>

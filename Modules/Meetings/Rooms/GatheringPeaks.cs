@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Meetings;
 
 internal sealed class GatheringPeaks(HubDatabase database, TimeProvider clock) : IFeature, IPeakLoad

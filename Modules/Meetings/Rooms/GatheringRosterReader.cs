@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Grains.Gatherings;
-using Platform.Organisation;
 
 namespace Modules.Meetings;
 

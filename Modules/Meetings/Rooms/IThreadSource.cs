@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Meetings;
 
 /// <summary>What moderation, notices and search need to know about the threads of study items and forum topics.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Meetings;
 
 /// <summary>A meeting's slides and recording. The recording of a trial is not kept.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Meetings;
 
 /// <summary>What messages carry in meetings, discussion groups, chats and reflections.</summary>

@@ -1,7 +1,5 @@
 using Grains.Gatherings;
 using Platform.Notifications;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Platform.Http;
 
 namespace Modules.Meetings;
 

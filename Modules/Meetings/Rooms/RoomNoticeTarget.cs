@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Platform.Notifications;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

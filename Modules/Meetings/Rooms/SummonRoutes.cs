@@ -2,8 +2,6 @@ using System.Text.RegularExpressions;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Platform.Http;
-using Platform.Organisation;
 
 namespace Modules.Meetings;
 

@@ -1,7 +1,5 @@
 using Dapper;
 using Grains.Gatherings;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

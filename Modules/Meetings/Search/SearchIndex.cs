@@ -2,7 +2,6 @@ using System.Data.Common;
 using System.Text.Json;
 using Dapper;
 using Grains.Gatherings;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Meetings;

@@ -1,8 +1,6 @@
 using System.Globalization;
 using Grains.Gatherings;
 using Markdig;
-using Platform.Http;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

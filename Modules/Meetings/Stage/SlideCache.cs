@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
-using Platform.Http;
 
 namespace Modules.Meetings;
 

@@ -5,8 +5,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Platform.Http;
-using Platform.Organisation;
 using Platform.Storage.Queries;
 
 namespace Modules.Meetings;

@@ -1,5 +1,4 @@
 using Grains.Members;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

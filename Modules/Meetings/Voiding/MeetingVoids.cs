@@ -1,8 +1,6 @@
 using Dapper;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Meetings;
 
 /// <summary>Tells the people of a meeting that it was voided, or that it counts again.</summary>

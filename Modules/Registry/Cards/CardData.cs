@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Registry;
 
 internal sealed class CardData : IFeature, IPersonalData

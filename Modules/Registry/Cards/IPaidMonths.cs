@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Registry;
 
 /// <summary>The dues that a card shows as paid to its host.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Registry;
 
 /// <summary>A census that waits for the member's answer.</summary>

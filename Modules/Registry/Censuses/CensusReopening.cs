@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Registry;
 
 /// <summary>A closed census takes answers again, with those that it has.</summary>

@@ -6,8 +6,6 @@ using System.Text.Json.Serialization;
 using Dapper;
 using Microsoft.Extensions.Caching.Memory;
 using Platform.Notifications;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Registry;

@@ -2,8 +2,6 @@ using System.Globalization;
 using System.Text;
 using Grains.Gatherings;
 using Modules.Meetings;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Registry;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Platform.Organisation;
 
 namespace Modules.Registry;
 

@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Platform.Storage;
 
 namespace Modules.Registry;
 

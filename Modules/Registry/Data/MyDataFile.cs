@@ -1,9 +1,6 @@
 using System.Globalization;
 using System.IO.Compression;
 using System.Text.Json;
-using Platform.Http;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Registry;
 

@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Registry;
 
 /// <summary>The stored states and kinds in a member's own data, in plain words.</summary>

@@ -2,8 +2,6 @@ using System.Globalization;
 using System.Text.Json.Serialization;
 using Dapper;
 using Microsoft.Extensions.Options;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Registry;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Registry;
 
 /// <summary>The committee's decisions about the member's admission.</summary>

@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Registry;
 
 /// <summary>Somebody whose 预审 or approval waits for the reader.</summary>

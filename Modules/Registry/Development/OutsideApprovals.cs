@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Registry;
 
 /// <summary>What a 党委 outside Hub has decided about a branch's resolution.</summary>

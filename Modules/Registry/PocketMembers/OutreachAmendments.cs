@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Registry;
 
 /// <summary>Takes back a recorded visit or call, or an invitation to transfer in.</summary>

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Registry;
 
 /// <summary>An officer who drafted or sent off a transfer for a member can withdraw it, until a letter has gone out.</summary>

@@ -3,8 +3,6 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Registry;
 

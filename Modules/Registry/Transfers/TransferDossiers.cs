@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Registry;
 
 /// <summary>The papers of a member's transfers.</summary>

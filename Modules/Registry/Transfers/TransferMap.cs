@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Registry;
 
 /// <summary>Who acts on transfers: the secretary, a deputy, or who keeps the rosters.</summary>

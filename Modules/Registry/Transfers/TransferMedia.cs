@@ -1,6 +1,3 @@
-using Platform.Http;
-using Platform.Organisation;
-
 namespace Modules.Registry;
 
 /// <summary>The pictures of a transfer's dossier, for its parties.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Registry;
 
 /// <summary>News of a transfer.</summary>

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Services;
 
 /// <summary>Takes back the cancelling of an activity, or its award. People who have signed up keep their places.</summary>

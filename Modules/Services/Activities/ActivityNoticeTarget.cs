@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Services;
 
 /// <summary>What an activity, a project or a free slot asks of the member.</summary>

@@ -2,8 +2,6 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 using Grains.Gatherings;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Services;
 

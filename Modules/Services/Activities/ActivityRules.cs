@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Platform.Storage;
 
 namespace Modules.Services;
 

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Services;
 
 /// <param name="Node">The proposer's own unit or one above it; for officers also one below.</param>

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Services;
 
 /// <param name="Text">Absent to withdraw the bid.</param>

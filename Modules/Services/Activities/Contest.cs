@@ -1,6 +1,5 @@
 using System.Globalization;
 using Dapper;
-using Platform.Storage;
 
 namespace Modules.Services;
 

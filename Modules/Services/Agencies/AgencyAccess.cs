@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.Http;
 using Modules.Cases;
-using Platform.Http;
 
 namespace Modules.Services;
 

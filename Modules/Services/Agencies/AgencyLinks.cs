@@ -1,6 +1,5 @@
 using Dapper;
 using Modules.Cases;
-using Platform.Storage;
 
 namespace Modules.Services;
 

@@ -1,6 +1,4 @@
 using Modules.Cases;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Services;
 

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Services;
 
 /// <summary>Corrects what a project says. One with wrong steps is withdrawn and offered anew.</summary>

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Services;
 
 internal sealed record OfferProject(string? RequestId, string? Node, ProjectPlan? Plan);

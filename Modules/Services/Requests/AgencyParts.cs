@@ -1,5 +1,4 @@
 using Modules.Cases;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Services;

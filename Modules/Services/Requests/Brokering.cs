@@ -1,5 +1,4 @@
 using Modules.Cases;
-using Platform.Storage;
 
 namespace Modules.Services;
 

@@ -1,6 +1,5 @@
 using System.Linq.Expressions;
 using Modules.Cases;
-using Platform.Storage;
 
 namespace Modules.Services;
 

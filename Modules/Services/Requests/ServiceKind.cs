@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Modules.Cases;
-using Platform.Storage;
 
 namespace Modules.Services;
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Modules.Cases;
-using Platform.Storage;
 
 namespace Modules.Services;
 

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Services;
 
 /// <param name="Version">The one that the officer has seen; 0 for none.</param>

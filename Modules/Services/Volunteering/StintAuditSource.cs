@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Services;
 
 internal sealed class StintAuditSource : IFeature, IAuditSource

@@ -1,7 +1,5 @@
 using Dapper;
 using Grains.Gatherings;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Modules.Study;

@@ -1,7 +1,5 @@
 using Grains.Gatherings;
 using Modules.Meetings;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Study;

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
 using Modules.Meetings;
-using Platform.Storage;
 
 namespace Modules.Study;
 

@@ -1,5 +1,4 @@
 using System.Xml;
-using Platform.Http;
 
 namespace Modules.Study;
 

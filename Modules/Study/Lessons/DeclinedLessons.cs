@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Study;
 
 /// <summary>A lesson that was not released can be appealed for. Undone, it waits for review again.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Study;
 
 /// <summary>The member's lessons that won or were withdrawn.</summary>

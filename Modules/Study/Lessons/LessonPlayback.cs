@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Platform.Storage;
 
 namespace Modules.Study;
 

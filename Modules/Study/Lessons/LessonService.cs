@@ -1,5 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Study;

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Dapper;
 using Grains.Gatherings;
-using Platform.Storage;
 
 namespace Modules.Study;
 

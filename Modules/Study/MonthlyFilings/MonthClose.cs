@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using Dapper;
 using Microsoft.Extensions.Options;
 using Modules.Registry;
-using Platform.Storage;
 
 namespace Modules.Study;
 

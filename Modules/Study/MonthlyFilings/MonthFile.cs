@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Dapper;
 using Modules.Registry;
-using Platform.Storage;
 
 namespace Modules.Study;
 

@@ -1,8 +1,6 @@
 using System.Text.Json;
 using Dapper;
 using Modules.Registry;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Study;

@@ -1,4 +1,3 @@
-using Platform.Organisation;
 using Platform.Storage.Queries;
 
 namespace Modules.Study;

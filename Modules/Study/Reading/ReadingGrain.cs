@@ -1,6 +1,4 @@
 using Grains.Members;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Study;
 

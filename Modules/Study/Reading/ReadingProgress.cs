@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Orleans.Storage;
-using Platform.Storage;
 
 namespace Modules.Study;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Study;
 
 /// <param name="Minute">The minute of the day, from 0 to 1439. Absent: no reminder.</param>

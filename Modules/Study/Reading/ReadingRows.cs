@@ -1,5 +1,4 @@
 using Dapper;
-using Platform.Storage;
 using Platform.Storage.Journal;
 using Platform.Storage.Queries;
 

@@ -2,7 +2,6 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Modules.Meetings;
-using Platform.Http;
 
 namespace Modules.Study;
 

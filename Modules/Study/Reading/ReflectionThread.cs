@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Modules.Cases;
-using Platform.Organisation;
 
 namespace Modules.Study;
 

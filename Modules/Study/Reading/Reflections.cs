@@ -3,7 +3,6 @@ using System.Diagnostics;
 using Dapper;
 using Grains.Gatherings;
 using Modules.Meetings;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Study;

@@ -4,8 +4,6 @@ using Grains.Members;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Modules.Meetings;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Modules.Study;

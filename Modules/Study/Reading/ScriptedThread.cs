@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Modules.Meetings;
-using Platform.Organisation;
 using Platform.Storage.Journal;
 
 namespace Modules.Study;

@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using Dapper;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Study;

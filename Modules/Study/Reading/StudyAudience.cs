@@ -1,5 +1,4 @@
 using Platform.Notifications;
-using Platform.Storage;
 
 namespace Modules.Study;
 

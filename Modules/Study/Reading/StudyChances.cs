@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Study;
 
 /// <summary>The points that recent items, the day's quiz and the lessons still offer.</summary>

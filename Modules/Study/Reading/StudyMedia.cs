@@ -1,6 +1,3 @@
-using Platform.Http;
-using Platform.Organisation;
-
 namespace Modules.Study;
 
 /// <summary>The pictures of study items, and the voice messages below them.</summary>

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Study;
 
 /// <summary>Study items, replies below them, and the reminder to read.</summary>

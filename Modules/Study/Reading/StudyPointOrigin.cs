@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Study;
 
 internal sealed class StudyPointOrigin : IFeature, IPointOrigin

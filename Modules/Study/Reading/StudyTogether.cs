@@ -1,8 +1,6 @@
 using Dapper;
 using Grains.Gatherings;
 using Modules.Meetings;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Study;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Study;
 
 /// <summary>The pictures in any version of a study item's text.</summary>

@@ -1,5 +1,4 @@
 using Modules.Meetings;
-using Platform.Storage;
 
 namespace Modules.Study;
 

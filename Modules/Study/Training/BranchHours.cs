@@ -1,7 +1,5 @@
 using Dapper;
 using Modules.Registry;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Study;
 

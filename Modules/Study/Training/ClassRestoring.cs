@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Study;
 
 /// <summary>Takes back the cancelling of a class or the closing of a course. Places and the waiting list are as they were.</summary>

@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Study;
 

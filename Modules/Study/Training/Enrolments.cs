@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Study;
 
 /// <summary>The organiser takes someone off the list.</summary>

@@ -3,8 +3,6 @@ using Dapper;
 using Grains.Gatherings;
 using Modules.Meetings;
 using Modules.Registry;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Study;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Study;
 
 /// <summary>The revocation of a certificate can be appealed against. Undone, the certificate is valid again.</summary>

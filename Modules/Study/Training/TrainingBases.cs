@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Study;

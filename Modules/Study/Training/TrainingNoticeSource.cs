@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Study;
 
 /// <summary>News of classes, certificates and visits.</summary>

@@ -1,5 +1,4 @@
 using Dapper;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Study;

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Study;
 
 /// <summary>Who organises training, and who it is for.</summary>

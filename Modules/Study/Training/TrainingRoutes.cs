@@ -3,8 +3,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using Modules.Registry;
-using Platform.Http;
-using Platform.Organisation;
 
 namespace Modules.Study;
 

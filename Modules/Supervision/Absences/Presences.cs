@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>The evidence of being seen, as SQL. It is gatherings only: never sign-ins, reading or messages.</summary>

@@ -1,6 +1,3 @@
-using Platform.Http;
-using Platform.Organisation;
-
 namespace Modules.Supervision;
 
 /// <summary>A branch's list of members who were not seen.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>Tells a member that they are listed as absent for a long time.</summary>

@@ -2,8 +2,6 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Modules.Registry;
-using Platform.Http;
-using Platform.Organisation;
 
 namespace Modules.Supervision;
 

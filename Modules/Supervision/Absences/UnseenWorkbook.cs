@@ -1,6 +1,3 @@
-using Platform.Http;
-using Platform.Organisation;
-
 namespace Modules.Supervision;
 
 /// <summary>The lists of the page 久未参加, one sheet each.</summary>

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>The two figures that only assessments need: posts filled, and flags decided in time.</summary>

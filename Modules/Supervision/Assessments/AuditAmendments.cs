@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>Takes back what was done in an audit. Each side takes back only its own steps.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>Audits that were announced to the officer.</summary>

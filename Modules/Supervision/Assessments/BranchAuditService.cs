@@ -1,6 +1,4 @@
 using System.Linq.Expressions;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>Scores organisations from the figures that other features count. Branches submit nothing.</summary>

@@ -1,7 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Modules.Registry;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Supervision;

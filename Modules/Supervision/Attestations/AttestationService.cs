@@ -1,7 +1,5 @@
 using System.Text.Json;
 using Modules.Registry;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Modules.Study;
-using Platform.Organisation;
 
 namespace Modules.Supervision;
 

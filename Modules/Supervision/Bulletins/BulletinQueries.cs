@@ -1,7 +1,5 @@
 using System.Text.Json;
 using Modules.Study;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Supervision;

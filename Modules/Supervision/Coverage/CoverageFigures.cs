@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Supervision;
 
 /// <summary>What the figures of coverage and instructors mean.</summary>

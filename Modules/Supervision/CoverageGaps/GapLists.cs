@@ -1,6 +1,4 @@
 using Microsoft.Extensions.Options;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

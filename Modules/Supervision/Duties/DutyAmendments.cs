@@ -1,6 +1,4 @@
 using System.Globalization;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Supervision;
 
 /// <summary>A missed duty concerns an officer only while they hold a post.</summary>

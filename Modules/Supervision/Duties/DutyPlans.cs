@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>Gatherings that are planned or open, with the duties that they are going to serve.</summary>

@@ -1,7 +1,6 @@
 using Grains.Gatherings;
 using Modules.Meetings;
 using Modules.Study;
-using Platform.Storage;
 using static Platform.Core.GatheringType;
 
 namespace Modules.Supervision;

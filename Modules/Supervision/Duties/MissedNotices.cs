@@ -1,6 +1,4 @@
 using Platform.Notifications;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>Replaces the note of a talk that the caller recorded. An empty one removes it.</summary>

@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>The officers on the other side of an enterprise's contact.</summary>

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Modules.Elections;
 using Modules.Study;
-using Platform.Http;
 
 namespace Modules.Supervision;
 

@@ -2,7 +2,6 @@ using Modules.Dues;
 using Modules.Elections;
 using Modules.Meetings;
 using Modules.Study;
-using Platform.Organisation;
 
 namespace Modules.Supervision;
 

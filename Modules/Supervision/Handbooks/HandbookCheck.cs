@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Supervision;
 
 /// <summary>What a branch's handbook would hold and lack, or for a level above how many branches its zip would hold.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>The zips of handbooks. A finished job does not keep its zip, which so goes after a day like an unused upload.</summary>

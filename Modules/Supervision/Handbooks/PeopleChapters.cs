@@ -1,6 +1,3 @@
-using Platform.Http;
-using Platform.Organisation;
-
 namespace Modules.Supervision;
 
 /// <summary>The first chapters of a handbook: the committee, the groups, the roster and its changes.</summary>

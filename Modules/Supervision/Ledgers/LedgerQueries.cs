@@ -1,8 +1,6 @@
 using Grains.Gatherings;
 using Modules.Dues;
 using Modules.Meetings;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Modules.Meetings;
-using Platform.Http;
 
 namespace Modules.Supervision;
 

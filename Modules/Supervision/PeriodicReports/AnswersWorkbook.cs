@@ -1,5 +1,4 @@
 using System.Globalization;
-using Platform.Http;
 
 namespace Modules.Supervision;
 

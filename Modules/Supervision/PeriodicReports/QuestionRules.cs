@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Modules.Dues;
-using Platform.Organisation;
 
 namespace Modules.Supervision;
 

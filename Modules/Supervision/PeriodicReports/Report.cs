@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Dapper;
-using Platform.Organisation;
 
 namespace Modules.Supervision;
 

@@ -1,8 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Modules.Study;
-using Platform.Organisation;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Modules.Supervision;

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>A branch's gatherings and duties, divided among those who led it.</summary>

@@ -1,6 +1,5 @@
 using Modules.Elections;
 using Modules.Study;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

@@ -1,6 +1,4 @@
 using Modules.Study;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 internal sealed class SelectionAuditSource : IFeature, IAuditSource

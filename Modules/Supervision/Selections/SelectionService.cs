@@ -1,8 +1,6 @@
 using System.Text.Json;
 using Modules.Elections;
 using Modules.Study;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

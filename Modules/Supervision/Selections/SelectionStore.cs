@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>Reads selections and their candidates, and forgets those who were not chosen.</summary>

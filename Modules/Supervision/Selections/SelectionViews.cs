@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Supervision;
 
 /// <summary>A post as everybody may read it.</summary>

@@ -1,6 +1,4 @@
 using System.Text.Json.Serialization;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

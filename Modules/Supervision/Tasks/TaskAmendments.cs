@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Supervision;
 
 internal sealed record RenameTaskBook(string? RequestId, [Text(500)] string? Title, FieldValues? Was = null) : IEdit;

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>Measures that are due soon or overdue.</summary>

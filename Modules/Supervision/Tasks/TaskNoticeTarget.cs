@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>Reminders of a task book's measures.</summary>

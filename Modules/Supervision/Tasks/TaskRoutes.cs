@@ -1,7 +1,5 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Platform.Http;
-using Platform.Organisation;
 
 namespace Modules.Supervision;
 

@@ -1,8 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Gatherings;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

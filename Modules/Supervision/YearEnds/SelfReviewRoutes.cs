@@ -2,8 +2,6 @@ using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Modules.Meetings;
-using Platform.Http;
-using Platform.Organisation;
 
 namespace Modules.Supervision;
 

@@ -1,6 +1,4 @@
 using Grains.Gatherings;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

@@ -1,5 +1,3 @@
-using Platform.Organisation;
-
 namespace Modules.Supervision;
 
 /// <summary>Opens a branch's year for reading, as a look at that year.</summary>

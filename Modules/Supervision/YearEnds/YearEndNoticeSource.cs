@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>A self-review that the branch has asked for, and the member's open 整改. Each goes once it is done.</summary>

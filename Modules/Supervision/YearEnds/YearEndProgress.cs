@@ -1,6 +1,3 @@
-using Platform.Organisation;
-using Platform.Storage;
-
 namespace Modules.Supervision;
 
 /// <summary>In the order of the page, which begins with <see cref="People"/>.</summary>

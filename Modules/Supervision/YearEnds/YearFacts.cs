@@ -1,5 +1,4 @@
 using Modules.Elections;
-using Platform.Http;
 
 namespace Modules.Supervision;
 

@@ -1,5 +1,3 @@
-using Platform.Http;
-
 namespace Modules.Supervision;
 
 /// <summary>The year's papers and lists in Word, without their titles. What nobody has entered is 未记录.</summary>

@@ -1,7 +1,5 @@
 using Grains.Gatherings;
 using Modules.Meetings;
-using Platform.Organisation;
-using Platform.Storage;
 
 namespace Modules.Supervision;
 

@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Modules.Meetings;
-using Platform.Http;
 
 namespace Modules.Supervision;
 

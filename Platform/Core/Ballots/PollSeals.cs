@@ -3,7 +3,6 @@ using System.Data.Common;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Platform.Core;

@@ -2,7 +2,6 @@ using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Platform.Core;

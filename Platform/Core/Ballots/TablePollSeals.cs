@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using Dapper;
-using Platform.Storage;
 using Platform.Storage.Journal;
 
 namespace Platform.Core;

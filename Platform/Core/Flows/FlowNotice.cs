@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Core;
 
 /// <summary>What has happened to a request. The names are stored; never rename one.</summary>

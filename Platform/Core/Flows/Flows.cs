@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Core;
 
 /// <summary>What the asker can do where nobody in Hub can decide. Words of the protocol.</summary>

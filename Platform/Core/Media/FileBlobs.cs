@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
-using Platform.Storage;
 
 namespace Platform.Core;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Core;
 
 /// <summary>A place that is listed among a member's notices while it waits for them.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Core;
 
 /// <summary>The only way into the inbox. A member gets each event once.</summary>

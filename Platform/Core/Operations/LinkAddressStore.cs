@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Core;
 
 /// <summary>Keeps the address at which the top officers open a hub without the setting Url, for all nodes and across restarts.</summary>

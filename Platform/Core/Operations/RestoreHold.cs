@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Dapper;
-using Platform.Storage;
 using Platform.Storage.Audit;
 using Platform.Storage.Journal;
 

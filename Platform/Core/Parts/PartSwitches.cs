@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Platform.Storage;
 
 namespace Platform.Core;
 

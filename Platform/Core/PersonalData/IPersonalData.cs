@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Core;
 
 /// <summary>A feature that holds data about members. Each member can export their own.</summary>

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Dapper;
-using Platform.Storage;
 
 namespace Platform.Core;
 

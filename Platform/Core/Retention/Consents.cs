@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Core;
 
 /// <summary>Sensitive things that the hub may hold about a member.</summary>

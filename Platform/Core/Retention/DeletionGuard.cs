@@ -1,6 +1,5 @@
 using Dapper;
 using Microsoft.Extensions.Logging;
-using Platform.Storage;
 
 namespace Platform.Core;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Core;
 
 /// <summary>Kinds of data that are not kept for ever, in the order in which they are shown. The names are stored; never rename one.</summary>

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Dapper;
 using Microsoft.Extensions.Logging;
-using Platform.Storage;
 using Platform.Storage.Audit;
 
 namespace Platform.Core;

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Platform.Storage;
 
 namespace Platform.Core;
 

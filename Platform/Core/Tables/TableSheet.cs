@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Core;
 
 /// <summary>One sheet while it is read: its headings, its records, and all that its preview will say.</summary>

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using Platform.Storage;
 
 namespace Platform.Http;
 

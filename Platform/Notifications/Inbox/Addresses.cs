@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Platform.Organisation;
-using Platform.Storage;
 
 namespace Platform.Notifications;
 

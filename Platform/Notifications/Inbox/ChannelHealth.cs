@@ -1,6 +1,5 @@
 using Dapper;
 using Platform.Organisation;
-using Platform.Storage;
 
 namespace Platform.Notifications;
 

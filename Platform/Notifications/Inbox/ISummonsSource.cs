@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Notifications;
 
 /// <summary>The places to which members are summoned.</summary>

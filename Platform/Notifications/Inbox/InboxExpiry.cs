@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Notifications;
 
 /// <summary>Lines of the inbox, attempts to deliver them, and verification codes.</summary>

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Logging;
 using Platform.Organisation;
-using Platform.Storage;
 
 namespace Platform.Notifications;
 

@@ -5,7 +5,6 @@ using System.Text;
 using System.Text.Json;
 using Dapper;
 using Microsoft.Extensions.Logging;
-using Platform.Storage;
 using StandardWebhooks;
 
 namespace Platform.Notifications;

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Platform.Organisation;
-using Platform.Storage;
 
 namespace Platform.Notifications;
 

@@ -12,7 +12,6 @@ using Lib.Net.Http.WebPush;
 using Lib.Net.Http.WebPush.Authentication;
 using Microsoft.Extensions.Options;
 using Platform.Organisation;
-using Platform.Storage;
 
 namespace Platform.Notifications;
 

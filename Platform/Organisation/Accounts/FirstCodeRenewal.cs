@@ -1,5 +1,4 @@
 using Dapper;
-using Platform.Storage;
 using Platform.Storage.Audit;
 using Platform.Storage.Journal;
 

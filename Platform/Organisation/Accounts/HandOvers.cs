@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Platform.Storage;
 
 namespace Platform.Organisation;
 

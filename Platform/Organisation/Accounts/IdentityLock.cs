@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Dapper;
-using Platform.Storage;
 using Platform.Storage.Queries;
 
 namespace Platform.Organisation;

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Members whom the staff directory no longer lists. Those who have left can link no company account.</summary>

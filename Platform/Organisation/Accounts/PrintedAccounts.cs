@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>The one account that stays open when the demo's are closed, and its new password.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Who has ever signed in. Everybody else is 未激活.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 public sealed class AmendmentData(HubDatabase database) : IFeature, IPersonalData, IExpiring

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Corrections that concern the member, or an organisation whose files they keep.</summary>

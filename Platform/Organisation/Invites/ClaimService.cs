@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>A claim as an officer sees it: what was typed, and what the roster says to it.</summary>

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Dapper;
-using Platform.Storage;
 
 namespace Platform.Organisation;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Tells officers that somebody has joined or waits for them.</summary>

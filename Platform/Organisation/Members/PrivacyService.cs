@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Changes who may see that the member belongs to the organisation; the member's own command.</summary>

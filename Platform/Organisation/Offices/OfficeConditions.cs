@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>For a <see cref="NoticeCondition"/> on the inbox line <c>i</c>.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Posts that the member was given, or was relieved of. An imported post is no news.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>How far a reader has followed the <see cref="RightsChanges"/>.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Gives a running post its real start and length, such as one that came with a roster.</summary>

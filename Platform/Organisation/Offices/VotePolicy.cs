@@ -1,5 +1,4 @@
 using Dapper;
-using Platform.Storage;
 
 namespace Platform.Organisation;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Stays and posts from before Hub are part of a member's own data, and follow a duplicate into the record that is kept.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>A time before Hub on the roster of a branch or a group. Both days are included.</summary>

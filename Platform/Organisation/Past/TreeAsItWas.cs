@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Parts of statements that place a past fact in the tree of its own time. A merge takes a branch's groups along.</summary>

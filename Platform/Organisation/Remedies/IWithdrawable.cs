@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Something that was decided about a member, and the way to take it back.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Puts somebody who was entered in the wrong branch into the right one.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Reads what an officer has typed into a person's file, in the same forms as a roster's cells.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>What becomes of a change of the roster: it is confirmed, declined, withdrawn, undone, or annulled on appeal.</summary>

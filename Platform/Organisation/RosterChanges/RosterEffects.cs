@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Makes changes of the roster hold, and undoes them, in every area that follows the roster.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>What an import of people does to a demo, in the browser and at the command line alike.</summary>

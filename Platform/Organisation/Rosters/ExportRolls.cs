@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Http;
 using Platform.Http;
-using Platform.Storage;
 
 namespace Platform.Organisation;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>First sign-in codes of new members: the file gets the code, the plan its hash.</summary>

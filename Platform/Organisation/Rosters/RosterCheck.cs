@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>What a roster is checked with. <paramref name="Today"/>: the day in the hub's calendar.</summary>

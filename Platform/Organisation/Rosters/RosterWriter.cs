@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Globalization;
 using Dapper;
-using Platform.Storage;
 using Platform.Storage.Audit;
 using Platform.Storage.Journal;
 

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Dapper;
-using Platform.Storage;
 
 namespace Platform.Organisation;
 

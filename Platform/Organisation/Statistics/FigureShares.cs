@@ -1,4 +1,3 @@
-using Platform.Storage;
 using FigureShare = (Platform.Organisation.Definition Figure, Platform.Organisation.NodeShare Share);
 
 namespace Platform.Organisation;

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Tells a member that their calendar address ends soon, or has ended, until they renew or remove it.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Takes a 党小组 to its branch in statements and names, as <see cref="HomeBranch"/> does for a person.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>The unit at the centre of a grid. Its secretary's rights follow from it.</summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Platform.Storage;
 
 namespace Platform.Organisation;
 

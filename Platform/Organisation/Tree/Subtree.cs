@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>Parts of statements about a node and all below it. They call the node <c>n</c>.</summary>

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Organisation;
 
 /// <summary>What a <see cref="FlowRule"/> says, as SQL.</summary>

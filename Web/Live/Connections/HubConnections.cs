@@ -5,7 +5,6 @@ using Microsoft.Extensions.Logging;
 using Platform.Http;
 using Platform.Organisation;
 using Platform.Sockets;
-using Platform.Storage;
 
 namespace Web.Live;
 

@@ -1,7 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
-using Platform.Storage;
 
 namespace Web.Live;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 using Platform.Organisation;
-using Platform.Storage;
 
 namespace Web.Live;
 

@@ -3,7 +3,6 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Platform.Http;
 using Platform.Sockets;
-using Platform.Storage;
 
 namespace Web.Live;
 

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
 using Platform.Http;
-using Platform.Storage;
 
 namespace Web.Live;
 

@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
-using Platform.Storage;
 
 namespace Web.Live;
 

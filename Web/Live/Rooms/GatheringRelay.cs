@@ -1,7 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
 using Platform.Http;
-using Platform.Storage;
 
 namespace Web.Live;
 

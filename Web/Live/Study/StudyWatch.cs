@@ -1,5 +1,4 @@
 using Modules.Study;
-using Platform.Storage;
 
 namespace Web.Live;
 

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Admin;
 
 /// <summary>Compares the hub's media with their hashes, and mends them from backups. Hubs may be serving meanwhile.</summary>

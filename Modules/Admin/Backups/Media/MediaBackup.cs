@@ -1,7 +1,6 @@
 using System.Data;
 using System.Data.Common;
 using Dapper;
-using Platform.Storage;
 
 namespace Modules.Admin;
 

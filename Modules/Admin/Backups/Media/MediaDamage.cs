@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Admin;
 
 /// <summary>The damage that checks have found. It alarms operators until it is repaired or given up.</summary>

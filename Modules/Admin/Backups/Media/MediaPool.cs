@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Platform.Storage;
 using Platform.Storage.Backups;
 
 namespace Modules.Admin;

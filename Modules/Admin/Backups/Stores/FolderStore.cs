@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Modules.Admin;
 
 /// <summary>Backups on a disk. It never makes its root, which may be missing because the disk is not mounted.</summary>

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Logging;
-using Platform.Http;
 
 namespace Modules.Meetings;
 

@@ -1,7 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Platform.Http;
 
 namespace Modules.Meetings;
 

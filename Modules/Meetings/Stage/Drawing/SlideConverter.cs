@@ -1,8 +1,6 @@
 using System.Globalization;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
-using Platform.Http;
-using Platform.Storage;
 
 namespace Modules.Meetings;
 

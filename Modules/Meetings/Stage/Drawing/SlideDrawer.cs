@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Reflection;
 using Grains.Gatherings;
-using Platform.Http;
 using SkiaSharp;
 
 namespace Modules.Meetings;

@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Text;
 using Grains.Gatherings;
-using Platform.Http;
 
 namespace Modules.Meetings;
 

@@ -1,6 +1,4 @@
 using Microsoft.Extensions.Logging;
-using Platform.Http;
-using Platform.Storage;
 using SkiaSharp;
 
 namespace Modules.Meetings;

@@ -1,5 +1,3 @@
-using Platform.Storage;
-
 namespace Platform.Core;
 
 /// <summary>Gathers the cells of one row after another, for every form of workbook.</summary>
