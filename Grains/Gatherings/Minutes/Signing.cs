@@ -1,8 +1,8 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Decides an officer's request to sign or amend a closed meeting's minutes, and adds the new version to the unit of work (the
-/// pending commit). The request must name the latest version, and an amendment needs a reason.
+/// Decides an officer's request to sign or amend a closed meeting's minutes, and adds the new version to the unit of
+/// work. The request must name the latest version, and an amendment needs a reason.
 /// </summary>
 public sealed class Signing(Room room, UnitOfWork work)
 {

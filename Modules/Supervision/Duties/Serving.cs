@@ -115,7 +115,11 @@ internal static class Serving
             Hosted.Branch when !kind.IsCommittee() => rule.IsAdded
                 || rule.Id is DutyIds.Lesson or DutyIds.ThemeDay or DutyIds.Debrief or DutyIds.BranchMeeting,
             Hosted.Above => rule.Id == DutyIds.Debrief
-                || (rule.Id is DutyIds.Lesson or DutyIds.ThemeDay && !kind.IsCommittee() && kind != Secretaries),
+                || (
+                    rule.Id is DutyIds.Lesson or DutyIds.ThemeDay
+                    && !kind.IsCommittee()
+                    && kind != GatheringType.Secretaries
+                ),
             _ => false,
         };
 
