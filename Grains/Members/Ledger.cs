@@ -15,8 +15,11 @@ internal sealed class Ledger(
     HubCalendar calendar
 )
 {
+    private const int MaxCachedDays = 4;
+
     private readonly Dictionary<DateOnly, List<LedgerEntry>> _days = [];
     private long _head = head;
+    private long _committedHead = head;
     private DateOnly? _today;
 
     /// <summary>
@@ -106,10 +109,18 @@ internal sealed class Ledger(
         return stored + uncommitted;
     }
 
-    private long _committedHead = head;
-
-    /// <summary>Notes that all entries so far are in the database.</summary>
-    public void Committed() => _committedHead = _head;
+    /// <summary>
+    /// Notes that all entries so far are in the database. Only now may the cache be emptied, because until the commit
+    /// it alone has the new entries.
+    /// </summary>
+    public void Committed()
+    {
+        _committedHead = _head;
+        if (_days.Count > MaxCachedDays)
+        {
+            _days.Clear();
+        }
+    }
 
     private async Task<PointsPush> ToPush(LedgerEntry entry, PointRule rule, DateOnly date)
     {
@@ -121,12 +132,6 @@ internal sealed class Ledger(
     {
         if (!_days.TryGetValue(date, out var day))
         {
-            // Only recent days are needed again, so the cache stays small.
-            if (_days.Count > 3)
-            {
-                _days.Clear();
-            }
-
             day = _days[date] = [.. await store.Day(member, date, CancellationToken.None)];
         }
 

@@ -26,6 +26,21 @@ public sealed class MemberTests(HubFixture hub) : IClassFixture<HubFixture>
     }
 
     [Fact]
+    public async Task A_batch_that_spans_many_days_keeps_each_days_cap()
+    {
+        var now = hub.Clock.GetUtcNow();
+        int[] daysAgo = [1, 1, 2, 3, 4, 5, 6, 1];
+        await hub
+            .Grains.GetGrain<IMemberGrain>("m-days")
+            .Award([
+                .. daysAgo.Select(
+                    (days, n) => new Award("m-days", PointRules.FlashAttended, $"g-days-{n}", now.AddDays(-days))
+                ),
+            ]);
+        Assert.Equal([5, 5, 5, 5, 5, 5, 5, 0], hub.Database.LedgerOf("m-days").Select(e => e.Points));
+    }
+
+    [Fact]
     public async Task The_same_award_is_entered_once_however_often_it_comes()
     {
         var member = hub.Grains.GetGrain<IMemberGrain>("m-same");
