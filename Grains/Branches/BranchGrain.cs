@@ -16,7 +16,7 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
     private readonly Dictionary<string, (IBranchObserver Observer, long RenewedAt)> _watchers = [];
     private readonly HashSet<Notice> _notices = [];
     private IGrainTimer? _timer;
-    private int _lastPushedCount = -1;
+    private int? _lastPushedCount;
     private int? _cachedCount;
 
     public Task Report(string webNode, string[] online)
@@ -26,6 +26,10 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
         return ReportChanges(webNode, online, [], online.Length);
     }
 
+    /// <summary>
+    /// Updates a web node's report. Returns false if it then differs in size from the node's own
+    /// <paramref name="total"/>, so that the node sends the whole list again.
+    /// </summary>
     public Task<bool> ReportChanges(string webNode, string[] connected, string[] disconnected, int total)
     {
         var members = _reports.Remove(webNode, out var report) ? report.Online : [];
@@ -36,7 +40,11 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
             _reports[webNode] = (members, clock.GetTimestamp());
         }
 
-        _cachedCount = connected.Length + disconnected.Length == 0 ? _cachedCount : null;
+        if (connected.Length + disconnected.Length > 0)
+{
+_cachedCount = null;
+}
+
         return Task.FromResult(members.Count == total);
     }
 
@@ -54,7 +62,11 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
         var live = GetLiveState();
         // Only a sole, new watcher is sure to get the count from this call. Otherwise the next tick must still push a
         // change: the other watchers have not seen it, and a node that renews its lease ignores the result.
-        _lastPushedCount = isFirstWatcher ? live.Online : _lastPushedCount;
+        if (isFirstWatcher)
+{
+_lastPushedCount = live.Online;
+}
+
         return Task.FromResult(live);
     }
 

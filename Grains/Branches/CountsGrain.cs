@@ -47,6 +47,10 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         );
     }
 
+    /// <summary>
+    /// Returns a node's figures. <paramref name="line"/> chooses the hierarchy over which they are summed: by territory
+    /// or by sector.
+    /// </summary>
     public Task<NodeCounts?> Read(string node, Line line) =>
         Task.FromResult(
             _tree.Find(node) is { Row.Dissolved: false } found
@@ -101,9 +105,9 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     private async Task LoadTree(CancellationToken cancellation)
     {
         var now = clock.Now();
-        var basis = await store.Basis(cancellation);
-        ReplaceTree(new CountsTree(basis));
-        (_position, _asOf) = (basis.Position, now);
+        var snapshot = await store.Basis(cancellation);
+        ReplaceTree(new CountsTree(snapshot));
+        (_position, _asOf) = (snapshot.Position, now);
     }
 
     // Any figure may differ in the new tree, so every watched node is marked as changed.
@@ -187,10 +191,11 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
         try
         {
             // The ticks go on during this long read. Only the comparison blocks them.
-            var basis = await store.Basis(CancellationToken.None);
-            var fresh = new CountsTree(basis);
+            var snapshot = await store.Basis(CancellationToken.None);
+            var fresh = new CountsTree(snapshot);
+            // The read is most of the work, so the progress bar jumps to 70 %.
             _recount = state with { Progress = 0.7, Nodes = fresh.Count };
-            await RunExclusively(() => Compare(fresh, basis.Position, state));
+            await RunExclusively(() => Compare(fresh, snapshot.Position, state));
         }
         catch (Exception fault) when (IsDatabaseFailure(fault))
         {

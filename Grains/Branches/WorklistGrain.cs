@@ -19,12 +19,12 @@ public sealed class WorklistGrain(HubDatabase database) : Grain, IWorklistGrain
         var posts = await database.Query<(string Member, string Node, Role Role)>(
             $"select member, node, role from office where node in {ancestors} and ended_at is null"
         );
-        var lastLevel = Array.FindIndex(ancestors, id =>
+        var highestNotified = Array.FindIndex(ancestors, id =>
             id != node && posts.Any(it => it.Node == id && it.Role is Role.Secretary or Role.Deputy)
         );
         foreach (
             var member in posts
-                .Where(it => lastLevel < 0 || Array.IndexOf(ancestors, it.Node) <= lastLevel)
+                .Where(it => highestNotified < 0 || Array.IndexOf(ancestors, it.Node) <= highestNotified)
                 .Select(static it => it.Member)
                 .Distinct()
         )

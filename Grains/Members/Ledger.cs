@@ -3,9 +3,10 @@ using Platform.Organisation;
 namespace Grains.Members;
 
 /// <summary>
-/// The part of a member's points ledger that <see cref="MemberGrain"/> keeps in memory: the last sequence number (the
-/// head) and the entries of a few days. It turns awards into entries before they are committed, so after a failed
-/// commit the grain discards it and reads the database again.
+/// The part of a member's ledger of study points that <see cref="MemberGrain"/> keeps in memory: the last sequence
+/// number (the head) and the entries of a few days. An award claims points under a rule for a source, such as one
+/// gathering. The ledger turns it into an entry, worth what the rule's caps still allow. That happens before the
+/// commit, so after a failed one the grain discards the ledger and reads the database again.
 /// </summary>
 internal sealed class Ledger(
     string member,
@@ -22,32 +23,28 @@ internal sealed class Ledger(
     private long _committedHead = head;
     private DateOnly? _today;
 
+    private IEnumerable<LedgerEntry> CachedEntries => _days.Values.SelectMany(day => day);
+
     /// <summary>
     /// Caches today's entries. An award whose source contains today's date is then checked for duplicates in this cache
     /// alone. If a duplicate is stored under another day, the database's unique key rejects the new entry.
     /// </summary>
-    public Ledger WithToday(LedgerDay today)
-    {
-        (_today, _days[today.Date]) = (today.Date, [.. today.Entries]);
-        return this;
-    }
+    public void CacheToday(LedgerDay today) => (_today, _days[today.Date]) = (today.Date, [.. today.Entries]);
 
     /// <summary>Returns the existing entries that have the award's rule and source, including reversals.</summary>
-    public async Task<IReadOnlyList<LedgerEntry>> FindDuplicates(Award award) =>
-        [
-            .. !award.Reverses
+    public async Task<IReadOnlyList<LedgerEntry>> FindDuplicates(Award award)
+    {
+        var isCacheEnough =
+            !award.Reverses
             && _today is { } today
             && _days.ContainsKey(today)
-            && award.Source.Contains(today.Text(), StringComparison.Ordinal)
-                ? []
-                : await store.BySource(member, award.Rule, award.Source, CancellationToken.None),
-            .. _days
-                .Values.SelectMany(d => d)
-                .Where(e => e.Seq > 0 && e.Rule == award.Rule && e.Source == award.Source),
-        ];
+            && award.Source.Contains(today.Text(), StringComparison.Ordinal);
+        var stored = isCacheEnough ? [] : await store.BySource(member, award.Rule, award.Source, CancellationToken.None);
+        return [.. stored, .. CachedEntries.Where(e => e.Seq > 0 && e.Rule == award.Rule && e.Source == award.Source)];
+    }
 
     /// <summary>Turns the awards into entries. Returns the batch to commit and the pushes that follow it.</summary>
-    public async Task<(LedgerWrites Facts, PointsPush[] Pushes)> Enter(IReadOnlyList<Award> awards)
+    public async Task<(LedgerWrites Writes, PointsPush[] Pushes)> Enter(IReadOnlyList<Award> awards)
     {
         var entries = new List<LedgerEntry>();
         var pushes = new List<PointsPush>();
@@ -67,8 +64,8 @@ internal sealed class Ledger(
         return (new LedgerWrites(member, start) { Entries = entries }, [.. pushes]);
     }
 
-    /// <summary>Builds the push for a stored entry with its day's current totals, if its rule is known.</summary>
-    public async Task<PointsPush?> Push(LedgerEntry entry) =>
+    /// <summary>Builds the message that tells devices of a stored entry, or null if its rule is unknown.</summary>
+    public async Task<PointsPush?> BuildPush(LedgerEntry entry) =>
         rules.FirstOrDefault(r => r.Id == entry.Rule && r.Version == entry.RuleVersion) is { } rule
             ? await ToPush(entry, rule, entry.LocalDate)
             : null;
@@ -102,9 +99,7 @@ internal sealed class Ledger(
     {
         var group = Caps.GroupOf(award.Source);
         var stored = await store.CountInGroup(member, award.Rule, group, CancellationToken.None);
-        var uncommitted = _days
-            .Values.SelectMany(d => d)
-            .Where(e => e.Seq > _committedHead && e.Rule == award.Rule && Caps.GroupOf(e.Source) == group)
+        var uncommitted = CachedEntries.Where(e => e.Seq > _committedHead && e.Rule == award.Rule && Caps.GroupOf(e.Source) == group)
             .Sum(e => e.Reversal ? -1 : 1);
         return stored + uncommitted;
     }

@@ -13,8 +13,8 @@ public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
     /// <summary>How long the rules are cached. They rarely change except with a new version of Hub.</summary>
     private static readonly TimeSpan RulesCacheTime = TimeSpan.FromMinutes(1);
 
-    private readonly DailyReads<LedgerDay> _days = new((members, day) => Open(database, members, day));
-    private volatile HeldRules? _rules;
+    private readonly DailyReads<LedgerDay> _days = new((members, day) => ReadDays(database, members, day));
+    private volatile CachedRules? _rules;
 
     internal static Sql Entries =>
         $"select member, seq, rule, rule_version, source, points, local_date, at, reversal from ledger";
@@ -31,6 +31,7 @@ public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
             cancellation
         );
 
+    // Ordering by "seq + 0" makes the database use the index on rule and source instead of the one on seq.
     public Task<IReadOnlyList<LedgerEntry>> BySource(
         string member,
         string rule,
@@ -78,11 +79,11 @@ public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
             """,
             cancellation
         );
-        _rules = new HeldRules(at, rules);
+        _rules = new CachedRules(at, rules);
         return rules;
     }
 
-    private static async Task<Func<string, LedgerDay>> Open(HubDatabase database, string[] members, DateOnly day)
+    private static async Task<Func<string, LedgerDay>> ReadDays(HubDatabase database, string[] members, DateOnly day)
     {
         var last = database.Query<(string, long)>(
             $"select m.id, coalesce((select max(seq) from ledger where member = m.id), 0) from member m where m.id in {members}"
@@ -94,5 +95,5 @@ public sealed class LedgerStore(HubDatabase database) : ILedgerStore, IFeature
         return member => new LedgerDay(heads.GetValueOrDefault(member), day, [.. entries[member]]);
     }
 
-    private sealed record HeldRules(long At, IReadOnlyList<PointRule> Rules);
+    private sealed record CachedRules(long At, IReadOnlyList<PointRule> Rules);
 }

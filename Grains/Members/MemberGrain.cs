@@ -38,7 +38,7 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         var pushes = new List<PointsPush>();
         foreach (var entry in await store.After(Id, seq, MemberLimits.MaxReplay, CancellationToken.None))
         {
-            if (await ledger.Push(entry) is { } push)
+            if (await ledger.BuildPush(entry) is { } push)
             {
                 pushes.Add(push);
             }
@@ -81,7 +81,9 @@ internal sealed class MemberGrain(ILedgerStore store, IJournal journal, TimeProv
         }
 
         var today = await store.Open(Id, calendar.DateOf(clock.Now()));
-        return (await CreateLedger(today.Head)).WithToday(today);
+        var ledger = await CreateLedger(today.Head);
+        ledger.CacheToday(today);
+        return ledger;
     }
 
     private async Task<Ledger> CreateLedger(long head) =>

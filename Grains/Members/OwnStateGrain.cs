@@ -40,12 +40,13 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         return SaveAndNotify(store.State with { Drafts = [.. drafts] }, "drafts");
     }
 
+    /// <summary>
+    /// Mutes or unmutes the meeting, chat or self-founded group with the id <paramref name="place"/>.
+    /// </summary>
     public Task<Refusal?> Mute(string place, bool muted)
     {
-        if (
-            !IsShortEnough(place)
-            || !(RoomId.IsMeeting(place) || RoomId.IsChat(place) || place is ['v' or 'l', '-', ..])
-        )
+        var isVirtualBranchOrLifeGroup = place is ['v' or 'l', '-', ..];
+        if (!IsShortEnough(place) || !(RoomId.IsMeeting(place) || RoomId.IsChat(place) || isVirtualBranchOrLifeGroup))
         {
             return Task.FromResult<Refusal?>(CommonRefusals.Invalid);
         }

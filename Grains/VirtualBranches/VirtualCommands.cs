@@ -6,7 +6,7 @@ namespace Grains.VirtualBranches;
 /// <summary>
 /// Founds a virtual branch or life group, with the founder as its secretary. A life group has no texts to sign.
 /// </summary>
-/// <param name="County">The id of the supervising committee, or null for the central queue.</param>
+/// <param name="County">The id of the supervising committee, or null for the root organisation.</param>
 /// <param name="Rules">The version of the rules that the founder signs.</param>
 /// <param name="Pledge">The version of the secretary's pledge that the founder signs.</param>
 /// <param name="Id">The new id, which the client chooses.</param>
@@ -73,7 +73,7 @@ public sealed record StandForPost(string? RequestId, [property: Id(0)] long Pled
 public sealed record CastVote(string? RequestId, [property: Id(0)] string? Candidate) : VirtualCommand(RequestId);
 
 /// <summary>
-/// Moves it to another supervising county committee, or with null to the central queue. Its secretary may do this, and
+/// Moves it to another supervising county committee, or with null to the root organisation. Its secretary may do this, and
 /// so may the officers in charge if they give a reason.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("move-county")]

@@ -5,8 +5,8 @@ using Platform.Storage.Queries;
 namespace Grains.VirtualBranches;
 
 /// <summary>
-/// A virtual branch or life group in a list. <paramref name="County"/> and its name are null if it is in the central
-/// queue.
+/// A virtual branch or life group in a list. <paramref name="County"/> is the committee that supervises it. Without one
+/// it is in the "central queue", which the root organisation supervises.
 /// </summary>
 [method: ExplicitConstructor]
 public sealed record VirtualSummary(

@@ -54,19 +54,14 @@ internal sealed partial class VirtualRules
     public Changes Vote(Actor actor, string request, string candidate, VirtualTurnout turnout)
     {
         var election = row.Election!;
-        if (
-            (
-                turnout.Tally?.HasVoted(actor.Member) == true ? VirtualRefusals.Voted
-                : !election.Candidates.Contains(candidate) ? VirtualRefusals.Candidate
-                : actor.CheckOwner()
-            ) is
-            { } refusal
-        )
+        var refusal = turnout.Tally?.HasVoted(actor.Member) == true ? VirtualRefusals.Voted : !election.Candidates.Contains(candidate) ? VirtualRefusals.Candidate : actor.CheckOwner();
+if (refusal is not null)
         {
             return refusal;
         }
 
         var changes = AddNotices(new Changes(), [actor.Member]);
+        // The tally was lost with its encryption key, so the election starts again.
         if (turnout.Tally is not { } tally)
         {
             (election, tally) = (election with { ClosesAt = now + options.ElectionLength }, election.EmptyTally());

@@ -3,9 +3,10 @@ using Platform.Organisation;
 namespace Grains.VirtualBranches;
 
 /// <summary>
-/// The business rules of a virtual branch or life group, which members found themselves outside the formal organisation
-/// tree. For each command of <see cref="VirtualBranchGrain"/> it returns a refusal or the <see cref="Changes"/> to
-/// commit. It does no I/O, so the same arguments always give the same result.
+/// The business rules of a virtual branch or life group (an interest group), which members found themselves outside the
+/// formal organisation tree. For each command of <see cref="VirtualBranchGrain"/> it returns the <see cref="Changes"/>
+/// to commit, to which a refusal converts implicitly. It does no I/O, so the same arguments always give the same
+/// result. This part has membership and supervision.
 /// </summary>
 /// <param name="status">The actor's relation to the branch, unless a method says that it is another member's.</param>
 /// <param name="texts">The current versions of the rules and the pledge that members sign.</param>
@@ -18,6 +19,7 @@ internal sealed partial class VirtualRules(
     DateTimeOffset now
 )
 {
+    // Save(row, row) changes nothing but the version, so that a command which raced with another one fails.
     public Changes Decide(Actor actor, VirtualCommand command) =>
         command switch
         {
@@ -54,26 +56,18 @@ internal sealed partial class VirtualRules(
                 : status.Memberships >= options.Most ? VirtualRefusals.TooMany
                 : null
             );
-        return refusal is not null
-            ? refusal
-            : (
-                row.OpenJoining
-                    ? AddMember(
-                        Succeed(actor, "joined", VirtualActions.Join),
-                        actor.Member,
-                        seen: actor.Member == row.Secretary
-                    )
-                    : Succeed(actor, "requested", VirtualActions.Ask)
-                        .Save(row, row)
-                        .Request(row.Node, actor.Member, now)
-                        .Then(
-                            new FlowNotice(Flow.VirtualJoin, FlowEvent.Asked, row.Name, Page).Send(
-                                [row.Secretary],
-                                actor.Member,
-                                now
-                            )
-                        )
-            ).Sign(row, actor.Member, SignedText.Rules, join.Rules, now);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var changes = row.OpenJoining
+            ? AddMember(Succeed(actor, "joined", VirtualActions.Join), actor.Member, bySecretary: IsLeader(actor))
+            : Succeed(actor, "requested", VirtualActions.Ask)
+                .Save(row, row)
+                .Request(row.Node, actor.Member, now)
+                .Then(new FlowNotice(Flow.VirtualJoin, FlowEvent.Asked, row.Name, Page).Send([row.Secretary], actor.Member, now));
+        return changes.Sign(row, actor.Member, SignedText.Rules, join.Rules, now);
     }
 
     // In this method, status describes the applicant and not the actor.
@@ -90,7 +84,7 @@ internal sealed partial class VirtualRules(
                     .Then(notice)
             : row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
             : status.Memberships >= options.Most ? VirtualRefusals.TooMany
-            : AddMember(Succeed(actor, "agreed", VirtualActions.Agree, member, member), member, seen: true)
+            : AddMember(Succeed(actor, "agreed", VirtualActions.Agree, member, member), member, bySecretary: true)
                 .Then(notice);
     }
 
@@ -161,6 +155,7 @@ internal sealed partial class VirtualRules(
                 );
     }
 
+    /// <summary>Moves it to another supervising committee (county). Without one, the root supervises it.</summary>
     private Changes Move(Actor actor, MoveCounty move)
     {
         var reason = Texts.Read(() => move.Reason, required: !IsLeader(actor));
@@ -223,11 +218,11 @@ internal sealed partial class VirtualRules(
         : PlainText.CodePoints(about) > VirtualBranchLimits.AboutCodePoints ? VirtualRefusals.About
         : null;
 
-    private Changes AddMember(Changes changes, string member, bool seen)
+    private Changes AddMember(Changes changes, string member, bool bySecretary)
     {
         var after = row with { Members = row.Members + 1 };
         return changes
-            .Save(row, seen ? WithSecretaryActive(after) : after)
+            .Save(row, bySecretary ? WithSecretaryActive(after) : after)
             .Join(row.Node, row.Kind, member, now, options.Most);
     }
 

@@ -21,8 +21,8 @@ internal sealed class FeedNodes
         _nodes[node] = (observer, audience, now + FeedLimits.Lease);
 
     /// <summary>
-    /// The bytes a second that the most constrained node can send to each viewer. 0 means that no node forwards this
-    /// kind of feed.
+    /// The bytes a second that the most constrained node can send to each viewer. Without viewers there is no limit,
+    /// and 0 means that no node forwards this kind of feed.
     /// </summary>
     public int RateOf(FeedKind kind) =>
         !Audiences.Any() ? int.MaxValue

@@ -47,49 +47,49 @@ internal sealed class FeedTraffic(
         }
 
         var viewers = room.Attendance.People.Where(static it => it is { Inside: true, OnSite: false }).ToArray();
-        var seated = viewers
+        var perNode = viewers
             .SelectMany(static it => it.Nodes)
             .CountBy(static node => node)
             .Select(static it => it.Value);
         // Guests have no connection, and may ask any node.
-        return new FeedCrowd(viewers.Length, seated.DefaultIfEmpty().Max() + viewers.Count(static it => !it.Connected));
+        return new FeedCrowd(viewers.Length, perNode.DefaultIfEmpty().Max() + viewers.Count(static it => !it.Connected));
     }
 
     public async Task<FeedAnswer> SendFrame(string member, int feed, byte[] frame)
     {
-        if (state() is not { } room || room.Feeds.State.Find(feed) is not { } held || held.Owner.Member != member)
+        if (state() is not { } room || room.Feeds.State.Find(feed) is not { } paced || paced.Owner.Member != member)
         {
             return new FeedAnswer(FeedRefusals.Closed);
         }
 
-        if (Take(room, held, frame) is { } refusal)
+        if (AcceptFrame(room, paced, frame) is { } refusal)
         {
             // The gathering's log records the close at the next tick.
-            room.Feeds.State.Close(held);
+            room.Feeds.State.Close(paced);
             Report(room);
             return new FeedAnswer(refusal);
         }
 
-        if (held.Shown.Kind == FeedKind.Screen && room.Recording.IsRecording)
+        if (paced.Shown.Kind == FeedKind.Screen && room.Recording.IsRecording)
         {
-            held.KeepKeysClose(now());
+            paced.KeepKeysClose(now());
         }
 
-        await DelayAnswer(held, isIdle: frame.Length == 0);
-        return state() is { } after && after.Feeds.State.Find(feed) == held
-            ? new FeedAnswer(null, StatusOf(after, held))
+        await DelayAnswer(paced, isIdle: frame.Length == 0);
+        return state() is { } after && after.Feeds.State.Find(feed) == paced
+            ? new FeedAnswer(null, StatusOf(after, paced))
             : new FeedAnswer(FeedRefusals.Closed);
     }
 
-    private Refusal? Take(Room room, PacedFeed held, byte[] frame)
+    private Refusal? AcceptFrame(Room room, PacedFeed feed, byte[] frame)
     {
-        var (at, kind) = (now(), held.Shown.Kind);
+        var (at, kind) = (now(), feed.Shown.Kind);
         if (frame.Length > (kind == FeedKind.Screen ? FeedLimits.MaxFrameBytes : FeedLimits.MaxCameraFrameBytes))
         {
             return FeedRefusals.TooLarge;
         }
 
-        if (!held.TryCountCall(frame.Length, at))
+        if (!feed.TryCountCall(frame.Length, at))
         {
             return FeedRefusals.TooFast;
         }
@@ -99,58 +99,63 @@ internal sealed class FeedTraffic(
             return frame.Length == 0 ? null : FeedRefusals.Malformed;
         }
 
-        var header = sent with { Feed = held.Shown.Number, At = at.ToUnixTimeMilliseconds() };
+        var header = sent with { Feed = feed.Shown.Number, At = at.ToUnixTimeMilliseconds() };
+        // A rate of 0 means that no node forwards this kind of feed, and then nothing limits it.
         var rate = _nodes.RateOf(kind) is > 0 and var allowed ? allowed : int.MaxValue;
-        if (held.TryTake(header, rate, IntervalOf(kind), at))
+        if (feed.TryTake(header, rate, IntervalOf(kind), at))
         {
             var stamped = header.WithPayload(frame.AsSpan(FrameHeader.Bytes));
             _nodes.Forward(stamped);
             if (
                 kind == FeedKind.Screen
                 && room.Recording.IsRecording
-                && !recorder.AddScreen(held.Owner.Member, stamped)
+                && !recorder.AddScreen(feed.Owner.Member, stamped)
             )
             {
-                held.WantKey();
+                feed.WantKey();
             }
         }
 
         return null;
     }
 
-    private async Task DelayAnswer(PacedFeed held, bool isIdle)
+    /// <summary>
+    /// Waits until the sender's next frame is due. An idle sender, who sent an empty frame, waits until a key frame is
+    /// wanted. No wait is longer than <see cref="FeedLimits.MaxHold"/>.
+    /// </summary>
+    private async Task DelayAnswer(PacedFeed feed, bool isIdle)
     {
-        var untilDue = (isIdle ? held.DueAt : held.AnswerAt) - now();
-        var hasNothingToDo = IsPaused(held) || (isIdle && !held.WantsKey && untilDue <= TimeSpan.Zero);
+        var untilDue = (isIdle ? feed.DueAt : feed.AnswerAt) - now();
+        var hasNothingToDo = IsPaused(feed) || (isIdle && !feed.WantsKey && untilDue <= TimeSpan.Zero);
         var wait = hasNothingToDo || untilDue > FeedLimits.MaxHold ? FeedLimits.MaxHold : untilDue;
         if (wait > TimeSpan.Zero)
         {
             // Timers round down, and the answer must not come before its time.
-            var timed = held.Signalled.WaitAsync(wait + TimeSpan.FromMilliseconds(1), clock);
+            var timed = feed.Signalled.WaitAsync(wait + TimeSpan.FromMilliseconds(1), clock);
             await timed.ConfigureAwait(
                 ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext
             );
         }
     }
 
-    private bool IsPaused(PacedFeed held) => _nodes.RateOf(held.Shown.Kind) == 0;
+    private bool IsPaused(PacedFeed feed) => _nodes.RateOf(feed.Shown.Kind) == 0;
 
     private TimeSpan IntervalOf(FeedKind kind) =>
         kind == FeedKind.Camera ? TimeSpan.FromSeconds(1.0 / 15)
         : _nodes.Viewers <= FewViewers ? TimeSpan.FromSeconds(1.0 / 12)
         : TimeSpan.FromSeconds(1.0 / 6);
 
-    private FeedStatus StatusOf(Room room, PacedFeed held) =>
+    private FeedStatus StatusOf(Room room, PacedFeed feed) =>
         new(
-            Ready: !IsPaused(held) && held.DueAt - now() < IntervalOf(held.Shown.Kind) / 4,
-            held.WantsKey,
+            Ready: !IsPaused(feed) && feed.DueAt - now() < IntervalOf(feed.Shown.Kind) / 4,
+            feed.WantsKey,
             _nodes.Viewers,
-            (int)held.DeliveryTime.TotalMilliseconds,
-            held.IsSlowed,
-            Paused: held.Shown.Kind == FeedKind.Camera && _nodes.AnyPausesCameras,
-            held.Shown.Kind == FeedKind.Screen ? room.Stage.Microphones.State.ScreenNumber : null
+            (int)feed.DeliveryTime.TotalMilliseconds,
+            feed.IsSlowed,
+            Paused: feed.Shown.Kind == FeedKind.Camera && _nodes.AnyPausesCameras,
+            feed.Shown.Kind == FeedKind.Screen ? room.Stage.Microphones.State.ScreenNumber : null
         )
         {
-            Rate = _nodes.RateOf(held.Shown.Kind) is < int.MaxValue and var rate ? rate : null,
+            Rate = _nodes.RateOf(feed.Shown.Kind) is < int.MaxValue and var rate ? rate : null,
         };
 }

@@ -3,8 +3,9 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Decides who may share a screen or open a camera in a gathering; each is called a feed. The gathering's log records
-/// whose screen is shared. For cameras it records only that some are open, so that pages know when to request frames.
+/// Decides who may share a screen or open a camera in a gathering; each is called a feed. A feed lapses when its page
+/// stops sending, and may then be resumed for a while. The gathering's log (its proceedings) records whose screen is
+/// shared. For cameras it records only that some are open, so that pages know when to request frames.
 /// </summary>
 public sealed class Feeds(Room room)
 {
@@ -26,6 +27,7 @@ public sealed class Feeds(Room room)
     public RoomAnswer DecideOpen(OpenFeed open, UnitOfWork work)
     {
         var own = State.Find(open.Actor.Member, open.Kind);
+        // The same tap on the button again is a retry.
         if (own?.Tap == open.Tap)
         {
             return Done with { Seq = own.Shown.Number, At = work.At };
@@ -58,15 +60,15 @@ public sealed class Feeds(Room room)
 
         var screen = room.Proceedings.Screen?.Feed == close.Number ? room.Proceedings.Screen : null;
         var owner = screen?.By ?? State.Find(close.Number)?.Owner.Member ?? close.Actor.Member;
-        var keepsOrder = room.IsOfficer(close.Actor) || (screen is not null && room.Stage.Leads(close.Actor));
-        if (owner != close.Actor.Member && !keepsOrder)
+        var mayCloseOthers = room.IsOfficer(close.Actor) || (screen is not null && room.Stage.Leads(close.Actor));
+        if (owner != close.Actor.Member && !mayCloseOthers)
         {
             return Refuse(RightRefusals.OfficerOnly);
         }
 
         State.Close(State.Find(close.Number));
         State.ForgetLapses(it =>
-            it.Shown.Number == close.Number && (keepsOrder || it.Owner.Member == close.Actor.Member)
+            it.Shown.Number == close.Number && (mayCloseOthers || it.Owner.Member == close.Actor.Member)
         );
         if (screen is not null)
         {
@@ -117,16 +119,16 @@ public sealed class Feeds(Room room)
     /// </summary>
     public void Check(UnitOfWork work)
     {
-        foreach (var held in State.All)
+        foreach (var feed in State.All)
         {
-            if (AuthorizeFeed(held.Owner, held.Shown.Kind) is not null)
+            if (AuthorizeFeed(feed.Owner, feed.Shown.Kind) is not null)
             {
-                Close(held, work);
+                Close(feed, work);
             }
-            else if (work.At - held.LastCallAt >= FeedLimits.MaxSilence)
+            else if (work.At - feed.LastCallAt >= FeedLimits.MaxSilence)
             {
-                Close(held, work);
-                State.NoteLapse(held);
+                Close(feed, work);
+                State.NoteLapse(feed);
             }
         }
 
@@ -150,14 +152,14 @@ public sealed class Feeds(Room room)
         }
 
         _wasRecording = room.Recording.IsRecording;
-        var sounding = State.Screen is { WithSound: true } && room.Proceedings.Voice is not null ? State.Screen : null;
-        room.Stage.Microphones.State.FollowScreen(sounding?.Owner);
+        var screenWithSound = State.Screen is { WithSound: true } && room.Proceedings.Voice is not null ? State.Screen : null;
+        room.Stage.Microphones.State.FollowScreen(screenWithSound?.Owner);
     }
 
-    private void Close(PacedFeed held, UnitOfWork work)
+    private void Close(PacedFeed feed, UnitOfWork work)
     {
-        State.Close(held);
-        if (held.Shown.Kind == FeedKind.Screen && room.IsOpen)
+        State.Close(feed);
+        if (feed.Shown.Kind == FeedKind.Screen && room.IsOpen)
         {
             EndScreen(work);
         }
@@ -173,6 +175,7 @@ public sealed class Feeds(Room room)
             || (room.IsInside(it.Owner.Member) && AuthorizeFeed(it.Owner, it.Shown.Kind) is not null)
         );
 
+    /// <summary>Ends a screen that the log still names, if its page does not come back after a restart.</summary>
     private void AwaitScreen(UnitOfWork work)
     {
         _awaitedSince = room.Proceedings.Screen is not null && State.Screen is null ? _awaitedSince ?? work.At : null;

@@ -40,7 +40,7 @@ public sealed class FeedsState(long fence)
     public bool MayResume(OpenFeed open) =>
         _resumable.GetValueOrDefault((open.Actor.Member, open.Kind), open.Tap) == open.Tap;
 
-    public void NoteLapse(PacedFeed held) => _lapsed.Add(held);
+    public void NoteLapse(PacedFeed feed) => _lapsed.Add(feed);
 
     public void ForgetLapses(Predicate<PacedFeed> which) => _lapsed.RemoveAll(which);
 
@@ -50,9 +50,12 @@ public sealed class FeedsState(long fence)
     /// <summary>Updates the owner of open feeds, so that their rights follow their current posts.</summary>
     public void Refresh(Actor owner)
     {
-        foreach (var held in _open)
+        foreach (var feed in _open)
         {
-            held.Owner = held.Owner.Member == owner.Member ? owner : held.Owner;
+            if (feed.Owner.Member == owner.Member)
+{
+feed.Owner = owner;
+}
         }
     }
 
@@ -78,12 +81,12 @@ public sealed class FeedsState(long fence)
     }
 
     /// <summary>Closes a feed. It cannot be resumed: the member must tap again.</summary>
-    public void Close(PacedFeed? held)
+    public void Close(PacedFeed? feed)
     {
-        if (held is not null && _open.Remove(held))
+        if (feed is not null && _open.Remove(feed))
         {
-            _resumable[(held.Owner.Member, held.Shown.Kind)] = null;
-            held.Signal();
+            _resumable[(feed.Owner.Member, feed.Shown.Kind)] = null;
+            feed.Signal();
             NoteChange();
         }
     }

@@ -20,7 +20,7 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
     private const int MaxFramesAfterKey = 600;
 
     /// <summary>Key frames for a recording take at most a tenth of the room's traffic.</summary>
-    private const int SpreadsBetweenKeys = 10;
+    private const int DeliveriesBetweenKeys = 10;
     private static readonly TimeSpan RecordedKeyEvery = TimeSpan.FromSeconds(10);
 
     /// <summary>
@@ -30,9 +30,9 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
     private static readonly TimeSpan OvertakeEvery = TimeSpan.FromMilliseconds(300);
 
     private TaskCompletionSource _signal = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private uint? _last;
+    private uint? _lastNumber;
     private DateTimeOffset _overtakeAt;
-    private (DateTimeOffset At, TimeSpan Spread) _key;
+    private (DateTimeOffset At, TimeSpan DeliveryTime) _lastKey;
     private (int Bytes, int Frames) _afterKey;
 
     /// <summary>How many seconds of the rate limit's allowance are used up.</summary>
@@ -75,8 +75,8 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
     /// </summary>
     public void KeepKeysClose(DateTimeOffset now)
     {
-        var age = now - _key.At;
-        WantsKey |= _afterKey.Frames > 0 && age >= RecordedKeyEvery && age >= _key.Spread * SpreadsBetweenKeys;
+        var age = now - _lastKey.At;
+        WantsKey |= _afterKey.Frames > 0 && age >= RecordedKeyEvery && age >= _lastKey.DeliveryTime * DeliveriesBetweenKeys;
     }
 
     /// <summary>
@@ -112,26 +112,27 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
     /// <param name="interval">Between frames, if the rate allows it.</param>
     public bool TryTake(FrameHeader frame, int rate, TimeSpan interval, DateTimeOffset now)
     {
-        if (!frame.IsKey && frame.Number != _last + 1)
+        if (!frame.IsKey && frame.Number != _lastNumber + 1)
         {
-            (_last, WantsKey) = (null, true);
+            (_lastNumber, WantsKey) = (null, true);
             return false;
         }
 
-        _last = frame.Number;
+        _lastNumber = frame.Number;
         _afterKey = frame.IsKey ? default : (_afterKey.Bytes + frame.Length, _afterKey.Frames + 1);
         WantsKey =
             !frame.IsKey && (WantsKey || _afterKey.Bytes > MaxBytesAfterKey || _afterKey.Frames > MaxFramesAfterKey);
         DeliveryTime = TimeSpan.FromSeconds((double)frame.Length / rate);
         IsSlowed = DeliveryTime > interval;
-        _key = frame.IsKey ? (now, DeliveryTime) : _key;
-        var upload = TimeSpan.FromSeconds(2.0 * frame.Length / MaxBytes);
+        _lastKey = frame.IsKey ? (now, DeliveryTime) : _lastKey;
+        // The sender is paced to half of the rate limit.
+        var uploadTime = TimeSpan.FromSeconds(2.0 * frame.Length / MaxBytes);
         // The time between the last answer and this frame counts towards the interval.
         var from = DueAt > now - interval ? DueAt : now - interval;
         // A key frame replaces whatever the nodes have not sent yet.
         from = frame.IsKey && from > now ? now : from;
-        DueAt = from + new[] { interval, DeliveryTime, upload }.Max();
-        _overtakeAt = now + (upload > OvertakeEvery ? upload : OvertakeEvery);
+        DueAt = from + new[] { interval, DeliveryTime, uploadTime }.Max();
+        _overtakeAt = now + (uploadTime > OvertakeEvery ? uploadTime : OvertakeEvery);
         return true;
     }
 }

@@ -69,6 +69,6 @@ public static class FilmRefusals
     );
 
     /// <summary>The refusal for the code that is stored with a failed film.</summary>
-    public static Refusal FromCode(string rule) =>
-        Array.Find([Format, NoConverter, Size, TooLong, TooHeavy], it => it.Rule == rule) ?? Interrupted;
+    public static Refusal FromCode(string code) =>
+        Array.Find([Format, NoConverter, Size, TooLong, TooHeavy], it => it.Rule == code) ?? Interrupted;
 }

@@ -13,10 +13,11 @@ public sealed class FilmShow(Room room)
     /// </summary>
     public StageFilm? Music => room.Proceedings.Film is { Video: false } music ? music : null;
 
+    /// <summary>Plays, pauses, seeks or removes a film, if the actor may present.</summary>
     public RoomAnswer DecideCue(CueFilm cue, UnitOfWork work)
     {
         var current = room.Proceedings.Film;
-        var staying = current?.Id == cue.Film?.Id ? current : null;
+        var sameFilm = current?.Id == cue.Film?.Id ? current : null;
         var refusal =
             room.Stage.AuthorizePresent(cue.Actor) is { } notOnStage ? notOnStage
             : cue.Film is not null && room.Proceedings.Split is not null ? GroupRefusals.Out
@@ -28,7 +29,7 @@ public sealed class FilmShow(Room room)
             return Refuse(refusal);
         }
 
-        var next = cue.Film is { } film ? Cued(film, staying, cue.Position, MomentOf(work)) : null;
+        var next = cue.Film is { } film ? ApplyCue(film, sameFilm, cue.Position, WallTimeOf(work)) : null;
         if (next is { Video: true })
         {
             room.Feeds.EndScreen(work);
@@ -39,7 +40,7 @@ public sealed class FilmShow(Room room)
             room.SetProceedings(work, room.Proceedings with { Film = next });
         }
 
-        if (next is not null && staying is null)
+        if (next is not null && sameFilm is null)
         {
             Sql played = $"update film set played = 1 where id = {next.Id}";
             work.Add(SqlWrite.May(played));
@@ -60,7 +61,7 @@ public sealed class FilmShow(Room room)
     {
         if (room.Proceedings.Film is { Playing: true } film)
         {
-            var paused = Cued(film with { Playing = false }, film, null, MomentOf(work));
+            var paused = ApplyCue(film with { Playing = false }, film, null, WallTimeOf(work));
             room.SetProceedings(work, room.Proceedings with { Film = paused });
         }
     }
@@ -81,17 +82,21 @@ public sealed class FilmShow(Room room)
         }
     }
 
-    private static StageFilm Cued(StageFilm film, StageFilm? staying, long? position, long now)
+    /// <summary>
+    /// The film's state after a command. <paramref name="sameFilm"/> is its state before, if it was on stage already. A
+    /// film that is played at its end starts again.
+    /// </summary>
+    private static StageFilm ApplyCue(StageFilm film, StageFilm? sameFilm, long? position, long now)
     {
-        var reached = staying?.PositionAt(now) ?? 0;
+        var reached = sameFilm?.PositionAt(now) ?? 0;
         var startsAgain = film.Playing && reached == film.Length;
-        return staying?.Playing == film.Playing && position is null && !startsAgain
-            ? staying
+        return sameFilm?.Playing == film.Playing && position is null && !startsAgain
+            ? sameFilm
             : film with
             {
                 Position = position ?? (startsAgain ? 0 : reached),
                 At = now,
-                By = staying?.By ?? film.By,
+                By = sameFilm?.By ?? film.By,
             };
     }
 
@@ -99,5 +104,5 @@ public sealed class FilmShow(Room room)
     /// The turn's time by the wall clock, which pages compare it with. The room's own time differs if the server's
     /// clock has been set.
     /// </summary>
-    private long MomentOf(UnitOfWork work) => (work.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
+    private long WallTimeOf(UnitOfWork work) => (work.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
 }

@@ -67,7 +67,7 @@ internal sealed class BreakoutGrain(
     {
         await EnsureLoaded();
         // A latecomer may arrive before the gathering's grain has told this grain to refresh.
-        if (OpenRoom is { } room && Array.Exists(commands, it => MayComeFirst(it) && !room.IsSeated(it.Actor.Member)))
+        if (OpenRoom is { } room && Array.Exists(commands, it => MayPrecedeRefresh(it) && !room.IsSeated(it.Actor.Member)))
         {
             await Refresh();
         }
@@ -121,6 +121,10 @@ internal sealed class BreakoutGrain(
 
     public Task<long?> GetReadableFrom(string member) => Task.FromResult(OpenRoom?.GetReadableFrom(member));
 
+    /// <summary>
+    /// Builds the room from the database. With <paramref name="takesFence"/> it first locks out older activations.
+    /// <paramref name="discarded"/> is the state that it replaces, if any.
+    /// </summary>
     public async Task<GroupRoom?> Load(GroupRoom? discarded, bool takesFence, CancellationToken cancellation)
     {
         if (
@@ -166,7 +170,7 @@ internal sealed class BreakoutGrain(
         return ValueTask.CompletedTask;
     }
 
-    private static bool MayComeFirst(RoomCommand command) =>
+    private static bool MayPrecedeRefresh(RoomCommand command) =>
         command is Enter or CallChair || Guests.IsGuest(command.Actor.Member);
 
     /// <summary>
@@ -196,6 +200,7 @@ internal sealed class BreakoutGrain(
         return room.Decide;
     }
 
+    /// <summary>Reads which speakers are physically in the hall, whose devices do not play their sound.</summary>
     private async Task LocateSpeakers(GroupRoom room, IEnumerable<string> newcomers)
     {
         string[] speakers = [.. room.Microphones.State.Owners, .. newcomers];

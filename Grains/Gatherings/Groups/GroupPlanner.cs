@@ -72,6 +72,7 @@ internal static class GroupPlanner
         );
     }
 
+    /// <summary>Deals people into as few even groups as the size allows, of at least two each.</summary>
     private static GroupSeat[][] Deal(GroupSeat[] people, int size)
     {
         var count = Math.Min((people.Length + size - 1) / size, people.Length / 2);

@@ -122,7 +122,8 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         {
             _ when !IsOpen => Refuse(command, GroupRefusals.NotOut),
             Exit exit => Release(exit, work),
-            _ when RosterScope.CheckOwner(_hall, command.Actor) is { } reset => Refuse(command, reset),
+            // In a confidential meeting, an account whose owner is unconfirmed since a reset may only leave.
+            _ when RosterScope.CheckOwner(_hall, command.Actor) is { } refusal => Refuse(command, refusal),
             Enter { Watching: false } enter when MayEnter(enter.Actor, work.At) => Admit(enter, work),
             CallChair { On: false } call when MayVisit(call.Actor) => SetCall(on: false, work),
             _ when !IsVisibleTo(command.Actor) => Refuse(command, CommonRefusals.NotFound),
@@ -132,7 +133,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
             ),
             Post { Picture: null, Clip: null, File: null } post => Conversation.Post(post, work),
             Edit edit => Conversation.Edit(edit, work),
-            TakeBack back => Conversation.TakingBack.Decide(back, work),
+            TakeBack takeBack => Conversation.TakingBack.Decide(takeBack, work),
             CallChair call => IsSeated(call.Actor.Member) ? SetCall(call.On, work) : Refuse(GroupRefusals.Caller),
             React react => Conversation.React(react, work),
             OpenMicrophone open => Microphones.Open(open, work),
@@ -184,6 +185,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         }
     }
 
+    /// <summary>Starts or ends the group's call for the chair.</summary>
     private RoomAnswer SetCall(bool on, UnitOfWork work)
     {
         if (Proceedings.Group is { } group && on != group.CalledAt.HasValue)
@@ -202,9 +204,9 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     private RoomAnswer Admit(Enter enter, UnitOfWork work)
     {
         var member = enter.Actor.Member;
-        if (Rights.AuthorizeSigned(enter.Actor, _hall.NodePath) is { } unsigned)
+        if (Rights.AuthorizeSigned(enter.Actor, _hall.NodePath) is { } refusal)
         {
-            return Refuse(unsigned);
+            return Refuse(refusal);
         }
 
         if (!enter.IsProgram)

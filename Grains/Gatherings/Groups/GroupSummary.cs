@@ -13,10 +13,10 @@ internal sealed class GroupSummary(GroupRoom room)
     {
         var group = room.Proceedings.Group!;
         var text = write.Text is null ? group.Summary : PlainText.Clean(write.Text, lines: true);
-        var isOthers = group.Writer is { } writer && writer.Member != write.Actor.Member;
+        var hasOtherWriter = group.Writer is { } writer && writer.Member != write.Actor.Member;
         var refusal =
             !room.IsInside(write.Actor.Member) ? GatheringRefusals.NotInside
-            : isOthers && (group.IsWriting || write.Text is not null) ? GroupRefusals.OtherWriter
+            : hasOtherWriter && (group.IsWriting || write.Text is not null) ? GroupRefusals.OtherWriter
             : PlainText.CodePoints(text) > BreakoutLimits.SummaryCodePoints ? GroupRefusals.SummaryLength
             : write.Step == SummaryStep.HandIn && text.Length == 0 ? GroupRefusals.SummaryLength
             : null;

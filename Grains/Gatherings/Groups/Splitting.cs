@@ -114,7 +114,8 @@ public sealed class Splitting(Room room)
 
         if (Groups.GroupOf(who.Member) is not { } group)
         {
-            Seat(group = Groups.GroupForLatecomer(who.Member), SeatOf(who), work);
+            group = Groups.GroupForLatecomer(who.Member);
+Seat(group, SeatOf(who), work);
         }
 
         return Done with
@@ -270,6 +271,7 @@ public sealed class Splitting(Room room)
     // A guest's page holds no connection, and keeps its seat by polling.
     private static bool HasDevice(Attendee who) => who.Connected || who.IsInGrace || Guests.IsGuest(who.Member);
 
+    // Everybody on the roster who is in the room goes, except the chair and whoever split the gathering.
     private bool GoesToAGroup(Attendee who, string leader) =>
         who is { Inside: true, Line: not null } && who.Member != leader && who.Member != room.Chairing.Chair.Member;
 

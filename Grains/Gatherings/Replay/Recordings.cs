@@ -50,15 +50,15 @@ public sealed class Recordings(HubDatabase database, MediaStore media, CommandRu
                 )
             ).Select(static row =>
             {
-                var place = Array.ConvertAll(row.Name.Split('/'), static it =>
+                var parts = Array.ConvertAll(row.Name.Split('/'), static it =>
                     long.Parse(it, CultureInfo.InvariantCulture)
                 );
                 return new StoredTake(
                     row.Id,
                     row.Owner,
-                    place[0],
-                    (int)place[1],
-                    (TakeSource)place.ElementAtOrDefault(2)
+                    parts[0],
+                    (int)parts[1],
+                    (TakeSource)parts.ElementAtOrDefault(2)
                 );
             }),
         ];

@@ -25,6 +25,7 @@ public sealed record PlacedTake(StoredTake Take, int Position)
 /// </summary>
 public sealed class ReplayTimeline
 {
+    /// <summary>Three seconds and one second, in packets of 20 ms.</summary>
     private const int LongestSilence = 150;
     private const int CutSilence = 50;
 

@@ -14,6 +14,7 @@ public sealed record Take(string Member, long Start, int Length, byte[] Packets,
     public static Take Silent(string member, TakeSource source, long from, long to)
     {
         var length = (int)((to - from) / SoundPackets.PacketMilliseconds) + 1;
+        // Each packet has microphone 0, its number, and three bytes of Opus silence.
         var packets = Enumerable
             .Range(0, length)
             .SelectMany(static IEnumerable<byte> (nth) => [0, 0, (byte)(nth >> 8), (byte)nth, 3, 0xF8, 0xFF, 0xFE]);
@@ -93,6 +94,8 @@ public sealed class SoundBuffer
                 Microphone: BinaryPrimitives.ReadUInt16BigEndian(packet),
                 Number: BinaryPrimitives.ReadUInt16BigEndian(packet[2..])
             );
+            // A packet follows the last one if its number matches its time of arrival. Repeated and late ones are
+            // dropped.
             var step = (short)(next.Number - _last.Number);
             var follows = next.Microphone == _last.Microphone && Math.Abs(_at + step - arrival) <= MaxDrift;
             if (follows && step <= 0)
@@ -107,6 +110,7 @@ public sealed class SoundBuffer
 
             (_last, _at) = (next, follows ? _at + step : Math.Max(arrival, _at + 1));
             _start = _packets.Count == 0 ? _at : _start;
+            // The stored packet is renumbered from the start of the take.
             var number = (int)(_at - _start);
             _packets.AddRange([packet[0], packet[1], (byte)(number >> 8), (byte)number]);
             _packets.AddRange(packet[4..]);

@@ -67,11 +67,12 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
 
     public Task SaveRest(Room room)
     {
-        var (tape, screen) = room.Info.Trial ? (null, null) : (_sound, _screen);
+        var (sound, screen) = room.Info.Trial ? (null, null) : (_sound, _screen);
         (_sound, _screen) = (null, null);
-        return _saving = Save(_saving, room, tape?.Cut() ?? [], screen?.Cut() ?? []);
+        return _saving = Save(_saving, room, sound?.Cut() ?? [], screen?.Cut() ?? []);
     }
 
+    /// <summary>A silent take for the time in which a film has played, so that the replay does not skip it.</summary>
     private Take[] FilmSinceSaved(Room room, DateTimeOffset now)
     {
         if (!room.Recording.IsRecording || !room.FilmShow.IsPlaying(now))

@@ -33,26 +33,27 @@ internal sealed class OpinionDealer(IReadOnlyList<OpinionCard> cards, Random ran
     /// <summary>
     /// The least judged of the opinions that lack their first judgments, or null if there is none for this member.
     /// </summary>
-    public OpinionCard? PickUnread(RoundParticipant player, DateTimeOffset now)
+    public OpinionCard? PickUnread(RoundParticipant participant, DateTimeOffset now)
     {
-        var (chosen, fewest, equals) = ((OpinionCard?)null, RoundLimits.TargetJudgments, 0);
+        var (chosen, fewest, ties) = ((OpinionCard?)null, RoundLimits.TargetJudgments, 0);
         for (var i = 0; i < cards.Count; i++)
         {
             var card = cards[i];
+            // Members who have just been dealt it count as if they had judged it.
             var expected = card.Judged + (now - card.DealtAt < DealTimeout ? card.Held : 0);
             if (
                 expected > fewest
                 || expected >= RoundLimits.TargetJudgments
                 || !IsUnread(card)
-                || !player.MayJudge(card)
+                || !participant.MayJudge(card)
             )
             {
                 continue;
             }
 
             // Ties are broken at random, so that the order of dealing does not reveal the order of writing.
-            (fewest, equals) = (expected, expected < fewest ? 1 : equals + 1);
-            chosen = random.Next(equals) == 0 ? card : chosen;
+            (fewest, ties) = (expected, expected < fewest ? 1 : ties + 1);
+            chosen = random.Next(ties) == 0 ? card : chosen;
         }
 
         return chosen;
@@ -61,7 +62,7 @@ internal sealed class OpinionDealer(IReadOnlyList<OpinionCard> cards, Random ran
     /// <summary>
     /// A random one of the opinions with the highest upper bound of support. Null if the member has judged them all.
     /// </summary>
-    public OpinionCard? PickPromising(RoundParticipant player)
+    public OpinionCard? PickPromising(RoundParticipant participant)
     {
         if (_ranked.Length != cards.Count || ++_dealsSinceRanking >= DealsBetweenRankings)
         {
@@ -69,7 +70,7 @@ internal sealed class OpinionDealer(IReadOnlyList<OpinionCard> cards, Random ran
             _dealsSinceRanking = 0;
         }
 
-        var open = _ranked.Where(player.MayJudge).Take(Contenders).ToArray();
+        var open = _ranked.Where(participant.MayJudge).Take(Contenders).ToArray();
         return open.Length == 0 ? null : open[random.Next(open.Length)];
     }
 }

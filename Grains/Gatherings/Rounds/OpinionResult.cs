@@ -17,11 +17,11 @@ public sealed record OpinionResult(string Id, int Joined, int Seen, int Standing
     /// Ranks a round's opinions. The order is decided here, because counts that are too small to be stored must still
     /// affect it.
     /// </summary>
-    public static IEnumerable<OpinionResult> GetAll(RoundSecrets box)
+    public static IEnumerable<OpinionResult> GetAll(RoundSecrets secrets)
     {
         var isOrdered =
-            box.Players.Count(static it => it.HasJoined || !it.Seen.IsEmpty) >= RoundLimits.MinAnonymousGroup;
-        var ranks = box
+            secrets.Players.Count(static it => it.HasJoined || !it.Seen.IsEmpty) >= RoundLimits.MinAnonymousGroup;
+        var ranks = secrets
             .Cards.Where(static it => it.Text is not null)
             .GroupBy(static it => (Wilson.Lower(it.Support, it.Voices), Wilson.Upper(it.Support, it.Voices)))
             .OrderByDescending(static it => it.Key)

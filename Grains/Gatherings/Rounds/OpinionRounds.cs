@@ -19,7 +19,7 @@ public sealed class OpinionRounds(Room room)
 
     private readonly List<RoundRow> _rounds = [];
     private RoundPlay? _play;
-    private string[] _unanswered = [];
+    private string[] _unacknowledged = [];
     private TimeSpan _outage;
 
     /// <summary>The gathering's log mentions a round, so its rows have to be loaded.</summary>
@@ -38,7 +38,7 @@ public sealed class OpinionRounds(Room room)
     public void Load(StoredRounds stored)
     {
         _rounds.AddRange(stored.Rounds);
-        _unanswered = stored.Unanswered;
+        _unacknowledged = stored.Unanswered;
         _play = stored.Box is null ? null : new RoundPlay(room.Id, Running!.Number, stored.Box, Random.Shared);
     }
 
@@ -57,7 +57,7 @@ public sealed class OpinionRounds(Room room)
         if (outage > TimeSpan.Zero && Running is { } round)
         {
             Prolong(work, round, outage);
-            Publish(work);
+            PushState(work);
         }
     }
 
@@ -84,7 +84,7 @@ public sealed class OpinionRounds(Room room)
             return Refuse(refusal);
         }
 
-        PublishAll(work);
+        PublishResults(work);
         var length = TimeSpan.FromMinutes(open.Minutes);
         var round = new RoundRow(
             _rounds.Count + 1,
@@ -104,7 +104,7 @@ public sealed class OpinionRounds(Room room)
         work.Add(round);
         _play = new RoundPlay(room.Id, round.Number, new RoundSecrets(), Random.Shared);
         _play.Seal(work);
-        return PublishAndAudit(open, RoundActions.Open, work) with { Seq = round.Seq };
+        return PushAndAudit(open, RoundActions.Open, work) with { Seq = round.Seq };
     }
 
     public RoomAnswer Extend(ExtendRound extend, UnitOfWork work)
@@ -124,14 +124,14 @@ public sealed class OpinionRounds(Room room)
             return Refuse(RoundRefusals.Minutes);
         }
 
-        var more = round.OpenedAt.AddMinutes(extend.Minutes) - round.EndsAt;
-        if (more <= TimeSpan.Zero)
+        var extension = round.OpenedAt.AddMinutes(extend.Minutes) - round.EndsAt;
+        if (extension <= TimeSpan.Zero)
         {
             return Done with { At = work.At };
         }
 
-        Prolong(work, round, more);
-        return PublishAndAudit(extend, RoundActions.Time, work);
+        Prolong(work, round, extension);
+        return PushAndAudit(extend, RoundActions.Time, work);
     }
 
     public RoomAnswer Advance(AdvanceRound advance, UnitOfWork work)
@@ -155,13 +155,13 @@ public sealed class OpinionRounds(Room room)
         {
             case RoundStage.Judging:
                 EndWriting(work, round);
-                return PublishAndAudit(advance, RoundActions.Time, work);
+                return PushAndAudit(advance, RoundActions.Time, work);
             case RoundStage.Closed:
                 Close(work, round);
-                return PublishAndAudit(advance, RoundActions.Close, work);
+                return PushAndAudit(advance, RoundActions.Close, work);
             case RoundStage.Published when !round.IsRunning:
-                PublishAll(work);
-                return PublishAndAudit(advance, RoundActions.Publish, work);
+                PublishResults(work);
+                return PushAndAudit(advance, RoundActions.Publish, work);
             default:
                 return Refuse(advance.To == RoundStage.Published ? RoundRefusals.Running : CommonRefusals.Invalid);
         }
@@ -185,7 +185,7 @@ public sealed class OpinionRounds(Room room)
             return Refuse(RoundRefusals.NotOnRoster);
         }
 
-        DropUnanswered(work);
+        DropUnacknowledged(work);
         _play.IsWriting = round.Stage == RoundStage.Writing;
         _play.SavesJudgments = room.Attendance.MembersInside > LargeRoom;
         if (move is GiveOpinion { Named: true })
@@ -206,7 +206,7 @@ public sealed class OpinionRounds(Room room)
     /// </summary>
     public void OnTick(UnitOfWork work)
     {
-        DropUnanswered(work);
+        DropUnacknowledged(work);
         if (Running is { } round && (_play is null || work.At >= round.EndsAt))
         {
             Close(work, round);
@@ -216,7 +216,7 @@ public sealed class OpinionRounds(Room room)
             EndWriting(work, writing);
         }
 
-        Publish(work);
+        PushState(work);
     }
 
     /// <summary>When the gathering ends, closes the running round and publishes every result.</summary>
@@ -227,8 +227,8 @@ public sealed class OpinionRounds(Room room)
             Close(work, round);
         }
 
-        PublishAll(work);
-        Publish(work);
+        PublishResults(work);
+        PushState(work);
     }
 
     private static bool MayTakePart(Attendee who) => who.Line is not null && !Guests.IsGuest(who.Member);
@@ -245,28 +245,29 @@ public sealed class OpinionRounds(Room room)
         : _rounds.Count >= RoundLimits.MaxRounds ? RoundRefusals.TooMany
         : null;
 
-    private void DropUnanswered(UnitOfWork work)
+    /// <summary>Deletes the opinions that a crash left without secret state. Their authors got no answer.</summary>
+    private void DropUnacknowledged(UnitOfWork work)
     {
-        Array.ForEach(_unanswered, id => work.Add(new OpinionRows(room.Id, _rounds.Count).Delete(id)));
-        _unanswered = [];
+        Array.ForEach(_unacknowledged, id => work.Add(new OpinionRows(room.Id, _rounds.Count).Delete(id)));
+        _unacknowledged = [];
     }
 
-    private void Prolong(UnitOfWork work, RoundRow round, TimeSpan more)
+    private void Prolong(UnitOfWork work, RoundRow round, TimeSpan extension)
     {
-        var writingEndsAt = round.Stage == RoundStage.Writing ? round.WritingEndsAt + more : round.WritingEndsAt;
-        Put(work, round with { WritingEndsAt = writingEndsAt, EndsAt = round.EndsAt + more });
+        var writingEndsAt = round.Stage == RoundStage.Writing ? round.WritingEndsAt + extension : round.WritingEndsAt;
+        SaveRound(work, round with { WritingEndsAt = writingEndsAt, EndsAt = round.EndsAt + extension });
     }
 
     private void EndWriting(UnitOfWork work, RoundRow round)
     {
         _play?.ReleaseAll(work);
         new OpinionRows(room.Id, round.Number).ForgetOrder(work, round.OpenedAt);
-        Put(work, round with { Stage = RoundStage.Judging, WritingEndsAt = work.At });
+        SaveRound(work, round with { Stage = RoundStage.Judging, WritingEndsAt = work.At });
     }
 
     private void Close(UnitOfWork work, RoundRow round)
     {
-        DropUnanswered(work);
+        DropUnacknowledged(work);
         var rows = new OpinionRows(room.Id, round.Number);
         if (_play is null)
         {
@@ -286,7 +287,7 @@ public sealed class OpinionRounds(Room room)
         rows.ForgetOrder(work, round.OpenedAt);
         work.Set(new BallotCount(rows.SealName, Counts: null));
         var stage = _play?.Opinions == 0 ? RoundStage.Empty : RoundStage.Closed;
-        Put(work, round with { Stage = stage, EndsAt = work.At, People = _play?.Box.People });
+        SaveRound(work, round with { Stage = stage, EndsAt = work.At, People = _play?.Box.People });
         _play = null;
     }
 
@@ -294,43 +295,43 @@ public sealed class OpinionRounds(Room room)
     /// Awards a study point for taking part. The ledger of points names who earned one. Where that would reveal how
     /// they judged or what they wrote, everybody who could have taken part earns it, as in an anonymous poll.
     /// </summary>
-    private void Reward(UnitOfWork work, RoundRow round, RoundSecrets box)
+    private void Reward(UnitOfWork work, RoundRow round, RoundSecrets secrets)
     {
-        if (!room.Info.Type.EarnsPoints() || box.People == 0)
+        if (!room.Info.Type.EarnsPoints() || secrets.People == 0)
         {
             return;
         }
 
         var wouldReveal =
-            box.People < RoundLimits.MinAnonymousGroup
-            || box.Cards.Any(it => Math.Max(it.Support, it.Voices - it.Support) >= box.People - 1);
+            secrets.People < RoundLimits.MinAnonymousGroup
+            || secrets.Cards.Any(it => Math.Max(it.Support, it.Voices - it.Support) >= secrets.People - 1);
         foreach (var who in room.Attendance.People.Where(who => who.Earns && who.Member != round.AskedBy))
         {
-            if ((wouldReveal && CouldTakePart(who, round)) || box.FindParticipant(who.Member) is { TookPart: true })
+            if ((wouldReveal && CouldTakePart(who, round)) || secrets.FindParticipant(who.Member) is { TookPart: true })
             {
                 work.Add(new Award(who.Member, PointRules.Poll, room.Earnings.SourceOf(round.Seq), work.At));
             }
         }
     }
 
-    private void PublishAll(UnitOfWork work)
+    private void PublishResults(UnitOfWork work)
     {
         foreach (var round in _rounds.FindAll(static it => it.Stage == RoundStage.Closed))
         {
-            Put(work, round with { Stage = RoundStage.Published });
+            SaveRound(work, round with { Stage = RoundStage.Published });
         }
     }
 
-    private void Put(UnitOfWork work, RoundRow round) => work.Add(_rounds[round.Number - 1] = round);
+    private void SaveRound(UnitOfWork work, RoundRow round) => work.Add(_rounds[round.Number - 1] = round);
 
-    private RoomAnswer PublishAndAudit(RoomCommand order, string action, UnitOfWork work)
+    private RoomAnswer PushAndAudit(RoomCommand command, string action, UnitOfWork work)
     {
-        Publish(work);
-        work.Audit(order.Actor.Member, action, room.Id, $"{_rounds.Count}");
+        PushState(work);
+        work.Audit(command.Actor.Member, action, room.Id, $"{_rounds.Count}");
         return Done with { At = work.At };
     }
 
-    private void Publish(UnitOfWork work)
+    private void PushState(UnitOfWork work)
     {
         if (_rounds is not [.., var last])
         {

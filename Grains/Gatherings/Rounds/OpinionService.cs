@@ -35,14 +35,14 @@ public sealed class OpinionService(
     /// leading opinion out of the record.
     /// </summary>
     public Task<Refusal?> Merge(Actor actor, string gathering, string into, MergeOpinions request) =>
-        Change(actor, gathering, into, request.RequestId, "merge", (sheet, _) =>
+        Change(actor, gathering, into, request.RequestId, "merge", (ranking, _) =>
         {
             if (request.Opinions is not { Length: > 0 and <= MaxMergedAtOnce } ids || ids.Contains(null))
             {
                 return CommonRefusals.Invalid;
             }
 
-            if (CheckMerge(sheet, into, ids) is { } refusal)
+            if (CheckMerge(ranking, into, ids) is { } refusal)
             {
                 return refusal;
             }
@@ -62,19 +62,19 @@ public sealed class OpinionService(
         );
 
     public Task<Refusal?> Pick(Actor actor, string gathering, string id, PickOpinion request) =>
-        Change(actor, gathering, id, request.RequestId, "pick", (sheet, _) =>
-            CheckStands(sheet, id) ?? Set(gathering, id, RoundActions.Pick, $"picked = {request.On}")
+        Change(actor, gathering, id, request.RequestId, "pick", (ranking, _) =>
+            CheckStands(ranking, id) ?? Set(gathering, id, RoundActions.Pick, $"picked = {request.On}")
         );
 
     public Task<Refusal?> Hide(Actor actor, string gathering, string id, RuleOnOpinion request) =>
-        Change(actor, gathering, id, request.RequestId, "hide", (sheet, opinion) =>
+        Change(actor, gathering, id, request.RequestId, "hide", (ranking, opinion) =>
         {
             if (Texts.Required(() => request.Reason) is not { } why)
             {
                 return RoundRefusals.Reason;
             }
 
-            if (opinion.IsHidden || sheet.HasReply(id))
+            if (opinion.IsHidden || ranking.HasReply(id))
             {
                 return opinion.IsHidden ? RoundRefusals.Gone : RoundRefusals.Replied;
             }
@@ -124,8 +124,8 @@ public sealed class OpinionService(
     {
         var id = RequestId.IsValid(request.Opinion) ? request.Opinion! : "";
         if (
-            await results.FindRankingWith(gathering, id) is not { } sheet
-            || $"{new OpinionRows(gathering, sheet.Round.Number).KeyOf(request.Key ?? ""):x16}" != id
+            await results.FindRankingWith(gathering, id) is not { } ranking
+            || $"{new OpinionRows(gathering, ranking.Round.Number).KeyOf(request.Key ?? ""):x16}" != id
         )
         {
             return CommonRefusals.NotFound;
@@ -137,7 +137,7 @@ public sealed class OpinionService(
             return ModerationRefusals.AppealText;
         }
 
-        if (sheet.Find(id) is not { IsHidden: true, UpheldWhy: null })
+        if (ranking.Find(id) is not { IsHidden: true, UpheldWhy: null })
         {
             return RoundRefusals.NotDisputable;
         }
@@ -151,7 +151,7 @@ public sealed class OpinionService(
                     where gathering = {gathering} and id = {id} and hidden_by is not null and upheld_why is null
                     """
                 )
-                .May(IncrementVersion(gathering, sheet.Round.Number))
+                .May(IncrementVersion(gathering, ranking.Round.Number))
         );
     }
 
@@ -168,22 +168,22 @@ public sealed class OpinionService(
         Func<RoundRanking, OpinionRow, DateTimeOffset, Task<Changes>> decide
     ) => commands.Run(actor.Member, request, $"opinion {gathering} {id} {what}", async now =>
         {
-            if (await results.FindRankingWith(gathering, id) is not { Round: var round } sheet)
+            if (await results.FindRankingWith(gathering, id) is not { Round: var round } ranking)
             {
                 return CommonRefusals.NotFound;
             }
 
             return new Changes()
                 .Must($"{IncrementVersion(gathering, round.Number)} and version = {round.Version}")
-                .Then(await decide(sheet, sheet.Find(id)!, now))
+                .Then(await decide(ranking, ranking.Find(id)!, now))
                 // An open room would notice at its next tick, but a hidden opinion should not be dealt for even a
                 // second longer.
                 .AfterCommit(grains => grains.GetCachedGrain<IGatheringGrain>(gathering).Tick().Ignore());
         });
 
-    public static Refusal? CheckStands(RoundRanking sheet, string id) =>
-        sheet.Round.IsRunning ? RoundRefusals.Running
-        : sheet.Stands(id) ? null
+    public static Refusal? CheckStands(RoundRanking ranking, string id) =>
+        ranking.Round.IsRunning ? RoundRefusals.Running
+        : ranking.Stands(id) ? null
         : RoundRefusals.Gone;
 
     private Task<Refusal?> Change(
@@ -193,14 +193,14 @@ public sealed class OpinionService(
         string? request,
         string what,
         Func<RoundRanking, OpinionRow, Changes> decide
-    ) => Change(actor, gathering, id, request, what, (sheet, opinion, _) => Task.FromResult(decide(sheet, opinion)));
+    ) => Change(actor, gathering, id, request, what, (ranking, opinion, _) => Task.FromResult(decide(ranking, opinion)));
 
-    private static Refusal? CheckMerge(RoundRanking sheet, string into, string[] ids) =>
-        CheckStands(sheet, into)
+    private static Refusal? CheckMerge(RoundRanking ranking, string into, string[] ids) =>
+        CheckStands(ranking, into)
         ?? (
-            !ids.All(sheet.Stands) ? RoundRefusals.Gone
-            : !ids.All(id => sheet.IsAhead(into, id)) ? RoundRefusals.MergeUp
-            : ids.Any(sheet.HasReply) ? RoundRefusals.Replied
+            !ids.All(ranking.Stands) ? RoundRefusals.Gone
+            : !ids.All(id => ranking.IsAhead(into, id)) ? RoundRefusals.MergeUp
+            : ids.Any(ranking.HasReply) ? RoundRefusals.Replied
             : null
         );
 

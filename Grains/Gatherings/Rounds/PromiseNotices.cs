@@ -50,7 +50,10 @@ public sealed class PromiseNotices : IFeature, INoticeTarget, IWaitingPlace
             where a.gathering = {gathering}
             """;
 
-    /// <param name="news">Identifies this piece of news, so that the same news is added only once.</param>
+    /// <summary>
+    /// Adds the notification to every attendee's inbox, and with <paramref name="rings"/> also sends it to their phones.
+    /// <paramref name="news"/> identifies it, so that it is added only once.
+    /// </summary>
     internal static Sql Add(string gathering, string opinion, string news, DateTimeOffset at, bool rings)
     {
         var place = $"{PlacePrefix}{opinion}-{gathering}";

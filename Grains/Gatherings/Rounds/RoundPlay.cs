@@ -3,39 +3,41 @@ using static Grains.Gatherings.RoomAnswers;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The rules of writing, joining and judging opinions in one running round. It changes the round's secret state in
-/// <see cref="RoundSecrets"/> and adds the database writes to the turn's <see cref="UnitOfWork"/>. The caller has checked that
-/// the member may take part.
+/// The rules of one running round of opinions. Each member writes one opinion or joins somebody else's, and is then
+/// dealt the others' opinions one by one, to agree, disagree or skip. An opinion is unsigned unless its author adds
+/// their name, and others see it only once it is released. This class changes the round's secret state and adds the
+/// database writes to a <see cref="UnitOfWork"/>. The caller has checked that the member may take part.
 /// </summary>
-internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, Random random)
+internal sealed class RoundPlay(string gathering, int round, RoundSecrets secrets, Random random)
 {
-    private const int AlikeShown = 3;
+    private const int MaxSimilarShown = 3;
 
-    private readonly OpinionDealer _dealer = new(box.Cards, random);
+    private readonly OpinionDealer _dealer = new(secrets.Cards, random);
     private readonly OpinionRows _rows = new(gathering, round);
 
-    public RoundSecrets Box => box;
+    public RoundSecrets Box => secrets;
     public bool IsWriting { get; set; }
 
-    /// <summary>Half of each person's judgments are kept for opinions that are not written yet.</summary>
+    /// <summary>Whether dealing pauses at half of a member's judgments, to keep the rest for later opinions.</summary>
     public bool SavesJudgments { get; set; }
 
-    /// <summary>How many people in the room could write.</summary>
+    /// <summary>How many people could write. Until the caller sets it, there are assumed to be enough.</summary>
     public int Writers { get; set; } = int.MaxValue;
-    public int Opinions => box.Cards.Count(static it => it.Text is not null);
+    public int Opinions => secrets.Cards.Count(static it => it.Text is not null);
 
+    /// <summary>Applies one member's move, and answers with that member's view of the round.</summary>
     /// <param name="cannotWrite">The refusal to give if the member tries to write, such as for a muted member.</param>
     public RoomAnswer Decide(RoundMove move, UnitOfWork work, Refusal? cannotWrite = null)
     {
-        var player = box.FindParticipant(move.Actor.Member) ?? new RoundParticipant();
-        var (tookPart, before) = (player.TookPart, StateOf(player));
+        var participant = secrets.FindParticipant(move.Actor.Member) ?? new RoundParticipant();
+        var (tookPart, before) = (participant.TookPart, StateOf(participant));
         var refusal = move switch
         {
-            GiveOpinion give => Give(player, give, cannotWrite, work),
-            JoinOpinion join => Join(player, join),
-            WithdrawOpinion withdraw => Withdraw(player, withdraw, work),
-            JudgeOpinion judge => Judge(player, judge, work.At),
-            DealOpinion deal => Deal(player, deal.More, work.At),
+            GiveOpinion give => Give(participant, give, cannotWrite, work),
+            JoinOpinion join => Join(participant, join),
+            WithdrawOpinion withdraw => Withdraw(participant, withdraw, work),
+            JudgeOpinion judge => Judge(participant, judge, work.At),
+            DealOpinion deal => Deal(participant, deal.More, work.At),
             _ => null,
         };
         if (refusal is not null)
@@ -43,19 +45,19 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
             return Refuse(refusal);
         }
 
-        if (StateOf(player) != before)
+        if (StateOf(participant) != before)
         {
-            box.SetParticipant(move.Actor.Member, player);
-            box.People += (player.TookPart ? 1 : 0) - (tookPart ? 1 : 0);
+            secrets.SetParticipant(move.Actor.Member, participant);
+            secrets.People += (participant.TookPart ? 1 : 0) - (tookPart ? 1 : 0);
             Seal(work);
         }
 
-        var alike = move is ViewRound { Typed.Length: > 0 } look ? FindSimilar(look.Typed) : null;
-        return Done with { At = work.At, Hand = HandOf(player) with { Alike = alike } };
+        var alike = move is ViewRound { Typed.Length: > 0 } view ? FindSimilar(view.Typed) : null;
+        return Done with { At = work.At, Hand = HandOf(participant) with { Alike = alike } };
     }
 
     /// <summary>Has the round's state stored, encrypted, when the turn commits.</summary>
-    public void Seal(UnitOfWork work) => work.Set(_rows.SealName, box.Seal);
+    public void Seal(UnitOfWork work) => work.Set(_rows.SealName, secrets.Seal);
 
     /// <summary>
     /// Unsigned opinions are released in batches, so that somebody who sees a neighbour submit one does not learn which
@@ -63,7 +65,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
     /// </summary>
     private void ReleaseFullBatch(UnitOfWork work)
     {
-        if (box.Cards.Count(static it => it is { IsWaiting: true, Author: null }) >= RoundLimits.MinAnonymousGroup)
+        if (secrets.Cards.Count(static it => it is { IsWaiting: true, Author: null }) >= RoundLimits.MinAnonymousGroup)
         {
             ReleaseAll(work);
         }
@@ -75,9 +77,9 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
     /// </summary>
     public void ReleaseAll(UnitOfWork work)
     {
-        var unsigned = box.Cards.Count(static it => it is { Text: not null, Author: null });
+        var unsigned = secrets.Cards.Count(static it => it is { Text: not null, Author: null });
         foreach (
-            var card in box.Cards.Where(static it => it.IsWaiting).OrderBy(static it => it.Id, StringComparer.Ordinal)
+            var card in secrets.Cards.Where(static it => it.IsWaiting).OrderBy(static it => it.Id, StringComparer.Ordinal)
         )
         {
             card.Author = unsigned is > 0 and < RoundLimits.MinPossibleAuthors ? null : card.Author;
@@ -87,16 +89,17 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         Seal(work);
     }
 
-    private static (OpinionCard?, OpinionCard?, OpinionCard?, Stance) StateOf(RoundParticipant player) =>
-        (player.Own, player.Dealt, player.Last, player.LastStance);
+    private static (OpinionCard?, OpinionCard?, OpinionCard?, Stance) StateOf(RoundParticipant participant) =>
+        (participant.Own, participant.Dealt, participant.Last, participant.LastStance);
 
     private void Release(OpinionCard card, UnitOfWork work)
     {
         card.IsReleased = true;
-        work.Add(_rows.Insert(card, batch: box.Cards.Count));
+        // Opinions that are released together share a batch number, which hides their order.
+        work.Add(_rows.Insert(card, batch: secrets.Cards.Count));
     }
 
-    private Refusal? Give(RoundParticipant player, GiveOpinion give, Refusal? cannotWrite, UnitOfWork work)
+    private Refusal? Give(RoundParticipant participant, GiveOpinion give, Refusal? cannotWrite, UnitOfWork work)
     {
         if (!RequestId.IsValid(give.Key) || give.Key.Length < RoundLimits.MinKeyLength)
         {
@@ -104,38 +107,39 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         }
 
         var key = _rows.KeyOf(give.Key);
-        if (box.Find($"{key:x16}") is { } known)
+        if (secrets.Find($"{key:x16}") is { } known)
         {
-            // This is a retry. The answer shows what is stored, even if the opinion has been withdrawn since.
-            var hasAuthor = known.Text is not null && known.Owners > known.Joined;
-            return !hasAuthor || (known == player.Own && !player.HasJoined) ? null : CommonRefusals.Conflict;
+            // This is a retry. The answer shows what is stored, even if the opinion has been withdrawn since. It is a
+            // conflict only if the key is that of another author, who still has the opinion.
+            var isStillItsAuthors = known.Text is not null && known.Owners > known.Joined;
+            return !isStillItsAuthors || (known == participant.Own && !participant.HasJoined) ? null : CommonRefusals.Conflict;
         }
 
         var text = PlainText.Clean(give.Text);
-        if ((cannotWrite ?? CheckWriting(player, text)) is { } refusal)
+        if ((cannotWrite ?? CheckWriting(participant, text)) is { } refusal)
         {
             return refusal;
         }
 
         var wording = Folded.Wording(text);
-        var equal = box.Cards.FirstOrDefault(it => it.Text is not null && it.Wording == wording);
+        var sameText = secrets.Cards.FirstOrDefault(it => it.Text is not null && it.Wording == wording);
         // If the same text exists, the member joins it. The new card then stays empty, and only serves to recognise a
         // retry.
-        var card = box.Add(key);
-        player.Writes++;
-        if (equal is not null)
+        var card = secrets.Add(key);
+        participant.Writes++;
+        if (sameText is not null)
         {
-            JoinAndAgree(player, equal);
+            JoinAndAgree(participant, sameText);
             return null;
         }
 
         (card.Text, card.Author) = (text, give.Named ? give.Actor.Member : null);
-        player.Adopt(card);
+        participant.Adopt(card);
         if (!give.Named)
         {
             ReleaseFullBatch(work);
         }
-        else if (Writers - box.Cards.Count(static it => it.Author is not null) >= RoundLimits.MinPossibleAuthors)
+        else if (Writers - secrets.Cards.Count(static it => it.Author is not null) >= RoundLimits.MinPossibleAuthors)
         {
             Release(card, work);
         }
@@ -143,18 +147,18 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         return null;
     }
 
-    private Refusal? CheckWriting(RoundParticipant player, string text) =>
+    private Refusal? CheckWriting(RoundParticipant participant, string text) =>
         !IsWriting ? RoundRefusals.WritingOver
         : PlainText.CodePoints(text) is 0 or > RoundLimits.MaxOpinionLength ? RoundRefusals.Text
-        : player.Own?.Text is not null ? RoundRefusals.OnlyOne
-        : player.Writes >= RoundLimits.MaxWrites ? RoundRefusals.Rewritten
-        : box.Cards.Count >= RoundLimits.MaxOpinions ? RoundRefusals.Full
+        : participant.Own?.Text is not null ? RoundRefusals.OnlyOne
+        : participant.Writes >= RoundLimits.MaxWrites ? RoundRefusals.Rewritten
+        : secrets.Cards.Count >= RoundLimits.MaxOpinions ? RoundRefusals.Full
         : null;
 
-    private Refusal? Join(RoundParticipant player, JoinOpinion join)
+    private Refusal? Join(RoundParticipant participant, JoinOpinion join)
     {
-        var card = box.Find(join.Opinion);
-        if (card is not null && card == player.Own)
+        var card = secrets.Find(join.Opinion);
+        if (card is not null && card == participant.Own)
         {
             return null;
         }
@@ -162,43 +166,43 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         var refusal =
             !IsWriting ? RoundRefusals.WritingOver
             : card is not { IsInPlay: true } ? RoundRefusals.Gone
-            : player.Own?.Text is not null ? RoundRefusals.OnlyOne
+            : participant.Own?.Text is not null ? RoundRefusals.OnlyOne
             : null;
         if (refusal is null)
         {
-            JoinAndAgree(player, card!);
+            JoinAndAgree(participant, card!);
         }
 
         return refusal;
     }
 
     /// <summary>Joining is agreement. It replaces the person's judgment of that opinion, if that can still be changed.</summary>
-    private static void JoinAndAgree(RoundParticipant player, OpinionCard card)
+    private static void JoinAndAgree(RoundParticipant participant, OpinionCard card)
     {
-        player.Adopt(card, joins: true);
-        player.Hold(player.Dealt == card ? null : player.Dealt);
-        if (player.Last == card)
+        participant.Adopt(card, joins: true);
+        participant.Hold(participant.Dealt == card ? null : participant.Dealt);
+        if (participant.Last == card)
         {
-            ChangeLast(player, Stance.Agree);
-            player.Last = null;
+            ChangeLast(participant, Stance.Agree);
+            participant.Last = null;
         }
     }
 
-    private static void ChangeLast(RoundParticipant player, Stance stance)
+    private static void ChangeLast(RoundParticipant participant, Stance stance)
     {
-        player.Last!.Counts[(int)player.LastStance]--;
-        player.Last.Counts[(int)(player.LastStance = stance)]++;
+        participant.Last!.Counts[(int)participant.LastStance]--;
+        participant.Last.Counts[(int)(participant.LastStance = stance)]++;
     }
 
-    private Refusal? Withdraw(RoundParticipant player, WithdrawOpinion withdraw, UnitOfWork work)
+    private Refusal? Withdraw(RoundParticipant participant, WithdrawOpinion withdraw, UnitOfWork work)
     {
-        if (player.Own is not { } card || card.Id != withdraw.Opinion)
+        if (participant.Own is not { } card || card.Id != withdraw.Opinion)
         {
             return null;
         }
 
-        var wasSigned = !player.HasJoined && card.Author is not null;
-        player.Adopt(null);
+        var wasSigned = !participant.HasJoined && card.Author is not null;
+        participant.Adopt(null);
         if (card.Owners == 0)
         {
             (card.Text, card.Author) = (null, null);
@@ -214,47 +218,51 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         return null;
     }
 
-    private Refusal? Judge(RoundParticipant player, JudgeOpinion judge, DateTimeOffset now)
+    private Refusal? Judge(RoundParticipant participant, JudgeOpinion judge, DateTimeOffset now)
     {
-        if (!Enum.IsDefined(judge.Stance) || box.Find(judge.Opinion) is not { } card)
+        if (!Enum.IsDefined(judge.Stance) || secrets.Find(judge.Opinion) is not { } card)
         {
             return RoundRefusals.NotDealt;
         }
 
-        if (card == player.Dealt)
+        if (card == participant.Dealt)
         {
-            player.Hold(null);
-            player.See(card);
+            participant.Hold(null);
+            participant.See(card);
             card.Counts[(int)judge.Stance]++;
-            (player.Last, player.LastStance) = (card, judge.Stance);
+            (participant.Last, participant.LastStance) = (card, judge.Stance);
         }
-        else if (card == player.Last)
+        else if (card == participant.Last)
         {
-            ChangeLast(player, judge.Stance);
+            ChangeLast(participant, judge.Stance);
         }
-        else if (card.IsInPlay && !player.HasSeen(card))
+        else if (card.IsInPlay && !participant.HasSeen(card))
         {
             return RoundRefusals.NotDealt;
         }
 
-        return Deal(player, judge.More, now);
+        return Deal(participant, judge.More, now);
     }
 
-    private Refusal? Deal(RoundParticipant player, bool more, DateTimeOffset now)
+    /// <summary>
+    /// Deals the member's next opinion, and never refuses. With <paramref name="wantsMore"/> it goes on where it would
+    /// otherwise pause.
+    /// </summary>
+    private Refusal? Deal(RoundParticipant participant, bool wantsMore, DateTimeOffset now)
     {
-        if (player.Dealt is { IsInPlay: true })
+        if (participant.Dealt is { IsInPlay: true })
         {
             return null;
         }
 
-        var judged = more ? 0 : player.Seen.Length;
-        var saves = IsWriting && SavesJudgments && judged >= RoundLimits.TargetJudgments / 2;
-        player.Hold(
+        var judged = wantsMore ? 0 : participant.Seen.Length;
+        var holdsBack = IsWriting && SavesJudgments && judged >= RoundLimits.TargetJudgments / 2;
+        participant.Hold(
             judged >= RoundLimits.TargetJudgments
                 ? null
-                : _dealer.PickUnread(player, now) ?? (saves ? null : _dealer.PickPromising(player))
+                : _dealer.PickUnread(participant, now) ?? (holdsBack ? null : _dealer.PickPromising(participant))
         );
-        player.Dealt?.DealtAt = now;
+        participant.Dealt?.DealtAt = now;
         return null;
     }
 
@@ -263,22 +271,22 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         var pairs = PairSet.Create(typed);
         return
         [
-            .. box
+            .. secrets
                 .Cards.Where(it => it.IsInPlay && it.Pairs.Shared(pairs) >= RoundLimits.PairsToOffer)
                 .OrderByDescending(it => it.Pairs.Like(pairs))
-                .Take(AlikeShown)
+                .Take(MaxSimilarShown)
                 .Select(static it => it.ToText()),
         ];
     }
 
-    private RoundHand HandOf(RoundParticipant player)
+    private RoundHand HandOf(RoundParticipant participant)
     {
         var (opinions, unread, left) = (0, 0, 0);
-        for (var i = 0; i < box.Cards.Count; i++)
+        for (var i = 0; i < secrets.Cards.Count; i++)
         {
-            var card = box.Cards[i];
+            var card = secrets.Cards[i];
             opinions += card.Text is null ? 0 : 1;
-            if (player.MayJudge(card))
+            if (participant.MayJudge(card))
             {
                 left++;
                 unread += OpinionDealer.IsUnread(card) ? 1 : 0;
@@ -286,23 +294,23 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets box, R
         }
 
         return new RoundHand(
-            box.People,
+            secrets.People,
             opinions,
-            player.Seen.Length,
-            OwnOf(player),
-            player.Dealt is { IsInPlay: true } next ? next.ToText() : null,
-            player.Last is { IsInPlay: true } last ? last.ToText() : null,
+            participant.Seen.Length,
+            OwnOf(participant),
+            participant.Dealt is { IsInPlay: true } next ? next.ToText() : null,
+            participant.Last is { IsInPlay: true } last ? last.ToText() : null,
             unread,
             left
         );
     }
 
-    private static OwnOpinion? OwnOf(RoundParticipant player) =>
-        player.Own is { } own
+    private static OwnOpinion? OwnOf(RoundParticipant participant) =>
+        participant.Own is { } own
             ? new OwnOpinion(
                 own.Id,
-                own.IsHidden && player.HasJoined ? "" : own.Text ?? "",
-                player.HasJoined,
+                own.IsHidden && participant.HasJoined ? "" : own.Text ?? "",
+                participant.HasJoined,
                 own.IsHidden,
                 Withdrawn: own.Text is null
             )

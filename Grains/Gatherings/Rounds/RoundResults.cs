@@ -17,7 +17,7 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
     /// </summary>
     private static readonly TimeSpan CacheLifetime = TimeSpan.FromSeconds(10);
 
-    private readonly MemoryCache _sheets = new(new MemoryCacheOptions());
+    private readonly MemoryCache _rankings = new(new MemoryCacheOptions());
     private readonly Lock _reading = new();
 
     public async Task<RoundView?> Page(
@@ -34,10 +34,10 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
     /// comes without opinions.
     /// </summary>
     public async Task<RoundView[]> Recorded(string gathering, bool isOfficer) =>
-        Array.ConvertAll(await GetRankings(gathering), sheet =>
-            sheet.IsShownTo(isOfficer) && !sheet.Round.IsRunning
-                ? sheet.Recorded()
-                : sheet.Page(OpinionList.Leading, 0, 0, isOfficer: false)
+        Array.ConvertAll(await GetRankings(gathering), ranking =>
+            ranking.IsShownTo(isOfficer) && !ranking.Round.IsRunning
+                ? ranking.Recorded()
+                : ranking.Page(OpinionList.Leading, 0, 0, isOfficer: false)
         );
 
     /// <summary>Each round that has ended, with every opinion that is not hidden.</summary>
@@ -49,7 +49,7 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
         ];
 
     public async Task<FoundOpinion?> Find(string gathering, string opinion, bool isOfficer) =>
-        await FindRankingWith(gathering, opinion) is { } sheet ? sheet.Found(sheet.Find(opinion)!, isOfficer) : null;
+        await FindRankingWith(gathering, opinion) is { } ranking ? ranking.Found(ranking.Find(opinion)!, isOfficer) : null;
 
     /// <summary>
     /// Similar opinions that the chair could merge, for one page of the leading list. Opinions without any are left
@@ -58,19 +58,19 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
     /// <param name="only">Search for this one opinion instead, and return as many as can be merged at once.</param>
     public async Task<AlikeOpinions[]?> Alike(string gathering, int round, int after, string? only)
     {
-        if (await GetRanking(gathering, round) is not { } sheet)
+        if (await GetRanking(gathering, round) is not { } ranking)
         {
             return null;
         }
 
         var opinions = only is null
-            ? sheet.Standing.Skip(after).Take(PageSize)
-            : sheet.Standing.Where(it => it.Id == only);
+            ? ranking.Standing.Skip(after).Take(PageSize)
+            : ranking.Standing.Where(it => it.Id == only);
         return
         [
             .. from opinion in opinions
-            where !sheet.Round.IsRunning
-            let alike = sheet.FindSimilarBelow(opinion.Id)
+            where !ranking.Round.IsRunning
+            let alike = ranking.FindSimilarBelow(opinion.Id)
             where alike.Length > 0
             select new AlikeOpinions(
                 opinion.Id,
@@ -88,7 +88,7 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
             )
         ).ToDictionary();
 
-    public void Dispose() => _sheets.Dispose();
+    public void Dispose() => _rankings.Dispose();
 
     /// <summary>
     /// The result of the round that has this opinion. Null if there is no such opinion, or it has not been released
@@ -97,9 +97,9 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
     internal async Task<RoundRanking?> FindRankingWith(string gathering, string opinion) =>
         await database.First<int?>($"select round from opinion where gathering = {gathering} and id = {opinion}")
             is { } round
-        && await GetRanking(gathering, round) is { } sheet
-        && sheet.Find(opinion) is not null
-            ? sheet
+        && await GetRanking(gathering, round) is { } ranking
+        && ranking.Find(opinion) is not null
+            ? ranking
             : null;
 
     internal async Task<RoundRanking?> GetRanking(string gathering, int round) =>
@@ -109,16 +109,16 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
 
     private async Task<RoundRanking[]> GetRankings(string gathering)
     {
-        var sheets = new List<RoundRanking>();
+        var rankings = new List<RoundRanking>();
         foreach (var round in await database.Query<RoundRow>(RoundRow.Get(gathering)))
         {
             if (round.Stage != RoundStage.Empty)
             {
-                sheets.Add(await GetRanking(gathering, round));
+                rankings.Add(await GetRanking(gathering, round));
             }
         }
 
-        return [.. sheets];
+        return [.. rankings];
     }
 
     private async Task<RoundRanking> GetRanking(string gathering, RoundRow round)
@@ -128,21 +128,21 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
             return await Read(gathering, round);
         }
 
-        Task<RoundRanking>? sheet;
+        Task<RoundRanking>? ranking;
         lock (_reading)
         {
             if (
-                !_sheets.TryGetValue((gathering, round), out sheet)
-                || sheet is not { IsFaulted: false, IsCanceled: false }
+                !_rankings.TryGetValue((gathering, round), out ranking)
+                || ranking is not { IsFaulted: false, IsCanceled: false }
             )
             {
                 // The read runs on another thread, because SQLite completes synchronously and would do so inside the
                 // lock.
-                sheet = _sheets.Set((gathering, round), Task.Run(() => Read(gathering, round)), CacheLifetime);
+                ranking = _rankings.Set((gathering, round), Task.Run(() => Read(gathering, round)), CacheLifetime);
             }
         }
 
-        return await sheet;
+        return await ranking;
     }
 
     private async Task<RoundRanking> Read(string gathering, RoundRow round)

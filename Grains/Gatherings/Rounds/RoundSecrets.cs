@@ -113,20 +113,20 @@ public sealed class RoundSecrets
 
     private readonly List<OpinionCard> _cards = [];
     private readonly Dictionary<string, OpinionCard> _byId = [];
-    private readonly SortedDictionary<long, RoundParticipant> _players = [];
+    private readonly SortedDictionary<long, RoundParticipant> _participants = [];
 
     public IReadOnlyList<OpinionCard> Cards => _cards;
-    public IEnumerable<RoundParticipant> Players => _players.Values;
+    public IEnumerable<RoundParticipant> Players => _participants.Values;
 
     /// <summary>The number of those who took part.</summary>
     public int People { get; set; }
 
     public OpinionCard? Find(string id) => _byId.GetValueOrDefault(id);
 
-    public RoundParticipant? FindParticipant(string member) => _players.GetValueOrDefault(SecretTally.NumberOf(member));
+    public RoundParticipant? FindParticipant(string member) => _participants.GetValueOrDefault(SecretTally.NumberOf(member));
 
-    public void SetParticipant(string member, RoundParticipant player) =>
-        _players[SecretTally.NumberOf(member)] = player;
+    public void SetParticipant(string member, RoundParticipant participant) =>
+        _participants[SecretTally.NumberOf(member)] = participant;
 
     public OpinionCard Add(long key)
     {
@@ -135,9 +135,12 @@ public sealed class RoundSecrets
         return _byId[card.Id] = card;
     }
 
+    /// <summary>
+    /// Serialises the state for encryption. It is packed into ints, the form in which polls store theirs.
+    /// </summary>
     public int[] Seal()
     {
-        using var bytes = new MemoryStream((_cards.Count * 20) + (_players.Count * 40) + 16);
+        using var bytes = new MemoryStream((_cards.Count * 20) + (_participants.Count * 40) + 16);
         using var writer = new BinaryWriter(bytes);
         writer.Write(Format);
         writer.Write(_cards.Count);
@@ -147,18 +150,18 @@ public sealed class RoundSecrets
             writer.Write(MemoryMarshal.AsBytes<int>(card.Counts));
         }
 
-        writer.Write(_players.Count);
-        foreach (var (number, player) in _players)
+        writer.Write(_participants.Count);
+        foreach (var (number, participant) in _participants)
         {
             writer.Write(number);
-            writer.Write((ushort)(player.Own?.Place ?? 0));
-            writer.Write((ushort)(player.Dealt?.Place ?? 0));
-            writer.Write((ushort)(player.Last?.Place ?? 0));
-            writer.Write((byte)player.LastStance);
-            writer.Write(player.HasJoined);
-            writer.Write(player.Writes);
-            writer.Write((ushort)player.Seen.Length);
-            writer.Write(MemoryMarshal.AsBytes(player.Seen));
+            writer.Write((ushort)(participant.Own?.Place ?? 0));
+            writer.Write((ushort)(participant.Dealt?.Place ?? 0));
+            writer.Write((ushort)(participant.Last?.Place ?? 0));
+            writer.Write((byte)participant.LastStance);
+            writer.Write(participant.HasJoined);
+            writer.Write(participant.Writes);
+            writer.Write((ushort)participant.Seen.Length);
+            writer.Write(MemoryMarshal.AsBytes(participant.Seen));
         }
 
         var waiting = _cards.FindAll(static it => it.IsWaiting);
@@ -184,28 +187,28 @@ public sealed class RoundSecrets
             return null;
         }
 
-        var box = new RoundSecrets();
+        var secrets = new RoundSecrets();
         for (var cards = reader.ReadInt32(); cards > 0; cards--)
         {
-            reader.BaseStream.ReadExactly(MemoryMarshal.AsBytes(box.Add(reader.ReadInt64()).Counts.AsSpan()));
+            reader.BaseStream.ReadExactly(MemoryMarshal.AsBytes(secrets.Add(reader.ReadInt64()).Counts.AsSpan()));
         }
 
-        for (var players = reader.ReadInt32(); players > 0; players--)
+        for (var participants = reader.ReadInt32(); participants > 0; participants--)
         {
-            var player = box._players[reader.ReadInt64()] = new RoundParticipant();
+            var participant = secrets._participants[reader.ReadInt64()] = new RoundParticipant();
             var own = NextCard();
-            player.Hold(NextCard());
-            player.Last = NextCard();
-            player.LastStance = (Stance)reader.ReadByte();
+            participant.Hold(NextCard());
+            participant.Last = NextCard();
+            participant.LastStance = (Stance)reader.ReadByte();
             var hasJoined = reader.ReadBoolean();
-            player.Writes = reader.ReadByte();
+            participant.Writes = reader.ReadByte();
             for (var seen = reader.ReadUInt16(); seen > 0; seen--)
             {
-                player.See(NextCard()!);
+                participant.See(NextCard()!);
             }
 
-            player.Adopt(own, hasJoined);
-            box.People += player.TookPart ? 1 : 0;
+            participant.Adopt(own, hasJoined);
+            secrets.People += participant.TookPart ? 1 : 0;
         }
 
         // Seals of an earlier format end here, because they kept waiting opinions in rows.
@@ -216,12 +219,12 @@ public sealed class RoundSecrets
             (card.Text, card.Author) = (NextText(TextBytes), NextText(AuthorBytes));
         }
 
-        return box;
+        return secrets;
 
         string? NextText(int width) =>
             Encoding.UTF8.GetString(reader.ReadBytes(width)).TrimEnd('\0') is { Length: > 0 } text ? text : null;
 
-        OpinionCard? NextCard() => reader.ReadUInt16() is > 0 and var place ? box._cards[place - 1] : null;
+        OpinionCard? NextCard() => reader.ReadUInt16() is > 0 and var place ? secrets._cards[place - 1] : null;
     }
 
     private static byte[] Padded(string? text, int width)

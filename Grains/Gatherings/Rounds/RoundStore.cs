@@ -28,7 +28,7 @@ internal sealed class RoundStore(HubDatabase database)
 
         var seals = await PollSeals.From(database).Read(gathering, cancellation);
         var seal = seals.GetValueOrDefault(new OpinionRows(gathering, running.Number).SealName);
-        if (seal is null || RoundSecrets.Open(seal) is not { } box)
+        if (seal is null || RoundSecrets.Open(seal) is not { } secrets)
         {
             return new StoredRounds(rounds, null, []);
         }
@@ -36,7 +36,7 @@ internal sealed class RoundStore(HubDatabase database)
         var unanswered = new List<string>();
         foreach (var (id, text, author, batch, hiddenBy) in await Opinions(gathering, running.Number, cancellation))
         {
-            if (box.Find(id) is { } card)
+            if (secrets.Find(id) is { } card)
             {
                 (card.Text, card.Author) = (text, author);
                 (card.IsReleased, card.IsHidden) = (batch > 0, hiddenBy is not null);
@@ -47,7 +47,7 @@ internal sealed class RoundStore(HubDatabase database)
             }
         }
 
-        return new StoredRounds(rounds, box, [.. unanswered]);
+        return new StoredRounds(rounds, secrets, [.. unanswered]);
     }
 
     /// <summary>Null if nothing has changed since that revision.</summary>

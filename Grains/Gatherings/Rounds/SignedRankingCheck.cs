@@ -15,8 +15,8 @@ public sealed class SignedRankingCheck(RoundResults results) : IFeature
         foreach (var round in signed.Body.Record?.Discussion?.Rounds ?? [])
         {
             if (
-                await results.GetRanking(gathering, round.Number) is { Standing: [{ Standing: null }, ..] } sheet
-                && IsWrong(round, sheet)
+                await results.GetRanking(gathering, round.Number) is { Standing: [{ Standing: null }, ..] } ranking
+                && IsWrong(round, ranking)
             )
             {
                 return true;
@@ -26,26 +26,26 @@ public sealed class SignedRankingCheck(RoundResults results) : IFeature
         return false;
     }
 
-    private static bool IsWrong(RoundView signed, RoundRanking sheet)
+    private static bool IsWrong(RoundView signed, RoundRanking ranking)
     {
         var shown = Array.FindAll(signed.Opinions, static it => it.Hidden is null);
-        var placed = Array.FindAll(shown, it => it.Place is not null && sheet.Stands(it.Id));
+        var placed = Array.FindAll(shown, it => it.Place is not null && ranking.Stands(it.Id));
         var listed = signed
             .Opinions.SelectMany(static it => it.Merged.Prepend(it))
             .Select(static it => it.Id)
             .ToHashSet();
         var weakestLeader = placed
             .Where(static it => it.Place <= RoundLimits.Leading)
-            .Min(it => sheet.Find(it.Id)?.Support);
+            .Min(it => ranking.Find(it.Id)?.Support);
 
-        var lacksJoins = placed.Any(it => it.Judged != sheet.Find(it.Id)!.Judged);
-        var lacksLeader = sheet.Standing.Any(it =>
+        var lacksJoins = placed.Any(it => it.Judged != ranking.Find(it.Id)!.Judged);
+        var lacksLeader = ranking.Standing.Any(it =>
             it.Joined > 0 && it.Support > weakestLeader && !listed.Contains(it.Id)
         );
         // A single opinion without a place is certainly the last.
         var isByChance =
-            sheet.Standing.Count(it => sheet.PlaceOf(it.Id) is null) > 1
-            && placed.Any(it => sheet.PlaceOf(it.Id) is null);
+            ranking.Standing.Count(it => ranking.PlaceOf(it.Id) is null) > 1
+            && placed.Any(it => ranking.PlaceOf(it.Id) is null);
         var hasCopies = shown.DistinctBy(static it => Folded.Wording(it.Text)).Count() < shown.Length;
         return lacksJoins || lacksLeader || isByChance || hasCopies;
     }

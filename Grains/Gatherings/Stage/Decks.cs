@@ -118,20 +118,20 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
     public Task Fail(string deck, Refusal why)
     {
         Sql noteFault = $"update deck set fault = {why.Rule}, drawn = 0 where id = {deck}";
-        return Empty(deck, noteFault);
+        return DeletePages(deck, noteFault);
     }
 
     /// <summary>Drops the pages of a conversion that was interrupted.</summary>
     public Task Reset(string deck)
     {
         Sql reset = $"update deck set pages = 0, drawn = 0, at = {clock.Now()} where id = {deck}";
-        return Empty(deck, reset);
+        return DeletePages(deck, reset);
     }
 
     public Task Remove(string deck)
     {
         Sql remove = $"delete from deck where id = {deck}";
-        return Empty(deck, remove);
+        return DeletePages(deck, remove);
     }
 
     /// <summary>Their pictures go with the gathering's other media.</summary>
@@ -142,7 +142,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
         return [slides, decks, CommandWrite.ForgetMadeIn(gathering)];
     }
 
-    private Task<int> Empty(string deck, Sql then) =>
+    private Task<int> DeletePages(string deck, Sql then) =>
         database.WriteAsync(
             async (_, transaction) =>
             {

@@ -75,14 +75,14 @@ public sealed class Stage(Room room) : IMicrophoneHost
 
         // Somebody who has the floor for a question may not turn the lecturer's pages.
         var leads = Leads(show.Actor);
-        var staying = current?.Deck == show.Page?.Deck ? current : null;
-        if (!leads && (show.Page is null ? current : staying) is { } touched && touched.By != actorId)
+        var sameDeck = current?.Deck == show.Page?.Deck ? current : null;
+        if (!leads && (show.Page is null ? current : sameDeck) is { } affected && affected.By != actorId)
         {
             return Refuse(StageRefusals.NotYours);
         }
 
         // A newly shown deck replaces a shared screen or a video.
-        if (show.Page is not null && staying is null)
+        if (show.Page is not null && sameDeck is null)
         {
             if (AuthorizeDisplace(show.Actor) is { } taken)
             {
@@ -96,14 +96,14 @@ public sealed class Stage(Room room) : IMicrophoneHost
         var next = show.Page is { } page
             ? page with
             {
-                Shown = Math.Max(page.Page, Math.Max(page.Shown, staying?.Shown ?? 0)),
-                By = staying?.By ?? actorId,
+                Shown = Math.Max(page.Page, Math.Max(page.Shown, sameDeck?.Shown ?? 0)),
+                By = sameDeck?.By ?? actorId,
             }
             : null;
         if (next != current)
         {
             room.SetProceedings(work, room.Proceedings with { Stage = next });
-            NoteShown(next, staying, work);
+            NoteShown(next, sameDeck, work);
         }
 
         return Done with

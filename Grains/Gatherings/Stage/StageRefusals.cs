@@ -124,8 +124,8 @@ public static class StageRefusals
     );
 
     /// <summary>The refusal for the code that is stored with a failed deck.</summary>
-    public static Refusal FromCode(string rule) =>
+    public static Refusal FromCode(string code) =>
         Array.Find([Format, SaveAsPdf, Empty, TooManyPages, Locked, Damaged, TooHeavy, Busy, MediaRefusals.Heic], it =>
-            it.Rule == rule
+            it.Rule == code
         ) ?? Interrupted;
 }

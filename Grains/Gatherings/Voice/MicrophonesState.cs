@@ -57,6 +57,7 @@ public sealed class MicrophonesState(long fence)
                 Member = presenter.Member,
                 Screen = true,
             };
+            // It belongs to no node, device or tap, because the shared screen decides how long it lives.
             _screen = new HeldMicrophone(shown, presenter, "", "", "");
         }
 

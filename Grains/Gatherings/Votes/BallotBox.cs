@@ -77,6 +77,9 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     /// <summary>Recognises a retry, even after the key is gone. Only the voter's device knows the random id.</summary>
     public bool HasTaken(CastBallot cast) => Tally.HasTaken(cast.Actor.Member, cast.ClientId);
 
+    /// <summary>
+    /// Validates a ballot: one choice for each line, a write-in only for each no, and no more ayes than seats.
+    /// </summary>
     public Refusal? Check(CastBallot cast)
     {
         if (cast.Choices.Length != Lines || !cast.Choices.All(Enum.IsDefined))
@@ -165,6 +168,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         var lines = paper?.Lines
             ?? [.. Tally.Counts.Chunk(Choices).Take(Lines).Select(static line => new Marks(line[0], line[1], line[2]))];
         var ballots = paper?.Sums.Valid ?? (Ballots + hands.Total);
+        // Ballots on phones in an open vote name their voters. Otherwise everybody who came is taken to have voted.
         var granted = Rolls.Granted.Count(
             Vote.Method == VoteMethod.Open && hands.Total == 0 ? HasVoted : Rolls.Came.Contains
         );
@@ -214,6 +218,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
             .Where(static one => one.Ayes > 0)
             .Select(static one => new VoteLine(one.Who.Member, one.Who.Name, one.Ayes, 0, 0, WrittenIn: true));
 
+    /// <summary>The index of the one electable person with this id or name, or -1 if none or several match.</summary>
     private int PlaceOf(string person)
     {
         var first = Array.FindIndex(Rolls.Electable, Matches);

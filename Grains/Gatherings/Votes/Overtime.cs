@@ -22,14 +22,14 @@ public sealed class Overtime(Room room)
             return now < room.Terms.OpenedAt + RoomLimits.WholeDay;
         }
 
-        var leadsOn =
+        var leadsToAnother =
             _lastVote.Vote
             is { State: VoteState.Closed }
                 and (
                     { Topic: Exclusions.Topic }
                     or { Topic: VoteTopics.Conversion or VoteTopics.Extension, Passed: false }
                 );
-        return leadsOn && now < _lastVote.ChangedAt + RoomLimits.NextVoteWithin;
+        return leadsToAnother && now < _lastVote.ChangedAt + RoomLimits.NextVoteWithin;
     }
 
     public void Apply(Entry entry)

@@ -16,6 +16,9 @@ public sealed class VoteAccess(Room room)
                 : room.Chairing.AuthorizeChair(actor) is null
         );
 
+    /// <summary>
+    /// Why the actor may not vote, or null. A planned meeting has no roster yet, so membership decides.
+    /// </summary>
     public Refusal? AuthorizeVoter(Actor actor)
     {
         if (room.Terms.State != GatheringState.Planned)
@@ -35,6 +38,7 @@ public sealed class VoteAccess(Room room)
     {
         var (box, whyNot, chair) = (room.Votes.Open, AuthorizeVoter(actor), RunsVotes(actor));
         var scrutineer = box?.IsScrutineer(actor.Member) == true;
+        // The names for a write-in go only to those who need them, and only if the list is short.
         var electable = box?.Rolls.Electable switch
         {
             null or [] => null,

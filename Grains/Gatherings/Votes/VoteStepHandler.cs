@@ -15,19 +15,19 @@ internal sealed class VoteStepHandler(
     private const int MaxVotes = 200;
     private const int MaxNames = 500;
 
-    public async Task<VoteAnswer> Decide(Room room, UnitOfWork work, Actor actor, VoteStep order)
+    public async Task<VoteAnswer> Decide(Room room, UnitOfWork work, Actor actor, VoteStep step)
     {
         room.Votes.NoteArrivals();
-        return order switch
+        return step switch
         {
             _ when !room.Info.Type.HoldsVotes() => VoteRefusals.Kind,
             CloseVote
             or EnterCount
             or ConfirmCount
-            or SendOpinion when room.IsVisibleTo(actor) && actor.CheckOwner() is { } reset => reset,
+            or SendOpinion when room.IsVisibleTo(actor) && actor.CheckOwner() is { } unconfirmed => unconfirmed,
             OpenVote or CloseVote or VoidVote when room.Chairing.AuthorizeChair(actor) is not null =>
                 AgendaRefusals.ChairOnly,
-            OpenVote open => await Open(room, work, actor, open.Asked),
+            OpenVote open => await Open(room, work, actor, open.Request),
             CloseVote close when room.Votes.Find(close.Vote) is { } box => await Close(
                 room,
                 work,
@@ -134,12 +134,12 @@ internal sealed class VoteStepHandler(
             _ => await Conclude(room, work, actor, box, hands, confirmed: null),
         };
 
-    private static VoteAnswer Void(Room room, UnitOfWork work, Actor actor, BallotBox box, string? typed) =>
+    private static VoteAnswer Void(Room room, UnitOfWork work, Actor actor, BallotBox box, string? typedReason) =>
         box.Vote.State switch
         {
             VoteState.Void => VoteAnswer.Done,
             VoteState.Closed => VoteRefusals.Over,
-            _ => PlainText.Line(typed, RoomLimits.ReasonCodePoints) is { } reason
+            _ => PlainText.Line(typedReason, RoomLimits.ReasonCodePoints) is { } reason
                 ? new Voting(room, work).Void(box, actor.Member, reason)
                 : new VoteAnswer(VoteRefusals.Reason, "reason"),
         };
@@ -213,6 +213,10 @@ internal sealed class VoteStepHandler(
         return conclusion.Changes.Refusal is { } refusal ? refusal : voting.Close(actor, box, counted, conclusion);
     }
 
+    /// <summary>
+    /// Puts a vote on a person on the agenda of a planned meeting, or takes it off. Members who will be absent can then
+    /// send written opinions.
+    /// </summary>
     private async Task<VoteAnswer> Announce(Room room, UnitOfWork work, Actor actor, AnnounceVote request)
     {
         if (!room.VoteAccess.RunsVotes(actor) || !room.Info.IsAhead(room.Terms, work.At))
@@ -262,14 +266,8 @@ internal sealed class VoteStepHandler(
 
     private static VoteAnswer AddWrittenOpinion(Room room, UnitOfWork work, Actor actor, SendOpinion opinion)
     {
-        if (
-            (
-                room.Info.IsAhead(room.Terms, work.At)
-                    ? room.VoteAccess.AuthorizeVoter(actor)
-                    : VoteRefusals.OpinionLate
-            ) is
-            { } refusal
-        )
+        var isBeforeMeeting = room.Info.IsAhead(room.Terms, work.At);
+if ((isBeforeMeeting ? room.VoteAccess.AuthorizeVoter(actor) : VoteRefusals.OpinionLate) is { } refusal)
         {
             return refusal;
         }

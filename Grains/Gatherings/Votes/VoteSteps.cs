@@ -35,7 +35,7 @@ public sealed record CastBallot(
 public abstract record VoteStep;
 
 [GenerateSerializer, Immutable, Alias("open-vote")]
-public sealed record OpenVote([property: Id(0)] VoteRequest Asked) : VoteStep;
+public sealed record OpenVote([property: Id(0)] VoteRequest Request) : VoteStep;
 
 /// <summary>The show of hands comes with the close, so that nobody can raise a hand and then vote on a phone.</summary>
 [GenerateSerializer, Immutable, Alias("close-vote")]

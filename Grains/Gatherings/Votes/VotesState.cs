@@ -39,6 +39,10 @@ public sealed class VotesState(AttendanceState attendance)
     public WrittenOpinions? OpinionsOn(VoteRecord vote) =>
         Announced.Find(one => one.Vote.Topic == vote.Topic && one.Vote.Subject == vote.Subject);
 
+    /// <summary>
+    /// Whether the attendee counts as present. A vote on paper needs them on site; otherwise a connection is enough,
+    /// also one that dropped a moment ago.
+    /// </summary>
     public bool IsPresent(Attendee who, VoteMethod method) =>
         Late ? who.FirstIn is not null : who.OnSite || ((who.Connected || who.IsInGrace) && method != VoteMethod.Paper);
 
@@ -51,9 +55,9 @@ public sealed class VotesState(AttendanceState attendance)
         foreach (var who in _uncounted.Take((Lost.Count, _excluded.Count, Late)))
         {
             var counts = IsOfBase(who);
-            Keep(_voters, who, counts);
-            Keep(_present, who, counts && IsPresent(who, VoteMethod.Open));
-            Keep(_onSite, who, counts && IsPresent(who, VoteMethod.Paper));
+            SetMembership(_voters, who, counts);
+            SetMembership(_present, who, counts && IsPresent(who, VoteMethod.Open));
+            SetMembership(_onSite, who, counts && IsPresent(who, VoteMethod.Paper));
         }
 
         return new VotingCounts(
@@ -64,8 +68,7 @@ public sealed class VotesState(AttendanceState attendance)
             Open?.Ballots ?? 0
         );
 
-        static void Keep(HashSet<string> some, Attendee who, bool among) =>
-            _ = among ? some.Add(who.Member) : some.Remove(who.Member);
+        static void SetMembership(HashSet<string> set, Attendee who, bool belongs) => _ = belongs ? set.Add(who.Member) : set.Remove(who.Member);
     }
 
     /// <summary>Why the member can't vote in the open vote or, if none is open, in this meeting.</summary>

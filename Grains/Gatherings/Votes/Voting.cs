@@ -8,14 +8,14 @@ public sealed class Voting(Room room, UnitOfWork work)
 {
     public const int MinScrutineers = 2;
     private const int MaxScrutineers = 10;
-    private const string Hub = "hub";
+    private const string SystemActor = "hub";
     private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(60);
 
     private VotesState Votes => room.Votes;
 
     public VoteAnswer Open(Actor actor, VoteRequest request, Motion motion)
     {
-        var rolls = Freeze(motion, request.Method);
+        var rolls = FreezeRolls(motion, request.Method);
         var (voters, present) = (rolls.Base.Count, rolls.Came.Count(rolls.Base.Contains));
         var quorum = VoteThresholds.Quorum(motion.Rule, voters, Votes.Policy.HalfIsEnough);
         if (ValidateQuorum(voters, present, quorum, request.Method) is { } refusal)
@@ -84,6 +84,7 @@ public sealed class Voting(Room room, UnitOfWork work)
         return null;
     }
 
+    /// <summary>Records the count of paper ballots, which the scrutineers then have to confirm.</summary>
     public VoteAnswer Enter(Actor actor, BallotBox box, PaperCount count)
     {
         if (count.Lines.Length != box.Lines)
@@ -160,11 +161,11 @@ public sealed class Voting(Room room, UnitOfWork work)
         Votes.NoteArrivals();
         if (IsLost(box))
         {
-            Void(box, Hub, "系统故障后无法读取已收到的票，须重新投票");
+            Void(box, SystemActor, "系统故障后无法读取已收到的票，须重新投票");
         }
         else if (work.At >= overtimeBegins + Overtime)
         {
-            Void(box, Hub, "会议预定结束 60 分钟后仍未结束表决");
+            Void(box, SystemActor, "会议预定结束 60 分钟后仍未结束表决");
         }
     }
 
@@ -200,7 +201,11 @@ public sealed class Voting(Room room, UnitOfWork work)
         return Publish(box, vote, actorId, action);
     }
 
-    private VoteRolls Freeze(Motion motion, VoteMethod method)
+    /// <summary>
+    /// Fixes who may vote: the base, on which quorum and majority are calculated, and members from elsewhere whom
+    /// policy grants a vote on resolutions.
+    /// </summary>
+    private VoteRolls FreezeRolls(Motion motion, VoteMethod method)
     {
         Attendee[] voters = [.. Votes.Base.Where(who => motion.Voters?.Contains(who.Member) != false)];
         Attendee[] granted = motion is { Rule: VoteRule.Resolution, Voters: null, Excludes: [] }
@@ -295,7 +300,7 @@ public sealed class Voting(Room room, UnitOfWork work)
             }
         }
 
-        work.Add(notices, Hub);
+        work.Add(notices, SystemActor);
     }
 
     /// <summary>Discards the written opinions of members who turned out to be present.</summary>
