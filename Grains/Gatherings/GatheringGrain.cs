@@ -22,8 +22,9 @@ internal sealed class GatheringGrain(
     ILogger<GatheringGrain> log
 ) : Grain, IGatheringGrain, IFeedGrain, ILogOwner<Room, UnitOfWork>
 {
-    private const int AwardsAtOnce = 500;
+    private const int MaxAwardsPerTick = 500;
 
+    /// <summary>The web nodes that have subscribed, and relay the room's changes to their connections.</summary>
     private readonly RelaySet _relays = new();
 
     /// <summary>The room's own clock. It is null unless the room is open.</summary>
@@ -40,7 +41,7 @@ internal sealed class GatheringGrain(
     private RoomReader Reader => field ??= new(store, ServiceProvider);
     private SoundRecorder Recorder => field ??= new(ServiceProvider, journal, log);
     private FeedTraffic Traffic => field ??= new(() => Turn.State, () => Now, Recorder, clock);
-    private VoteStepHandler Clerk => ServiceProvider.GetRequiredService<VoteStepHandler>();
+    private VoteStepHandler VoteSteps => ServiceProvider.GetRequiredService<VoteStepHandler>();
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
         await Turn.Load(cancellationToken);
@@ -118,7 +119,7 @@ internal sealed class GatheringGrain(
     public Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id) =>
         Turn.Submit(node, commands, id, Prepare);
 
-    /// <summary>This is one turn, so attendance cannot change between the quorum check and the opening.</summary>
+    /// <summary>Runs a step of a vote as one turn, so attendance cannot change between the quorum check and the opening of the vote.</summary>
     public async Task<VoteAnswer> RunVoteStep(Actor actor, VoteStep order)
     {
         if (FindVisibleRoom(actor) is not { } known)
@@ -132,7 +133,7 @@ internal sealed class GatheringGrain(
         }
 
         return await Turn.Run<VoteAnswer>(
-            async (room, work) => await Clerk.Decide(room, work, actor, order),
+            async (room, work) => await VoteSteps.Decide(room, work, actor, order),
             static refusal => refusal
         );
     }
@@ -189,7 +190,7 @@ internal sealed class GatheringGrain(
         {
             // Awards are normally paid right after their commit. This pays those that a crash or a failed call left
             // behind.
-            Earnings.Pay(GrainFactory, await store.GetDueAwards(Id, AwardsAtOnce, CancellationToken.None));
+            Earnings.Pay(GrainFactory, await store.GetDueAwards(Id, MaxAwardsPerTick, CancellationToken.None));
         }
     }
 
@@ -254,7 +255,7 @@ internal sealed class GatheringGrain(
 
     public async Task<ChairVoteView?> GetChairVoteView(Actor actor) =>
         FindVisibleRoom(actor) is { } room && room.VoteAccess.RunsVotes(actor)
-            ? await Clerk.GetChairView(room, Now)
+            ? await VoteSteps.GetChairView(room, Now)
             : null;
 
     /// <summary>
@@ -371,14 +372,27 @@ internal sealed class GatheringGrain(
             {
                 Proceedings = plan,
             };
-            await store.Create(request, terms, Guid.NewGuid().ToString("N")[..8], CancellationToken.None);
+            var epoch = Guid.NewGuid().ToString("N")[..8];
+            await store.Create(request, terms, epoch, CancellationToken.None);
         }
 
-        return await Turn.Load() is not { } room ? Turn.Missing
-            : !SummonsRules.IsRepeatOf(room.Info, actor, request) ? CommonRefusals.Conflict
-            : room.Terms.State != GatheringState.Planned ? null
-            : room.Info.OpensAt <= Now ? await Open()
-            : await Turn.Change(static (_, work) => work.News.Add(("planned", null)));
+        if (await Turn.Load() is not { } room)
+        {
+            return Turn.Missing;
+        }
+
+        if (!SummonsRules.IsRepeatOf(room.Info, actor, request))
+        {
+            // The id belongs to a gathering that another request created.
+            return CommonRefusals.Conflict;
+        }
+
+        if (room.Terms.State != GatheringState.Planned)
+        {
+            return null;
+        }
+
+        return room.Info.OpensAt <= Now ? await Open() : await Turn.Change(static (_, work) => work.News.Add(("planned", null)));
     }
 
     private Task<Refusal?> Open(Actor? startedBy = null) =>

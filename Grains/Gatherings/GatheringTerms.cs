@@ -3,8 +3,9 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The part of a gathering's database row that changes during its life: its state, its times and its proceedings.
-/// <see cref="GatheringInfo"/> has the fixed part. Adding the terms to a turn's <see cref="UnitOfWork"/> updates the row.
+/// The part of a gathering's (meeting's) database row that changes during its life: its state, its times, and its agenda and roles.
+/// <see cref="GatheringInfo"/> has the fixed part. Setting <see cref="UnitOfWork.Terms"/> updates the row at the next commit.
+/// <paramref name="SlowSeconds"/> is how long a member must wait between messages, or 0 if slow mode is off.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("gathering-terms")]
 public sealed record GatheringTerms(
@@ -37,7 +38,7 @@ public sealed record GatheringTerms(
     [Id(8)]
     public bool Voided { get; init; }
 
-    /// <summary>Whether the roster is frozen. Until then, everybody who would be invited today counts.</summary>
+    /// <summary>Whether the roster (the list of participants) is stored and fixed. Until then, everybody who would be invited today counts.</summary>
     public bool HasRoster() => OpenedAt is not null || Voided;
 
     RowWrite IRoomWrite.Row(string gathering) =>

@@ -51,6 +51,7 @@ public static class GatheringTypes
             _ => null,
         };
 
+    /// <summary>Returns the agenda that is suggested for this kind of meeting.</summary>
     public static AgendaItem[] OfferedAgenda(this GatheringType type) =>
         type switch
         {
@@ -69,27 +70,27 @@ public static class GatheringTypes
     /// <param name="committee">How many people hold its committee posts.</param>
     public static Refusal? ValidateOffered(this GatheringType type, NodeKind node, int committee)
     {
-        var branch = node is NodeKind.Branch or NodeKind.JointBranch;
-        var elects = branch || node is NodeKind.GeneralBranch or NodeKind.Committee;
+        var isBranch = node is NodeKind.Branch or NodeKind.JointBranch;
+        var isBranchOrAbove = isBranch || node is NodeKind.GeneralBranch or NodeKind.Committee;
         return type switch
         {
             _ when type.HasScope() => null,
             _ when node is NodeKind.Virtual or NodeKind.LifeGroup => GatheringRefusals.KindInformal,
-            BranchMeeting or DemocraticLife when !elects => GatheringRefusals.KindOrganisation,
-            BranchCommittee when !branch && node != NodeKind.GeneralBranch => GatheringRefusals.KindBranchCommittee,
+            BranchMeeting or DemocraticLife when !isBranchOrAbove => GatheringRefusals.KindOrganisation,
+            BranchCommittee when !isBranch && node != NodeKind.GeneralBranch => GatheringRefusals.KindBranchCommittee,
             BranchCommittee when committee < MinCommitteeSize => GatheringRefusals.KindSmallCommittee,
             PartyCommittee when node != NodeKind.Committee => GatheringRefusals.KindPartyCommittee,
             PartyCommittee or DemocraticLife when committee == 0 => GatheringRefusals.KindNoCommittee,
             GroupMeeting when node != NodeKind.Group => GatheringRefusals.KindGroup,
-            OrganisationalLife when !branch && node != NodeKind.Group => GatheringRefusals.KindBranchOrGroup,
-            GatheringType.Secretaries or JointActivity when branch || node == NodeKind.Group =>
+            OrganisationalLife when !isBranch && node != NodeKind.Group => GatheringRefusals.KindBranchOrGroup,
+            GatheringType.Secretaries or JointActivity when isBranch || node == NodeKind.Group =>
                 GatheringRefusals.KindUnits,
             _ => null,
         };
     }
 
     /// <summary>
-    /// Returns how many must be present before the meeting begins: two thirds for a committee's criticism meeting
+    /// Returns how many must be present before the meeting begins: two thirds, rounded up, for a committee's criticism meeting
     /// (民主生活会), and otherwise 0.
     /// </summary>
     public static int NeededToBegin(this GatheringType type, int expected) =>

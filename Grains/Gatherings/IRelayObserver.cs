@@ -17,7 +17,7 @@ public interface IRelayObserver : IGrainObserver
 }
 
 /// <summary>
-/// What has changed in a room since the last frame. A frame without entries is a heartbeat that reports the head.
+/// What has changed in a room since the last frame. A frame without entries is a heartbeat, which still reports <paramref name="Head"/>.
 /// </summary>
 /// <param name="Epoch">Identifies the log. Sequence numbers from another epoch mean nothing.</param>
 /// <param name="Head">

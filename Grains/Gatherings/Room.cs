@@ -4,7 +4,8 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The in-memory state of one meeting, which <see cref="GatheringGrain"/> holds: its description, its log, its roster,
-/// and one part for each feature. <see cref="Decide"/> checks a command and passes it to its part. The part changes its
+/// and one part for each feature. The roster lists who is invited, with one "line" for each person, and a turn is one round of
+/// deciding and committing. <see cref="Decide"/> checks a command and passes it to its part. The part changes its
 /// own state at once, and notes in the turn's <see cref="UnitOfWork"/> what must be stored.
 /// </summary>
 public sealed class Room : IConversationHost, ISteeredRoom
@@ -15,8 +16,8 @@ public sealed class Room : IConversationHost, ISteeredRoom
         IsEnteredLate = row.IsEnteredLate;
         Attendance = new AttendanceState(inLifeGroup: OutsideTree.KindOf(Info.Node) == NodeKind.LifeGroup);
         Array.ForEach(Proceedings.Observers, Attendance.SitIn);
-        var beforeAll = RoomState.Before(Terms with { State = GatheringState.Planned, SlowSeconds = 0 });
-        Log = new EntryLog(Id, row.Epoch, row.Fence, beforeAll);
+        var initialState = RoomState.Before(Terms with { State = GatheringState.Planned, SlowSeconds = 0 });
+        Log = new EntryLog(Id, row.Epoch, row.Fence, initialState);
         Conversation = new Conversation(Log, this, options);
         Steering = new Steering(this, Conversation.Posting);
         Stage = new Stage(this);
@@ -85,6 +86,8 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public Proceedings Proceedings => Terms.Proceedings;
     public bool IsOpen => Terms.State == GatheringState.Open;
     public bool IsOver => Terms.State is GatheringState.Closed or GatheringState.Signed || Terms.State.IsCalledOff();
+
+    /// <summary>Whether votes can be held now: in an open meeting of a kind that votes, or in a closed one that was held on paper and entered later.</summary>
     public bool TakesVotes =>
         Info.Type.HoldsVotes() && (IsOpen || (Votes.Late && Terms.State == GatheringState.Closed));
     public DateTimeOffset HeldAt => Terms.OpenedAt ?? Info.OpensAt;
@@ -95,11 +98,19 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public Counts Counts =>
         IsOpen && TakesVotes ? Attendance.Counts with { Voting = Votes.Count() } : Attendance.Counts;
 
+    private Phase CurrentPhase =>
+        Terms.State switch
+        {
+            GatheringState.Open => Phase.Open,
+            _ when IsOver => Phase.Over,
+            _ => Phase.Planned,
+        };
+
     public GatheringBrief ToBrief() => new(Info, Terms, Terms.Voided ? Counts.None : Counts);
 
     /// <summary>
-    /// Takes the closing time and the proceedings from the terms, because a planned meeting changes without log
-    /// entries.
+    /// Returns the current state for a web node that subscribes. The closing time and the proceedings come from the terms, because a
+    /// planned meeting changes without log entries.
     /// </summary>
     public RoomSnapshot ToSnapshot()
     {
@@ -120,19 +131,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
     /// </summary>
     public RoomAnswer Decide(RoomCommand command, UnitOfWork work)
     {
-        var phase =
-            IsOpen ? Phase.Open
-            : IsOver ? Phase.Over
-            : Phase.Planned;
-        var answer =
-            (Info.Trial && IsOver) || !command.AllowedPhases.HasFlag(phase)
-                ? Refuse(IsVisibleTo(command.Actor) ? GatheringRefusals.NotOpen : CommonRefusals.NotFound)
-            : CheckOwner(command) is { } reset ? Refuse(IsVisibleTo(command.Actor) ? reset : CommonRefusals.NotFound)
-            : command is IOfficerCommand && !IsOfficer(command.Actor) && !Planning.IsByClerk(command)
-                ? RefuseNonOfficer(command.Actor)
-            : Agenda.WaitsForPeople(command)
-                ? Refuse(IsVisibleTo(command.Actor) ? GatheringRefusals.TwoThirds : CommonRefusals.NotFound)
-            : command.DecideIn(this, work);
+        var answer = RefuseIfNotAllowed(command) ?? command.DecideIn(this, work);
         if (answer.Refusal is null)
         {
             Chairing.NoteChaired(command, work);
@@ -170,8 +169,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     public bool HasFloor(string member) => Log.Projection.Floor.Speaker?.Member == member;
 
-    public RoomAnswer RefuseNonOfficer(Actor actor) =>
-        Refuse(IsVisibleTo(actor) ? RightRefusals.OfficerOnly : CommonRefusals.NotFound);
+    public RoomAnswer RefuseNonOfficer(Actor actor) => RefuseOrHide(actor, RightRefusals.OfficerOnly);
 
     /// <summary>Replaces the terms, and has the unit of work store them.</summary>
     /// <exception cref="InvalidOperationException">The room is open, and the change is one that clients learn only from
@@ -227,6 +225,30 @@ public sealed class Room : IConversationHost, ISteeredRoom
     }
 
     (string Rule, string Source)? IConversationHost.EarnedBy(long seq) => Earnings.EarnedBy(seq);
+
+    /// <summary>Makes the checks that all commands share. Returns null if the command passes them.</summary>
+    private RoomAnswer? RefuseIfNotAllowed(RoomCommand command)
+    {
+        if ((Info.Trial && IsOver) || !command.AllowedPhases.HasFlag(CurrentPhase))
+        {
+            return RefuseOrHide(command.Actor, GatheringRefusals.NotOpen);
+        }
+
+        if (CheckOwner(command) is { } ownerUnconfirmed)
+        {
+            return RefuseOrHide(command.Actor, ownerUnconfirmed);
+        }
+
+        if (command is IOfficerCommand && !IsOfficer(command.Actor) && !Planning.IsByClerk(command))
+        {
+            return RefuseNonOfficer(command.Actor);
+        }
+
+        return Agenda.WaitsForPeople(command) ? RefuseOrHide(command.Actor, GatheringRefusals.TwoThirds) : null;
+    }
+
+    /// <summary>Refuses with the reason, or with "not found" if the actor may not know of the meeting.</summary>
+    private RoomAnswer RefuseOrHide(Actor actor, Refusal reason) => Refuse(IsVisibleTo(actor) ? reason : CommonRefusals.NotFound);
 
     // An account that was reset and whose owner is not yet confirmed cannot vote or take part in a criticism meeting
     // (生活会). It can still reply to the invitation, ask to be excused, and leave.

@@ -59,7 +59,7 @@ public sealed record EntranceView(
     [Id(5)]
     public Reacted[] Reacted { get; init; } = [];
 
-    /// <summary>Hidden messages for which the member has appealed.</summary>
+    /// <summary>The sequence numbers of the hidden messages for which the member has appealed.</summary>
     [Id(6)]
     public long[] Appealed { get; init; } = [];
 
@@ -79,7 +79,7 @@ public sealed record EntranceView(
     [Id(11)]
     public bool OnSite { get; init; }
 
-    /// <summary>The latest messages of a meeting that reply to the member or mention them.</summary>
+    /// <summary>The sequence numbers of the latest messages that reply to the member or mention them.</summary>
     [Id(12)]
     public long[]? Called { get; init; }
 

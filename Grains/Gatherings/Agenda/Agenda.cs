@@ -4,11 +4,12 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The part of a meeting's room that decides the commands for editing the agenda and moving to an item. Items are
-/// numbered from 1; item 0 is the roll call. An item can be marked as being about a person, which keeps it from being
-/// recorded. Changes go into the unit of work, which the grain commits.
+/// numbered from 1; item 0 is the roll call. An item can be marked as being about a person, which turns off sound
+/// recording during it. Changes go into the unit of work, which the grain commits.
 /// </summary>
 public sealed class Agenda(Room room)
 {
+    /// <summary>Replaces the agenda. An open meeting must keep its existing items in their order.</summary>
     public RoomAnswer DecideAgenda(SetAgenda set, UnitOfWork work)
     {
         if (AgendaItem.CleanOrNull(set.Items) is not { } requested)
@@ -22,8 +23,8 @@ public sealed class Agenda(Room room)
             return Refuse(clash);
         }
 
-        AgendaItem[] items = [.. edit.Items.Select(KeepMark)];
-        if (room.IsOpen && !items.Take(before.Length).Select(Unmarked).SequenceEqual(before.Select(Unmarked)))
+        AgendaItem[] items = [.. edit.Items.Select(KeepAboutPersonMark)];
+        if (room.IsOpen && !items.Take(before.Length).Select(WithoutMark).SequenceEqual(before.Select(WithoutMark)))
         {
             return Refuse(AgendaRefusals.Fixed);
         }
@@ -40,6 +41,7 @@ public sealed class Agenda(Room room)
         };
     }
 
+    /// <summary>Makes the requested item the current one. Only the chair may do so.</summary>
     public RoomAnswer DecideItem(GoToItem go, UnitOfWork work)
     {
         if ((room.Chairing.AuthorizeChair(go.Actor) ?? ValidateItem(go.Item)) is { } refusal)
@@ -70,36 +72,34 @@ public sealed class Agenda(Room room)
         && room.Attendance.People.Count(static who => who is { Expected: true, Inside: true })
             < room.Info.Type.NeededToBegin(room.Counts.Expected);
 
-    private static AgendaItem Unmarked(AgendaItem item) => item with { AboutPerson = null };
+    private static AgendaItem WithoutMark(AgendaItem item) => item with { AboutPerson = null };
 
     /// <summary>
     /// Keeps an item's "about a person" mark unless the request says false, so that a client unaware of marks cannot
     /// erase one.
     /// </summary>
-    private AgendaItem KeepMark(AgendaItem item, int index)
+    private AgendaItem KeepAboutPersonMark(AgendaItem item, int index)
     {
         var agenda = room.Proceedings.Agenda;
-        var known =
-            agenda.ElementAtOrDefault(index) is var atSamePlace && (room.IsOpen || atSamePlace?.Title == item.Title)
-                ? atSamePlace
-                : Array.Find(agenda, other => other.Title == item.Title);
-        return item with { AboutPerson = (item.AboutPerson ?? known?.AboutPerson) == true ? true : null };
+        var atSamePlace = agenda.ElementAtOrDefault(index);
+
+        // Items can be reordered until the meeting opens, so until then the title identifies the stored item.
+        var hasKeptPlace = room.IsOpen || atSamePlace?.Title == item.Title;
+        var stored = hasKeptPlace ? atSamePlace : Array.Find(agenda, other => other.Title == item.Title);
+        var isAboutPerson = item.AboutPerson ?? stored?.AboutPerson ?? false;
+        return item with { AboutPerson = isAboutPerson ? true : null };
     }
 
     private Refusal? ValidateItem(int item) =>
         item >= 1 && item <= room.Proceedings.Agenda.Length ? null : AgendaRefusals.Item;
 
-    // Shows the study material of the latest item reached that has any, or else of the first item that has any.
+    /// <summary>Shows the study material of the latest item reached that has any, or else of the first item that has any.</summary>
     public void ShowMaterial(UnitOfWork work)
     {
         var material = room.Proceedings.Agenda.Select(static item => item.Study).ToArray();
-        if (
-            (
-                material.Take(room.Proceedings.Current).OfType<string>().LastOrDefault()
-                ?? material.OfType<string>().FirstOrDefault()
-            ) is
-            { } study
-        )
+        var latestReached = material.Take(room.Proceedings.Current).OfType<string>().LastOrDefault();
+        var study = latestReached ?? material.OfType<string>().FirstOrDefault();
+        if (study is not null)
         {
             work.Add(new StudyMaterial(study));
         }

@@ -4,9 +4,9 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The command by which an officer replaces a meeting's agenda. Once the meeting is open, items can only be added or
-/// marked, because votes and notes refer to them by number. <paramref name="Was"/> holds what the editor started from,
-/// to detect a concurrent edit.
+/// The command by which an officer replaces a meeting's agenda. Once the meeting is open, items can only be added at the end or
+/// marked as being about a person, because votes and notes refer to them by number. <paramref name="Was"/> holds the agenda as
+/// the officer saw it before editing, so that somebody else's edit in the meantime is detected.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("set-agenda")]
 public sealed record SetAgenda(
@@ -21,8 +21,8 @@ public sealed record SetAgenda(
 }
 
 /// <summary>
-/// Moves the meeting to an agenda item. It names the item, so that a retry or a second officer's click doesn't skip
-/// one.
+/// The command that moves an open meeting to the agenda item with this number, counted from 1. It gives a number instead of
+/// saying "next", so that a retry or a second officer's click does not skip an item.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("go-to-item")]
 public sealed record GoToItem(Actor Actor, [property: Id(0)] int Item) : RoomCommand(Actor), IOfficerCommand
@@ -30,7 +30,7 @@ public sealed record GoToItem(Actor Actor, [property: Id(0)] int Item) : RoomCom
     internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Agenda.DecideItem(this, work);
 }
 
-/// <summary>The minute-taker's notes on one agenda item.</summary>
+/// <summary>The minute-taker's notes on the agenda item with this number. As a write in a meeting's commit, it replaces the item's earlier notes.</summary>
 [method: ExplicitConstructor]
 public sealed record ItemGist(int Item, string Text) : IRoomWrite
 {
@@ -43,7 +43,7 @@ public sealed record ItemGist(int Item, string Text) : IRoomWrite
         );
 }
 
-/// <summary>The study item that the room shows on top.</summary>
+/// <summary>A write in a meeting's commit that stores which study item (reading material, by id) is shown at the top of the meeting's page.</summary>
 internal sealed record StudyMaterial(string Item) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering) =>

@@ -30,15 +30,15 @@ public sealed record Proceedings(
     [Id(7)]
     public NamedPerson? Lecturer { get; init; }
 
-    /// <summary>The page that everybody sees.</summary>
+    /// <summary>The page that is on stage, which means shown to everybody.</summary>
     [Id(8)]
     public StagePage? Stage { get; init; }
 
-    /// <summary>When the link to a video conference was set. The link itself is only for those who have a seat.</summary>
+    /// <summary>When the link to a video conference was set. The link itself is only for those in the meeting.</summary>
     [Id(9)]
     public long? ConferenceAt { get; init; }
 
-    /// <summary>Present while the hall is split into groups.</summary>
+    /// <summary>Set while the meeting is split into breakout groups.</summary>
     [Id(10)]
     public GroupSplit? Split { get; init; }
 
@@ -46,7 +46,7 @@ public sealed record Proceedings(
     [Id(20)]
     public bool? HadGroups { get; init; }
 
-    /// <summary>Present in the room of a group.</summary>
+    /// <summary>Set only in the proceedings of a breakout group.</summary>
     [Id(11)]
     public GroupState? Group { get; init; }
 
@@ -62,7 +62,7 @@ public sealed record Proceedings(
     [Id(14)]
     public SharedScreen? Screen { get; init; }
 
-    /// <summary>A video stands in front of the page on stage; music plays beside it.</summary>
+    /// <summary>The video or music that is playing. A video covers the page on stage, and music does not.</summary>
     [Id(15)]
     public StageFilm? Film { get; init; }
 
@@ -74,7 +74,7 @@ public sealed record Proceedings(
     [Id(21)]
     public RoundNotice? Round { get; init; }
 
-    /// <summary>The messages that are pinned for everybody, by seq, in the order in which they were pinned.</summary>
+    /// <summary>The messages that are pinned for everybody, by log sequence number, in the order in which they were pinned.</summary>
     [Id(30)]
     public long[]? Pins { get; init; }
 
@@ -101,6 +101,7 @@ public sealed record Proceedings(
             : JsonSerializer.Serialize(this, StoredJson.Compact.Proceedings);
 }
 
+/// <summary>One item of a meeting's agenda.</summary>
 /// <param name="Study">The id of the study item that is read under this agenda item.</param>
 /// <param name="AboutPerson">The item concerns an individual (涉及个人), so no recording is made of it.</param>
 [GenerateSerializer, Immutable, Alias("agenda-item")]
@@ -129,6 +130,7 @@ public sealed record AgendaItem(
     }
 }
 
+/// <summary>A member's id and display name.</summary>
 [GenerateSerializer, Immutable, Alias("named-person")]
 public sealed record NamedPerson([property: Id(0)] string Member, [property: Id(1), NameOf("Member")] string Name)
 {

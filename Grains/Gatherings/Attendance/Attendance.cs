@@ -34,7 +34,7 @@ public sealed record Enter(Actor Actor, [property: Id(0)] string Device, [proper
 public sealed record Exit(Actor Actor, [property: Id(0)] string Device, [property: Id(1)] bool Lost)
     : RoomCommand(Actor)
 {
-    /// <summary>Set if the member leaves by a route other than the connection that took the seat.</summary>
+    /// <summary>Set if the request to leave does not come over the connection with which the member entered, as when they sign out.</summary>
     [Id(2)]
     public Departure? Departure { get; init; }
 
@@ -44,7 +44,7 @@ public sealed record Exit(Actor Actor, [property: Id(0)] string Device, [propert
             : room.RollCall.DecideDeparture(Actor, Departure, work);
 }
 
-/// <summary>The member gives up the seat that was taken under one of these sign-in sessions.</summary>
+/// <summary>The member gives up their seat (their place inside the meeting), if it was taken under one of these sign-in sessions.</summary>
 /// <param name="SignedOut">The sessions have ended, so devices still connected under them are removed too.</param>
 [GenerateSerializer, Immutable, Alias("room-departure")]
 public sealed record Departure([property: Id(0)] string[] Sessions, [property: Id(1)] bool SignedOut);

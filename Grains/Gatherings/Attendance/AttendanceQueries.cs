@@ -41,7 +41,7 @@ public sealed record CategoryAttendance(Category Category, Relation Relation, in
 /// </summary>
 public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes disputes) : IFeature
 {
-    private const long Minute = 60_000;
+    private const long MillisecondsPerMinute = 60_000;
 
     /// <summary>A safety cap on the timeline's length. Real gatherings last only hours.</summary>
     private const int MaxMinutes = 24 * 60;
@@ -95,25 +95,23 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
         ).ToLookup(static mark => mark.Member);
         var isFolded = await database.First<bool>($"select case when {IsFolded(id)} then 1 else 0 end", cancellation);
         var (disputed, corrected) = (await disputes.GetDisputingMembers(id), await disputes.GetOriginalMarks(id));
-        var marked = (
+        var markedByHand = (
             await database.Query<string>(
                 $"select detail from audit where subject = {id} and action || '' = {MinutesActions.Mark}",
                 cancellation
             )
         ).ToHashSet();
-        var (opened, ended) = (
-            gathering.Terms.OpenedAt ?? gathering.Info.OpensAt,
-            gathering.Terms.ClosedAt ?? gathering.Terms.ClosesAt
-        );
+        var opened = gathering.Terms.OpenedAt ?? gathering.Info.OpensAt;
+        var ended = gathering.Terms.ClosedAt ?? gathering.Terms.ClosesAt;
         return (
             [
                 .. lines.Select(line =>
                 {
                     var stay = Stay.From(marks[line.Member], opened, ended);
-                    MeetingMark? was = corrected.TryGetValue(line.Member, out var first) ? first : null;
+                    MeetingMark? originalMark = corrected.TryGetValue(line.Member, out var first) ? first : null;
                     // A correction counts the member as present from the opening, so the real arrival time is unknown.
-                    var isTimed =
-                        !isFolded && (stay.FirstIn != opened || (was is null && !marked.Contains(line.Member)));
+                    var isArrivalTimeKnown =
+                        !isFolded && (stay.FirstIn != opened || (originalMark is null && !markedByHand.Contains(line.Member)));
                     return new RosterStatus(
                         new RosterLine(
                             line.Member,
@@ -129,14 +127,14 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
                         },
                         stay.ToPresence(line.Reason is not null),
                         stay.Inside,
-                        isTimed ? stay.FirstIn : null,
+                        isArrivalTimeKnown ? stay.FirstIn : null,
                         stay.Seconds,
                         line.Messages,
                         line.Reason
                     )
                     {
                         Disputed = disputed.Contains(line.Member),
-                        CorrectedFrom = was,
+                        CorrectedFrom = originalMark,
                     };
                 }),
             ],
@@ -186,10 +184,8 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
         [
             .. gatherings.Select(row =>
             {
-                var (stay, length) = (
-                    Stay.From(marks[row.Id], row.Opened, row.Ended),
-                    (int)(row.Ended - row.Opened).TotalSeconds
-                );
+                var stay = Stay.From(marks[row.Id], row.Opened, row.Ended);
+                var length = (int)(row.Ended - row.Opened).TotalSeconds;
                 var share = length <= 0 ? 0 : Math.Round(Math.Clamp((double)stay.Seconds / length, 0, 1), 3);
                 return new OwnAttendance(
                     row.Id,
@@ -210,23 +206,21 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
     /// </summary>
     public async Task<Timeline?> Timeline(string gathering, CancellationToken cancellation = default)
     {
-        if (
-            await database.First<SpanRow>(
-                $"""
-                select coalesce(opened_at, opens_at) as opened, closed_at as closed, alive_at as alive, proceedings
-                    from gathering where id = {gathering}
-                """,
-                cancellation
-            )
-            is not { } span
-        )
+        var span = await database.First<SpanRow>(
+            $"""
+            select coalesce(opened_at, opens_at) as opened, closed_at as closed, alive_at as alive, proceedings
+            from gathering where id = {gathering}
+            """,
+            cancellation
+        );
+        if (span is null)
         {
             return null;
         }
 
         string[] observers = [.. Proceedings.Parse(span.Proceedings).Observers.Select(static it => it.Member)];
         // A member's marks cover all their devices, so in and out alternate, and ins minus outs is the number inside.
-        var moves = (
+        var activityByMinute = (
             await database.Query<MinuteRow>(
                 $"""
                 select e.at / 60000 as minute, cast(sum(e.said) as bigint) as messages,
@@ -243,20 +237,21 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
                 cancellation
             )
         ).ToDictionary(static row => row.Minute);
-        var first = span.Opened / Minute;
-        var last = Math.Min(Math.Max((span.Closed ?? span.Alive) / Minute, first), first + MaxMinutes - 1);
-        var inside = moves.Values.Where(row => row.Minute < first).Sum(static row => row.Joined - row.Gone);
+        // Minutes are numbered from the Unix epoch, as in the query above.
+        var first = span.Opened / MillisecondsPerMinute;
+        var last = Math.Clamp((span.Closed ?? span.Alive) / MillisecondsPerMinute, first, first + MaxMinutes - 1);
+        var inside = activityByMinute.Values.Where(row => row.Minute < first).Sum(static row => row.Joined - row.Gone);
         var minutes = new TimelineMinute[last - first + 1];
         for (var i = 0; i < minutes.Length; i++)
         {
-            var move = moves.GetValueOrDefault(first + i) ?? new MinuteRow(0, 0, 0, 0);
-            inside += move.Joined - move.Gone;
+            var activity = activityByMinute.GetValueOrDefault(first + i) ?? new MinuteRow(0, 0, 0, 0);
+            inside += activity.Joined - activity.Gone;
             minutes[i] = new TimelineMinute(
-                ((first + i) * Minute).Moment(),
-                move.Messages,
+                ((first + i) * MillisecondsPerMinute).Moment(),
+                activity.Messages,
                 inside,
-                move.Joined,
-                move.Gone
+                activity.Joined,
+                activity.Gone
             );
         }
 
@@ -283,7 +278,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
         );
         return new Timeline(
             span.Opened.Moment(),
-            (span.Closed ?? ((last + 1) * Minute)).Moment(),
+            (span.Closed ?? ((last + 1) * MillisecondsPerMinute)).Moment(),
             minutes,
             speakers!,
             [.. categories.OrderBy(static row => row.Category).ThenBy(static row => row.Relation)]

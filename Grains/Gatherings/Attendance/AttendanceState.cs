@@ -13,7 +13,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     private readonly HashSet<string> _changed = [];
 
     /// <summary>Those who are <see cref="Attendee.Lost"/>, or have reconnected since the last tick.</summary>
-    private readonly HashSet<Attendee> _lingering = [];
+    private readonly HashSet<Attendee> _awaitingReconnect = [];
     private int _expected,
         _present,
         _excused,
@@ -54,6 +54,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         return observer;
     }
 
+    /// <summary>Marks the person as sitting in (列席), which leaves them out of the number inside.</summary>
     public void SitIn(NamedPerson observer)
     {
         var who = Find(observer.Member)
@@ -130,10 +131,13 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     public AttendanceMark? Exit(Attendee who, string node, string device, bool lost, DateTimeOffset now)
     {
         // A device that only watched was never added, so its exit changes nothing.
-        var had = who.RemoveDevice(node, device);
-        who.LeftAt = had && !lost ? now : who.LeftAt;
+        var hadDevice = who.RemoveDevice(node, device);
+        if (hadDevice && !lost)
+        {
+            who.LeftAt = now;
+        }
         AttendeeChanged?.Invoke(who);
-        if (!had || who.Connected || !who.Inside)
+        if (!hadDevice || who.Connected || !who.Inside)
         {
             return null;
         }
@@ -180,8 +184,13 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     /// <summary>Drops all devices of a web node that has stopped or no longer responds.</summary>
     public void LoseNode(string node, DateTimeOffset now)
     {
-        foreach (var who in _people.Values.Where(w => w.RemoveNode(node)))
+        foreach (var who in _people.Values)
         {
+            var hadDeviceThere = who.RemoveNode(node);
+            if (!hadDeviceThere)
+            {
+                continue;
+            }
             AttendeeChanged?.Invoke(who);
             if (!who.Connected && who.Inside)
             {
@@ -227,10 +236,10 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     /// <summary>Ends the stays of those who did not reconnect in time, as of when they were lost.</summary>
     public IEnumerable<AttendanceMark> EndLingering(DateTimeOffset now)
     {
-        _lingering.RemoveWhere(static w => w.Lost is null);
+        _awaitingReconnect.RemoveWhere(static w => w.Lost is null);
         return
         [
-            .. _lingering
+            .. _awaitingReconnect
                 .Where(w => w.Lost!.Value.Until <= now)
                 .OrderBy(static w => w.Member, StringComparer.Ordinal)
                 .Select(w => Mark(w, inside: false, w.Lost!.Value.At)!),
@@ -247,13 +256,13 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     /// <summary>Records that a member was reminded to come. Null stands for everybody who is absent.</summary>
     public void Remind(string? member, DateTimeOffset at)
     {
-        foreach (
-            var who in member is null
-                ? _people.Values.Where(static w => w.Presence == Presence.Absent)
-                : [_people[member]]
-        )
+        IEnumerable<Attendee> reminded = member is null ? _people.Values.Where(static w => w.Presence == Presence.Absent) : [_people[member]];
+        foreach (var who in reminded)
         {
-            who.RemindedAt = who.RemindedAt > at ? who.RemindedAt : at;
+            if (who.RemindedAt is null || who.RemindedAt <= at)
+            {
+                who.RemindedAt = at;
+            }
         }
     }
 
@@ -275,6 +284,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         return changes;
     }
 
+    /// <summary>Keeps a person who has no device inside for a while, so that they can reconnect without a break in their stay.</summary>
     private void StartGracePeriod(Attendee who, DateTimeOffset lostAt, DateTimeOffset atLeastUntil = default)
     {
         if (who.OnSite || who.IsInConference)
@@ -285,9 +295,9 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         var until = lostAt + (Grace ?? RoomLimits.Linger);
         who.Lost = (lostAt, until > atLeastUntil ? until : atLeastUntil);
         // After an outage that has used up the grace, only those who are back make a quorum.
-        // A guest is lost between any two polls, and so never shown as dropped.
+        // A guest's page polls, so it has no connection between requests. Guests are therefore never shown as dropped.
         who.IsInGrace = Grace is not null && who.Line?.Category != Category.Guest && until >= atLeastUntil;
-        _lingering.Add(who);
+        _awaitingReconnect.Add(who);
         if (who.IsInGrace)
         {
             MarkChanged(who.Member);
@@ -295,6 +305,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         }
     }
 
+    /// <summary>Records that the person came in or went out. Returns the mark to commit, or null if nothing changed.</summary>
     private AttendanceMark? Mark(Attendee who, bool inside, DateTimeOffset at)
     {
         if (who.Inside == inside)
@@ -307,12 +318,10 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         return mark;
     }
 
+    /// <summary>Updates the counts after a change to one person, given their state before it.</summary>
     private void Recount(Attendee who, bool wasInside, Presence was)
     {
-        var step =
-            who.Inside == wasInside ? 0
-            : who.Inside ? 1
-            : -1;
+        var step = (who.Inside ? 1 : 0) - (wasInside ? 1 : 0);
         _inside += who.SitsIn ? 0 : step;
         _eligibleInside += who.Eligible ? step : 0;
         MembersInside += who.IsPartyMember ? step : 0;

@@ -12,8 +12,8 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
 
     /// <summary>The sign-in session of the device that disconnected last.</summary>
     private string? _lastSession;
-    private DateTimeOffset _since;
-    private TimeSpan _earlierStays;
+    private DateTimeOffset _stayBeganAt;
+    private TimeSpan _timeInEarlierStays;
     private bool _hadDevice;
     public string Member => member;
     public string Name => name;
@@ -39,7 +39,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     public DateTimeOffset? ConferenceAt { get; set; } = line?.ConferenceAt;
 
     /// <summary>The person followed the video conference link, and stays inside without a device.</summary>
-    public bool IsInConference => Inside && ConferenceAt >= _since;
+    public bool IsInConference => Inside && ConferenceAt >= _stayBeganAt;
 
     /// <summary>The person sits in as an observer (列席) and is left out of all counts.</summary>
     public bool SitsIn { get; set; }
@@ -88,13 +88,19 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
 
     public bool RemoveDevice(string node, string device)
     {
-        var had = _devices.Remove((node, device), out var session);
-        _lastSession = had ? session : _lastSession;
-        return had;
+        if (!_devices.Remove((node, device), out var session))
+        {
+            return false;
+        }
+
+        _lastSession = session;
+        return true;
     }
 
+    /// <summary>Removes the devices on this web node. Returns whether there were any.</summary>
     public bool RemoveNode(string node) => RemoveDevices((at, _) => at == node);
 
+    /// <summary>Removes the devices of these sign-in sessions. Returns whether there were any.</summary>
     public bool RemoveSessions(string[] sessions) => RemoveDevices((_, session) => sessions.Contains(session));
 
     /// <summary>
@@ -113,27 +119,30 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
         if (mark.Inside && !Inside)
         {
             Inside = true;
-            _since = mark.At;
-            LastSeen = OnSite ? LastSeen : null;
+            _stayBeganAt = mark.At;
+            if (!OnSite)
+            {
+                LastSeen = null;
+            }
             FirstIn ??= mark.At;
         }
         else if (!mark.Inside && Inside)
         {
             Inside = false;
-            _earlierStays += mark.At - _since;
+            _timeInEarlierStays += mark.At - _stayBeganAt;
             Lost = null;
             LastSeen ??= mark.At;
             _devices.Clear();
         }
     }
 
-    /// <summary>Only an on-site tick shows attendance, and past stays are short enough to be mis-taps.</summary>
+    /// <summary>Whether the only sign of attendance is that somebody ticked the person as on site, and earlier stays are short enough to be mis-taps.</summary>
     public bool IsOnlyTicked =>
         FirstIn is not null
         && !_hadDevice
         && Messages == 0
         && ConferenceAt is null
-        && _earlierStays < TimeSpan.FromMinutes(2);
+        && _timeInEarlierStays < TimeSpan.FromMinutes(2);
 
     /// <summary>
     /// Discards the current stay, or all stays if <see cref="IsOnlyTicked"/>. Returns when the first discarded stay
@@ -143,16 +152,20 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     {
         if (IsOnlyTicked)
         {
-            (_since, _earlierStays, LastSeen) = (FirstIn!.Value, TimeSpan.Zero, null);
+            (_stayBeganAt, _timeInEarlierStays, LastSeen) = (FirstIn!.Value, TimeSpan.Zero, null);
         }
 
-        (Inside, FirstIn) = (false, FirstIn == _since ? null : FirstIn);
-        return _since;
+        Inside = false;
+        if (FirstIn == _stayBeganAt)
+        {
+            FirstIn = null;
+        }
+        return _stayBeganAt;
     }
 
     /// <summary>Total time inside. The time since a lost connection counts only once the person is back.</summary>
     public TimeSpan TimeInside(DateTimeOffset now) =>
-        Inside ? _earlierStays + ((Lost?.At ?? now) - _since) : _earlierStays;
+        Inside ? _timeInEarlierStays + ((Lost?.At ?? now) - _stayBeganAt) : _timeInEarlierStays;
 
     public RosterStatus ToStatus(DateTimeOffset now) =>
         new(

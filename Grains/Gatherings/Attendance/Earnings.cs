@@ -11,13 +11,13 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed class Earnings(Room room)
 {
-    private readonly Dictionary<string, int> _earned = [];
+    private readonly Dictionary<string, int> _rewardedCountByMember = [];
 
     /// <summary>Each member's messages by a hash of their letters and digits, so that a repeat earns nothing.</summary>
     private readonly Dictionary<(string Member, int Gist), long> _seqByText = [];
     private readonly HashSet<long> _rewardedSeqs = [];
 
-    /// <summary>Does not wait: a lost award is still due in the database, and is paid later.</summary>
+    /// <summary>Sends the awards to the members' grains without waiting. A lost award is still due in the database, and is paid later.</summary>
     public static void Pay(IGrainFactory grains, IEnumerable<Award> awards)
     {
         foreach (var own in awards.GroupBy(static award => award.Member))
@@ -46,7 +46,7 @@ public sealed class Earnings(Room room)
     {
         if (entry is { Kind: EntryKind.Message, Author: { } author })
         {
-            NoteIfNew(author, entry);
+            TryRecordText(author, entry);
         }
     }
 
@@ -63,14 +63,13 @@ public sealed class Earnings(Room room)
     // hiding a message revokes its points and restoring it grants them again.
     public void Reward(UnitOfWork work, Entry message, Attendee author)
     {
-        if (
+        var qualifies =
             author.Earns
             && room.Info.Type.EarnsPoints()
             && room.Attendance.MembersInside >= PointRules.Company
-            && _earned.GetValueOrDefault(author.Member) < PointRules.MaxSpoke
-            && SaysSomething(message)
-            && NoteIfNew(author.Member, message)
-        )
+            && _rewardedCountByMember.GetValueOrDefault(author.Member) < PointRules.MaxSpoke
+            && SaysSomething(message);
+        if (qualifies && TryRecordText(author.Member, message))
         {
             _rewardedSeqs.Add(message.Seq);
             AdjustEarnedCount(message.Seq, 1);
@@ -107,19 +106,20 @@ public sealed class Earnings(Room room)
     private static int HashText(string? text)
     {
         var gist = new HashCode();
-        foreach (var sign in text ?? "")
+        foreach (var character in text ?? "")
         {
-            if (char.IsLetterOrDigit(sign))
+            if (char.IsLetterOrDigit(character))
             {
-                gist.Add(char.ToLowerInvariant(sign));
+                gist.Add(char.ToLowerInvariant(character));
             }
         }
 
         return gist.ToHashCode();
     }
 
-    // A recalled message loses its point, so saying it again may earn that point back.
-    private bool NoteIfNew(string author, Entry message)
+    // Remembers the text, or returns false if the author has said it before. A recalled message does not count as said: it
+    // loses its point, so saying it again may earn that point back.
+    private bool TryRecordText(string author, Entry message)
     {
         var said = (author, HashText(message.Text));
         if (
@@ -137,6 +137,6 @@ public sealed class Earnings(Room room)
     private void AdjustEarnedCount(long message, int step)
     {
         var author = room.Conversation.Posting.AuthorOf(message)!;
-        _earned[author] = _earned.GetValueOrDefault(author) + step;
+        _rewardedCountByMember[author] = _rewardedCountByMember.GetValueOrDefault(author) + step;
     }
 }

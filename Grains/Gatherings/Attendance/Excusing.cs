@@ -19,13 +19,13 @@ public sealed class Excusing(Room room)
 
         var who = room.Attendance.Find(excuse.Member);
         // The reason of an existing excuse can be erased at any time.
-        var forgets = reason == Excuse.NoReason && who?.Excuse is not null;
+        var erasesReason = reason == Excuse.NoReason && who?.Excuse is not null;
         // The deadline applies only to planned gatherings. Nobody could reply in advance to one called on the spot.
         if (
             room.Info.WasPlanned()
             && !room.Info.IsAhead(room.Terms, work.At)
             && !room.IsOfficer(excuse.Actor)
-            && !forgets
+            && !erasesReason
         )
         {
             return Refuse(GatheringRefusals.ExcuseLate);
@@ -41,17 +41,17 @@ public sealed class Excusing(Room room)
             return Refuse(GatheringRefusals.ExcuseNotExpected);
         }
 
-        if (who?.Presence == Presence.Present && !forgets)
+        if (who?.Presence == Presence.Present && !erasesReason)
         {
             return Refuse(GatheringRefusals.ExcusePresent);
         }
 
         if (who?.Excuse?.Reason != reason)
         {
-            var fact = new Excuse(excuse.Member, reason, excuse.Actor.Member, work.At);
-            work.Add(fact);
+            var write = new Excuse(excuse.Member, reason, excuse.Actor.Member, work.At);
+            work.Add(write);
             work.Audit(excuse.Actor.Member, AttendanceActions.Excuse, room.Info.Id, excuse.Member);
-            room.Attendance.Apply(fact);
+            room.Attendance.Apply(write);
         }
 
         return Done with
@@ -74,10 +74,10 @@ public sealed class Excusing(Room room)
         // Before the opening there is no roster to check, so the row is deleted whether or not it exists.
         if (!room.IsOpen || room.Attendance.Find(withdraw.Member) is { Presence: Presence.Excused })
         {
-            var fact = new Excuse(withdraw.Member, "", withdraw.Actor.Member, work.At);
-            work.Add(fact);
+            var write = new Excuse(withdraw.Member, "", withdraw.Actor.Member, work.At);
+            work.Add(write);
             work.Audit(withdraw.Actor.Member, action, room.Info.Id, withdraw.Member);
-            room.Attendance.Apply(fact);
+            room.Attendance.Apply(write);
         }
 
         return Done with

@@ -32,6 +32,7 @@ internal sealed record TickedOnSite(string Member) : IRoomWrite
         Sql.May($"update roster_line set ticked = 1 where gathering = {gathering} and member = {Member}");
 }
 
+/// <summary>Stores on the roster whether the member is in the hall.</summary>
 internal sealed record OnSiteMark(string Member, bool On) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering) =>

@@ -9,7 +9,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed class RollCall(Room room)
 {
-    private const string GuestPage = "guest";
+    private const string GuestDeviceId = "guest";
 
     private MentionIndex? _names;
 
@@ -30,6 +30,7 @@ public sealed class RollCall(Room room)
         return new RosterCall(message.Seq, message.Author!, message.At, [.. absent.Select(static who => who.Member)]);
     }
 
+    /// <summary>Returns up to <paramref name="count"/> roster lines after the first <paramref name="after"/>, optionally only those of one status.</summary>
     public RosterPage Page(int after, int count, Presence? only, DateTimeOffset now)
     {
         var take = Math.Clamp(count, 1, RoomLimits.RosterPage);
@@ -71,9 +72,9 @@ public sealed class RollCall(Room room)
         }
 
         var isRecorder = enter.Actor.Member == room.Proceedings.Recorder?.Member;
-        var guest = room.MayEnterUnlisted(enter.Actor);
-        var who = room.Attendance.Find(enter.Actor.Member) ?? (guest ? room.Attendance.AddObserver(enter.Actor) : null);
-        if (who is null || (!guest && (who.Line is null || room.HasLapsed(enter.Actor))))
+        var needsNoLine = room.MayEnterUnlisted(enter.Actor);
+        var who = room.Attendance.Find(enter.Actor.Member) ?? (needsNoLine ? room.Attendance.AddObserver(enter.Actor) : null);
+        if (who is null || (!needsNoLine && (who.Line is null || room.HasLapsed(enter.Actor))))
         {
             return RefuseUnlisted(enter.Actor);
         }
@@ -83,17 +84,14 @@ public sealed class RollCall(Room room)
             return Refuse(unsigned);
         }
 
-        var leads = enter.Actor.Member == room.Info.Summoner || RosterScope.KeepsAttendance(room.Info, enter.Actor);
-        if (who.Line is null && !leads && !isRecorder)
+        var isResponsible = enter.Actor.Member == room.Info.Summoner || RosterScope.KeepsAttendance(room.Info, enter.Actor);
+        if (who.Line is null && !isResponsible && !isRecorder)
         {
             room.Chairing.SitIn(enter.Actor, work);
         }
 
-        if (
-            !enter.IsProgram
-            && (leads || !enter.Watching || room.Info.Type.IsLifeMeeting())
-            && room.Attendance.Enter(who, work.Node, enter.Device, work.At, enter.Session) is { } mark
-        )
+        var countsAsAttending = !enter.IsProgram && (isResponsible || !enter.Watching || room.Info.Type.IsLifeMeeting());
+        if (countsAsAttending && room.Attendance.Enter(who, work.Node, enter.Device, work.At, enter.Session) is { } mark)
         {
             work.Add(mark);
         }
@@ -179,6 +177,7 @@ public sealed class RollCall(Room room)
         return SetOnSite(mark.Actor, mark.Member, mark.On, work);
     }
 
+    /// <summary>Marks a member as in or out of the hall. <paramref name="byCode"/> means that they checked in themselves with the hall's code.</summary>
     public RoomAnswer SetOnSite(Actor actor, string member, bool on, UnitOfWork work, bool byCode = false)
     {
         if (room.Attendance.Find(member) is not { Line: not null } who)
@@ -249,8 +248,8 @@ public sealed class RollCall(Room room)
     // keeps the seat for the grace period.
     public RoomAnswer KeepSeated(Actor guest, UnitOfWork work)
     {
-        var answer = DecideEnter(new Enter(guest, GuestPage), work);
-        DecideExit(new Exit(guest, GuestPage, Lost: true), work);
+        var answer = DecideEnter(new Enter(guest, GuestDeviceId), work);
+        DecideExit(new Exit(guest, GuestDeviceId, Lost: true), work);
         return answer;
     }
 

@@ -39,8 +39,8 @@ internal sealed class ChatGrain(
     /// Members who lost their membership while connected, and when. Every frame lists them until all relays must have
     /// seen it.
     /// </summary>
-    private readonly Dictionary<string, DateTimeOffset> _gone = [];
-    private DateTimeOffset _last;
+    private readonly Dictionary<string, DateTimeOffset> _formerMembers = [];
+    private DateTimeOffset _latestTime;
 
     private string Id => this.GetPrimaryKeyString();
     private RoomTurn<ChatRoom, UnitOfWork> Turn => field ??= new(this, journal, log);
@@ -48,7 +48,19 @@ internal sealed class ChatGrain(
     private RoomTimer Ticker => field ??= new(this, OnTick);
 
     // This clock never goes backwards, because the log is searched by time to find where a member joined.
-    private DateTimeOffset Now => _last = clock.Now() is var now && now > _last ? now : _last;
+    private DateTimeOffset Now
+    {
+        get
+        {
+            var now = clock.Now();
+            if (now > _latestTime)
+            {
+                _latestTime = now;
+            }
+
+            return _latestTime;
+        }
+    }
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
         await Turn.Load(cancellationToken);
@@ -68,10 +80,12 @@ internal sealed class ChatGrain(
             (room, work) =>
             {
                 var moderation = room.Conversation.Moderation;
-                var answer =
-                    item.Appeal is not null ? moderation.JudgeAppeal(new DecideAppeal(actor, seq, stands, reason), work)
-                    : stands ? moderation.Dismiss(new DismissFlags(actor, seq), work)
-                    : moderation.Hide(new Hide(actor, seq, reason), work);
+                if (item.Appeal is not null)
+                {
+                    return moderation.JudgeAppeal(new DecideAppeal(actor, seq, stands, reason), work).Refusal;
+                }
+
+                var answer = stands ? moderation.Dismiss(new DismissFlags(actor, seq), work) : moderation.Hide(new Hide(actor, seq, reason), work);
                 return answer.Refusal;
             }
         );
@@ -103,15 +117,13 @@ internal sealed class ChatGrain(
 
     public async Task<ChatRoom?> Load(ChatRoom? discarded, bool takesFence, CancellationToken cancellation)
     {
-        if (
-            await (takesFence ? chats.TakeFence(Id, clock.Now(), cancellation) : chats.ReadRow(Id, cancellation))
-            is not { } row
-        )
+        var row = await (takesFence ? chats.TakeFence(Id, clock.Now(), cancellation) : chats.ReadRow(Id, cancellation));
+        if (row is null)
         {
             return null;
         }
 
-        _last = row.AliveAt;
+        _latestTime = row.AliveAt;
         var rules = await store.PostingRules(row.Info, cancellation);
         var (before, reactions) = await chats.Before(row, Now, cancellation);
         var room = new ChatRoom(row, before with { Rules = rules.Current }, _devices, options.Value);
@@ -134,7 +146,7 @@ internal sealed class ChatGrain(
     {
         if (work.IsTick || !work.IsEmpty)
         {
-            _relays.Publish(state.Log.ToFrame(work) with { Gone = [.. _gone.Keys] });
+            _relays.Publish(state.Log.ToFrame(work) with { Gone = [.. _formerMembers.Keys] });
             work.NotifyMembers(GrainFactory);
         }
 
@@ -161,14 +173,14 @@ internal sealed class ChatGrain(
 
     private void DropFormerMembers(IReadOnlyDictionary<string, ChatMember> members)
     {
-        foreach (var back in _gone.Keys.Where(members.ContainsKey))
+        foreach (var back in _formerMembers.Keys.Where(members.ContainsKey))
         {
-            _gone.Remove(back);
+            _formerMembers.Remove(back);
         }
 
         foreach (var gone in _devices.Members.Where(member => !members.ContainsKey(member)))
         {
-            _gone[gone] = Now;
+            _formerMembers[gone] = Now;
             _devices.Remove(gone);
         }
     }
@@ -181,9 +193,9 @@ internal sealed class ChatGrain(
             _devices.LoseNode(node);
         }
 
-        foreach (var (member, _) in _gone.Where(gone => now - gone.Value > RoomLimits.RelayLease))
+        foreach (var (member, _) in _formerMembers.Where(gone => now - gone.Value > RoomLimits.RelayLease))
         {
-            _gone.Remove(member);
+            _formerMembers.Remove(member);
         }
 
         await Turn.Change(
@@ -193,7 +205,7 @@ internal sealed class ChatGrain(
                 room.Conversation.PublishReactions(work);
             }
         );
-        if (_relays.IsEmpty || _gone.Count + _devices.Members.Count == 0)
+        if (_relays.IsEmpty || _formerMembers.Count + _devices.Members.Count == 0)
         {
             // Stop ticking while nobody is connected: people open hundreds of chats for a moment each.
             Ticker.Stop();

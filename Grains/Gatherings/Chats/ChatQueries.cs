@@ -96,7 +96,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             """;
 
     /// <summary>
-    /// Loads the state from before the replayed tail of the log: mutes, slow mode, and the pinned notices with their
+    /// The grain replays only the last entries of the log. This loads the state before them: mutes, slow mode, and the pinned notices with their
     /// reactions.
     /// </summary>
     internal async Task<(RoomState Before, IReadOnlyList<ReactionWrite> Reactions)> Before(
@@ -121,7 +121,8 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             $"gathering = {chat.Id} and seq in (select seq from chat_notice where chat = {chat.Id} and until > {now} and seq <= {after}) order by seq";
         var notices = await messages.Entries(onTop, cancellation);
         var retractions = await messages.LoadRetractions(chat.Id, notices, cancellation);
-        var reactions = await Reactions(chat.Id, long.MaxValue, [.. notices.Select(static n => n.Seq)], cancellation);
+        // No entry comes after long.MaxValue, so this reads only the reactions to the notices.
+        var reactions = await Reactions(chat.Id, after: long.MaxValue, [.. notices.Select(static n => n.Seq)], cancellation);
         return (
             state with
             {
@@ -220,34 +221,35 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
                     """,
                     cancellation
                 );
-        var here = new Dictionary<string, ChatMember>(StringComparer.Ordinal);
+        var current = new Dictionary<string, ChatMember>(StringComparer.Ordinal);
         foreach (var bot in members.Where(Bots.IsBot))
         {
-            if (
-                await database.First<ChatMember>(
-                    $"select id as member, name, at as since from api_token where id = {bot} and node = {node}",
-                    cancellation
-                ) is
-                { } own
-            )
+            var own = await database.First<ChatMember>(
+                $"select id as member, name, at as since from api_token where id = {bot} and node = {node}",
+                cancellation
+            );
+            if (own is not null)
             {
-                here[bot] = own;
+                current[bot] = own;
             }
         }
 
         foreach (var row in rows.Where(static r => r.Until is null))
         {
-            here[row.Member] = new ChatMember(row.Member, row.Name, row.Since);
+            current[row.Member] = new ChatMember(row.Member, row.Name, row.Since);
         }
 
-        foreach (var row in rows.Where(r => r.Until is not null && here.ContainsKey(r.Member)))
+        // Move each start back over earlier memberships that join up with it. The rows come latest first.
+        foreach (var row in rows.Where(r => r.Until is not null && current.ContainsKey(r.Member)))
         {
-            var known = here[row.Member];
-            here[row.Member] =
-                row.Until >= known.Since && row.Since < known.Since ? known with { Since = row.Since } : known;
+            var known = current[row.Member];
+            if (row.Until >= known.Since && row.Since < known.Since)
+            {
+                current[row.Member] = known with { Since = row.Since };
+            }
         }
 
-        return here;
+        return current;
     }
 
     /// <summary>Everybody who takes part now, by name.</summary>
@@ -414,7 +416,8 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
 
     /// <summary>
     /// The messages that this officer must rule on for the supervising organisation, each without its context. The root
-    /// has nobody above it, so its own officers rule on its chat.
+    /// has nobody above it, so its own officers rule on its chat. If <paramref name="only"/> names a chat, the result is limited to its
+    /// message <paramref name="seq"/>.
     /// </summary>
     public async Task<ChatWorkItem[]> GetSupervisedItems(
         Actor officer,

@@ -12,10 +12,10 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
     /// <summary>How long the members' names are cached for resolving mentions.</summary>
     private static readonly TimeSpan NamesCacheLifetime = TimeSpan.FromMinutes(1);
     private MentionIndex? _names;
-    private DateTimeOffset _namedAt;
+    private DateTimeOffset _namesLoadedAt;
 
     /// <summary>A time no later than the first entry. Members who joined before it need no search.</summary>
-    private DateTimeOffset _beforeAll;
+    private DateTimeOffset _noEntriesBefore;
 
     /// <param name="readers">Those who have a device in the chat.</param>
     public async Task<ChatPeople> ReadFor(
@@ -45,11 +45,11 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
         }
 
         if (
-            now - _namedAt > NamesCacheLifetime
+            now - _namesLoadedAt > NamesCacheLifetime
             && commands.OfType<Post>().Any(static post => MentionIndex.HasAtSign(post.Text))
         )
         {
-            (_names, _namedAt) = (new MentionIndex(await chats.Names(node)), now);
+            (_names, _namesLoadedAt) = (new MentionIndex(await chats.Names(node)), now);
         }
 
         if (commands.OfType<Post>().Any(post => CallsToAll.MentionsEveryone(post.Text) && room.IsOfficer(post.Actor)))
@@ -84,15 +84,19 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
         Array.ForEach(await messages.Entries(calls, default), room.Conversation.CallsToAll.Apply);
     }
 
+    /// <summary>Returns the sequence number of the last entry before this time, or 0 if there is none.</summary>
     private async Task<long> FindSeqBefore(ChatRoom room, DateTimeOffset since)
     {
-        if (since <= _beforeAll || room.Log.Head == 0)
+        if (since <= _noEntriesBefore || room.Log.Head == 0)
         {
             return 0;
         }
 
         var before = await chats.Before(room.Log.Id, room.Log.Head, since);
-        _beforeAll = before == 0 ? since : _beforeAll;
+        if (before == 0)
+        {
+            _noEntriesBefore = since;
+        }
         return before;
     }
 
@@ -145,6 +149,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
             room.Conversation.Posting.Apply(entry);
         }
 
-        room.Conversation.Reactions.LoadOlder(await chats.Reactions(room.Log.Id, long.MaxValue, unknown));
+        // No entry comes after long.MaxValue, so this reads only the reactions to these messages.
+        room.Conversation.Reactions.LoadOlder(await chats.Reactions(room.Log.Id, after: long.MaxValue, unknown));
     }
 }

@@ -24,22 +24,26 @@ public sealed partial class CallsToAll(string room)
 
     public static readonly TimeSpan Window = TimeSpan.FromDays(1);
 
-    private readonly Dictionary<long, DateTimeOffset> _made = [];
+    private readonly Dictionary<long, DateTimeOffset> _notifiedAtBySeq = [];
 
     public static bool MentionsEveryone(string text) => MentionIndex.HasAtSign(text) && Everybody().IsMatch(text);
 
+    /// <summary>Returns the outcome, or null if the text does not mention everyone.</summary>
     public ToAll? Decide(string text, bool isOfficer, DateTimeOffset now) =>
-        !MentionsEveryone(text) ? null
-        : RoomId.IsGroup(room) ? ToAll.NotHere
-        : !isOfficer ? ToAll.OfficersOnly
-        : _made.Values.Count(at => now - at < Window) >= MaxPerWindow ? ToAll.OverLimit
-        : ToAll.Notified;
+        text switch
+        {
+            _ when !MentionsEveryone(text) => null,
+            _ when RoomId.IsGroup(room) => ToAll.NotHere,
+            _ when !isOfficer => ToAll.OfficersOnly,
+            _ when _notifiedAtBySeq.Values.Count(at => now - at < Window) >= MaxPerWindow => ToAll.OverLimit,
+            _ => ToAll.Notified,
+        };
 
     public void Apply(Entry entry)
     {
         if (entry.ToAll == ToAll.Notified)
         {
-            _made[entry.Seq] = entry.At;
+            _notifiedAtBySeq[entry.Seq] = entry.At;
         }
     }
 

@@ -6,7 +6,7 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The messaging logic that meetings, chats and discussion groups share: posting, editing, reactions, muting and slow
 /// mode. Each method validates a command, then adds log entries and writes to the unit of work, which the grain commits. The
-/// host has already checked that officer-only commands come from an officer.
+/// host (the meeting, chat or group that owns the conversation) has already checked that officer-only commands come from an officer.
 /// </summary>
 public sealed class Conversation : IModeratedThread
 {
@@ -66,20 +66,18 @@ public sealed class Conversation : IModeratedThread
             return repeated;
         }
 
-        var refusal =
-            !_host.IsInside(post.Actor.Member) ? GatheringRefusals.NotInside
-            : _log.Projection.IsMuted(post.Actor.Member) ? PostRefusals.Muted
-            : !Rules.HasAccepted(post.Actor.Member) ? PostRefusals.Rules
-            : text.Length == 0 && post.Picture is null && post.Clip is null && post.File is null ? PostRefusals.Empty
-            : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? CommonRefusals.PostTooLong
-            : _host.AuthorizeWrite(post.Actor)
-                ?? Posting.ValidateTarget(post.ReplyTo)
-                ?? Posting.SpendRateLimit(
-                    post.Actor.Member,
-                    _log.Projection.SlowSeconds,
-                    _host.IsOfficer(post.Actor),
-                    work.At
-                );
+        var refusal = post switch
+        {
+            _ when !_host.IsInside(post.Actor.Member) => GatheringRefusals.NotInside,
+            _ when _log.Projection.IsMuted(post.Actor.Member) => PostRefusals.Muted,
+            _ when !Rules.HasAccepted(post.Actor.Member) => PostRefusals.Rules,
+            { Picture: null, Clip: null, File: null } when text.Length == 0 => PostRefusals.Empty,
+            _ when PlainText.CodePoints(text) > RoomLimits.TextCodePoints => CommonRefusals.PostTooLong,
+            _ => _host.AuthorizeWrite(post.Actor) ?? Posting.ValidateTarget(post.ReplyTo),
+        };
+
+        // The rate limit comes last, so that a refused post does not count against it.
+        refusal ??= Posting.SpendRateLimit(post.Actor.Member, _log.Projection.SlowSeconds, _host.IsOfficer(post.Actor), work.At);
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = post.ClientId };
@@ -125,13 +123,14 @@ public sealed class Conversation : IModeratedThread
             return repeated;
         }
 
-        var refusal =
-            !_host.IsInside(edit.Actor.Member) ? GatheringRefusals.NotInside
-            : _log.Projection.IsMuted(edit.Actor.Member) ? PostRefusals.Muted
-            : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? CommonRefusals.PostTooLong
-            : _host.AuthorizeWrite(edit.Actor)
-                ?? Posting.ValidateEdit(edit.Seq, edit.Actor.Member, text, work.At)
-                ?? Posting.SpendRateLimit(edit.Actor.Member, slowSeconds: 0, _host.IsOfficer(edit.Actor), work.At);
+        var refusal = edit switch
+        {
+            _ when !_host.IsInside(edit.Actor.Member) => GatheringRefusals.NotInside,
+            _ when _log.Projection.IsMuted(edit.Actor.Member) => PostRefusals.Muted,
+            _ when PlainText.CodePoints(text) > RoomLimits.TextCodePoints => CommonRefusals.PostTooLong,
+            _ => _host.AuthorizeWrite(edit.Actor) ?? Posting.ValidateEdit(edit.Seq, edit.Actor.Member, text, work.At),
+        };
+        refusal ??= Posting.SpendRateLimit(edit.Actor.Member, slowSeconds: 0, _host.IsOfficer(edit.Actor), work.At);
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = edit.ClientId };

@@ -136,6 +136,7 @@ public sealed class FlagsState
 
     public bool HasFlagged(long seq, string member) => _flagged.Contains((seq, member));
 
+    /// <summary>How many of the member's flags are on messages that still await a decision.</summary>
     public int FlagsBy(string member) => _flagged.Count(f => f.Member == member && IsOpen(f.Seq));
 
     public AppealWrite? AppealOf(long seq) => _appeals.GetValueOrDefault(seq);

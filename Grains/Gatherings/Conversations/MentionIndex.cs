@@ -30,16 +30,17 @@ public sealed partial class MentionIndex
 
     /// <summary>
     /// Returns the ids of the mentioned members, matching the longest name after each at sign and skipping mail
-    /// addresses.
+    /// addresses. <paramref name="meant"/> has the ids that the author chose among people of the same name.
     /// </summary>
     public List<string> Find(string text, params string[] meant)
     {
         var found = new List<string>();
-        for (var rest = text.AsSpan(); found.Count < MaxMentions && rest.IndexOfAny(Signs) is >= 0 and var sign; )
+        for (var rest = text.AsSpan(); found.Count < MaxMentions && rest.IndexOfAny(Signs) is >= 0 and var atSign; )
         {
+            // A mail address starts the loop below at length 0, which skips it.
             var isAddress =
-                sign > 0 && char.IsAsciiLetterOrDigit(rest[sign - 1]) && Domain().IsMatch(rest[(sign + 1)..]);
-            rest = rest[(sign + 1)..];
+                atSign > 0 && char.IsAsciiLetterOrDigit(rest[atSign - 1]) && Domain().IsMatch(rest[(atSign + 1)..]);
+            rest = rest[(atSign + 1)..];
             for (var length = isAddress ? 0 : Math.Min(_longest, rest.Length); length > 0; length--)
             {
                 if (_members.TryGetValue(rest[..length], out var members))

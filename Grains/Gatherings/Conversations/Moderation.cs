@@ -38,14 +38,14 @@ public sealed class Moderation(IModeratedThread thread)
         }
 
         var reason = PlainText.Clean(flag.Reason);
-        var refusal =
-            PlainText.CodePoints(reason) is 0 or > RoomLimits.ReasonCodePoints ? ModerationRefusals.FlagReason
-            : thread.Posting.AuthorOf(flag.Seq) is not { } author
-            || thread.Posting.IsHidden(flag.Seq)
-            || author == flag.Actor.Member
-                ? ModerationRefusals.FlagTarget
-            : Flags.FlagsBy(flag.Actor.Member) >= RoomLimits.MaxFlags ? ModerationRefusals.FlagTooMany
-            : null;
+        var author = thread.Posting.AuthorOf(flag.Seq);
+        var refusal = flag switch
+        {
+            _ when PlainText.CodePoints(reason) is 0 or > RoomLimits.ReasonCodePoints => ModerationRefusals.FlagReason,
+            _ when author is null || thread.Posting.IsHidden(flag.Seq) || author == flag.Actor.Member => ModerationRefusals.FlagTarget,
+            _ when Flags.FlagsBy(flag.Actor.Member) >= RoomLimits.MaxFlags => ModerationRefusals.FlagTooMany,
+            _ => null,
+        };
         if (refusal is not null)
         {
             return new RoomAnswer(refusal);
@@ -86,20 +86,21 @@ public sealed class Moderation(IModeratedThread thread)
     public RoomAnswer Hide(Hide hide, UnitOfWork work)
     {
         var reason = PlainText.Clean(hide.Reason);
-        var upholds = IsRemovedUnderReport(hide.Seq) && thread.Posting.AuthorOf(hide.Seq) != hide.Actor.Member;
-        var refusal =
-            reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints
-                ? ModerationRefusals.HideReason
-            : thread.Posting.AuthorOf(hide.Seq) is null || (thread.Posting.IsHidden(hide.Seq) && !upholds)
-                ? ModerationRefusals.HideTarget
-            : thread.Posting.IsRestored(hide.Seq) ? ModerationRefusals.HideRestored
-            : null;
+        // If the author has already removed a flagged message, there is nothing to hide, and the command only upholds the report.
+        var upholdsReport = IsRemovedUnderReport(hide.Seq) && thread.Posting.AuthorOf(hide.Seq) != hide.Actor.Member;
+        var refusal = hide switch
+        {
+            _ when reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints => ModerationRefusals.HideReason,
+            _ when thread.Posting.AuthorOf(hide.Seq) is null || (thread.Posting.IsHidden(hide.Seq) && !upholdsReport) => ModerationRefusals.HideTarget,
+            _ when thread.Posting.IsRestored(hide.Seq) => ModerationRefusals.HideRestored,
+            _ => null,
+        };
         if (refusal is not null)
         {
             return new RoomAnswer(refusal);
         }
 
-        if (upholds)
+        if (upholdsReport)
         {
             Settle(work, hide.Seq, FlagsSettled.TakenBack);
             work.Audit(hide.Actor.Member, MessageActions.UpholdFlags, thread.Id);
@@ -168,7 +169,7 @@ public sealed class Moderation(IModeratedThread thread)
             return new RoomAnswer(ModerationRefusals.AppealText);
         }
 
-        Put(
+        SaveAppeal(
             work,
             new AppealWrite(
                 appeal.Seq,
@@ -186,7 +187,7 @@ public sealed class Moderation(IModeratedThread thread)
     {
         if (Flags.AppealOf(escalate.Seq) is { Restored: null, Escalated: false } appeal)
         {
-            Put(work, appeal with { Escalated = true });
+            SaveAppeal(work, appeal with { Escalated = true });
             work.Audit(escalate.Actor.Member, MessageActions.Escalate, thread.Id, $"{appeal.Seq}");
         }
 
@@ -216,20 +217,23 @@ public sealed class Moderation(IModeratedThread thread)
 
         // The officer who hid a message may not review that decision. The exception is the only officer in Hub, who may
         // restore it or note why the level above upholds the hiding.
-        var refusal =
+        var isBarred =
             Approval.Bars(decide.Actor, thread.Posting.HiddenBy(decide.Seq), appeal.Member)
-            && !Flow.MessageAppeal.IsAlone(decide.Actor, besides: appeal.Member)
-                ? ModerationRefusals.AppealSameOfficer
-            : PlainText.CodePoints(note) > RoomLimits.ReasonCodePoints || (!decide.Restore && note.Length == 0)
-                ? ModerationRefusals.AppealNote
-            : decide.Restore && !HiddenMessages.ContainsKey(decide.Seq) ? CommonRefusals.Busy
-            : null;
+            && !Flow.MessageAppeal.IsAlone(decide.Actor, besides: appeal.Member);
+        var refusal = decide switch
+        {
+            _ when isBarred => ModerationRefusals.AppealSameOfficer,
+            _ when PlainText.CodePoints(note) > RoomLimits.ReasonCodePoints => ModerationRefusals.AppealNote,
+            { Restore: false } when note.Length == 0 => ModerationRefusals.AppealNote,
+            { Restore: true } when !HiddenMessages.ContainsKey(decide.Seq) => CommonRefusals.Busy,
+            _ => null,
+        };
         if (refusal is not null)
         {
             return new RoomAnswer(refusal);
         }
 
-        Put(work, appeal with { Restored = decide.Restore, DecidedBy = decide.Actor.Member, DecidedAt = work.At });
+        SaveAppeal(work, appeal with { Restored = decide.Restore, DecidedBy = decide.Actor.Member, DecidedAt = work.At });
         work.MembersToNotify.Add(appeal.Member);
         if (decide.Restore && thread.EarnedBy(decide.Seq) is { } earned)
         {
@@ -268,7 +272,9 @@ public sealed class Moderation(IModeratedThread thread)
     public Entry CreateHiddenEntry(UnitOfWork work, long seq, string actorId, string reason, string outcome)
     {
         // Hiding settles an open report. Removal by the author leaves it open, and only deletes flags already decided.
-        if (outcome == FlagsSettled.TakenBack ? !Flags.IsOpen(seq) : Flags.IsOpen(seq))
+        var isByAuthor = outcome == FlagsSettled.TakenBack;
+        var hasOpenReport = Flags.IsOpen(seq);
+        if ((!isByAuthor && hasOpenReport) || (isByAuthor && !hasOpenReport))
         {
             Settle(work, seq, outcome);
         }
@@ -281,6 +287,7 @@ public sealed class Moderation(IModeratedThread thread)
         return new Entry(work.NextSeq, EntryKind.Hidden, work.At, actorId, Target: seq, Text: reason);
     }
 
+    /// <summary>Whether the author removed the message while a flag on it was still open.</summary>
     private bool IsRemovedUnderReport(long seq) => Flags.IsOpen(seq) && thread.Posting.IsHidden(seq);
 
     private RoomAnswer WriteAudited(UnitOfWork work, Entry entry, string action)
@@ -302,7 +309,7 @@ public sealed class Moderation(IModeratedThread thread)
         Flags.Apply(settled);
     }
 
-    private void Put(UnitOfWork work, AppealWrite appeal)
+    private void SaveAppeal(UnitOfWork work, AppealWrite appeal)
     {
         work.Add(appeal);
         Flags.Apply(appeal);

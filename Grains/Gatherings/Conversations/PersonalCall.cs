@@ -17,7 +17,7 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
         $"case when i.event like i.place || '/%' then cast(substr(i.event, length(i.place) + 2) as bigint) end";
 
     /// <summary>
-    /// True if the message behind line <c>i</c> has been hidden or taken back. Nobody is notified about it then.
+    /// True if the message behind inbox row <c>i</c> has been hidden or taken back. Nobody is notified about it then.
     /// </summary>
     public static Sql IsHidden => LogQueries.IsGone($"i.place", Message);
 
@@ -30,7 +30,7 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
 
     RowWrite IRoomWrite.Row(string gathering)
     {
-        var (line, node) = ($"{gathering}/{Seq}", RoomId.IsChat(gathering) ? RoomId.NodeOfChat(gathering) : "");
+        var (eventId, node) = ($"{gathering}/{Seq}", RoomId.IsChat(gathering) ? RoomId.NodeOfChat(gathering) : "");
         Sql members = $"""
             select m.id as member from member m where m.id = {Member} and ({node} = '' or exists (
                 select 1 from membership s join node n on n.id = s.node where s.member = m.id and s.until is null
@@ -42,6 +42,6 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
                 and x.author = {Author}) >= {MaxRings}
             then null else {At} end
             """;
-        return Sql.May(InboxLines.Add(members, line, Urgency.Soon, gathering, At, ringAt));
+        return Sql.May(InboxLines.Add(members, eventId, Urgency.Soon, gathering, At, ringAt));
     }
 }

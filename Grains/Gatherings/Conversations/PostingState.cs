@@ -93,26 +93,29 @@ public sealed class PostingState(RoomOptions options)
 
     /// <summary>Returns null if the author may make this edit. A message without uploads must keep some text.</summary>
     public Refusal? ValidateEdit(long seq, string author, string text, DateTimeOffset now) =>
-        !_posts.TryGetValue(seq, out var post) || post.Hidden || post.Question ? PostRefusals.Target
-        : post.Author != author ? PostRefusals.EditOther
-        : now - post.At > RoomLimits.EditWithin ? PostRefusals.EditLate
-        : text.Length == 0 && post.Uploads.Length == 0 ? PostRefusals.Empty
-        : null;
+        Find(seq) switch
+        {
+            null or { Hidden: true } or { Question: true } => PostRefusals.Target,
+            { } post when post.Author != author => PostRefusals.EditOther,
+            { } post when now - post.At > RoomLimits.EditWithin => PostRefusals.EditLate,
+            { Uploads.Length: 0 } when text.Length == 0 => PostRefusals.Empty,
+            _ => null,
+        };
 
     /// <summary>Counts a message against the author's and room's rate limits. A refusal counts nothing.</summary>
     public Refusal? SpendRateLimit(string author, int slowSeconds, bool officer, DateTimeOffset now)
     {
-        var pace = _memberBuckets.TryGetValue(author, out var known)
+        var bucket = _memberBuckets.TryGetValue(author, out var known)
             ? known
             : new RateBucket(0, now, DateTimeOffset.MinValue);
-        if (!officer && slowSeconds > 0 && now - pace.LastPost < TimeSpan.FromSeconds(slowSeconds))
+        if (!officer && slowSeconds > 0 && now - bucket.LastPost < TimeSpan.FromSeconds(slowSeconds))
         {
             return PostRefusals.Slow;
         }
 
-        var mine = Drain(pace, options.MemberRate, now);
+        var spentByAuthor = Drain(bucket, options.MemberRate, now);
         var room = Drain(_roomBucket, options.RoomRate, now);
-        if (options.MemberRate > 0 && mine + 1 > options.MemberBurst)
+        if (options.MemberRate > 0 && spentByAuthor + 1 > options.MemberBurst)
         {
             return PostRefusals.TooFast;
         }
@@ -122,7 +125,7 @@ public sealed class PostingState(RoomOptions options)
             return PostRefusals.RoomBusy;
         }
 
-        _memberBuckets[author] = new RateBucket(mine + 1, now, now);
+        _memberBuckets[author] = new RateBucket(spentByAuthor + 1, now, now);
         _roomBucket = new RateBucket(room + 1, now, now);
         return null;
     }
@@ -144,7 +147,7 @@ public sealed class PostingState(RoomOptions options)
             ] + "…",
         };
 
-    // A leaky bucket: what was spent leaks away at the rate.
-    private static double Drain(RateBucket pace, double rate, DateTimeOffset now) =>
-        Math.Max(0, pace.Spent - ((now - pace.At).TotalSeconds * rate));
+    // Returns how many messages still count against a limit. It is a leaky bucket, which loses "rate" messages a second.
+    private static double Drain(RateBucket bucket, double rate, DateTimeOffset now) =>
+        Math.Max(0, bucket.Spent - ((now - bucket.At).TotalSeconds * rate));
 }

@@ -26,10 +26,15 @@ public sealed class Chairing(Room room)
     public bool IsChair(Actor actor) =>
         MayChair(actor) && (!room.Info.Type.HoldsVotes() || actor.Member == Chair.Member);
 
-    public Refusal? AuthorizeChair(Actor actor) =>
-        IsChair(actor) ? null
-        : room.IsVisibleTo(actor) ? AgendaRefusals.ChairOnly
-        : CommonRefusals.NotFound;
+    public Refusal? AuthorizeChair(Actor actor)
+    {
+        if (IsChair(actor))
+        {
+            return null;
+        }
+
+        return room.IsVisibleTo(actor) ? AgendaRefusals.ChairOnly : CommonRefusals.NotFound;
+    }
 
     public RoomAnswer DecideChair(PassChair pass, UnitOfWork work)
     {
@@ -48,6 +53,7 @@ public sealed class Chairing(Room room)
             return Refuse(AgendaRefusals.ChairHere);
         }
 
+        // An outgoing chair who never came is not listed as a former chair.
         var former = room.Attendance.Find(Chair.Member)?.FirstIn is null
             ? room.Proceedings.FormerChairs
             : room.Proceedings.FormerChairs.Append(Chair);
@@ -100,6 +106,7 @@ public sealed class Chairing(Room room)
         }
     }
 
+    /// <summary>Records that the meeting has a chair, once somebody who may chair gives an officer's command or enters other than as an observer.</summary>
     public void NoteChaired(RoomCommand command, UnitOfWork work)
     {
         if (

@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The part of a meeting's room that decides the commands about the floor, the right to speak: members raise their
 /// hands to queue, and officers give, pause and end a turn. Each change is a log entry, from which
-/// <see cref="FloorState"/> (<c>room.Log.Fold.Floor</c>) derives the queue and the speaker.
+/// <see cref="FloorState"/> (<c>room.Log.Projection.Floor</c>) derives the queue and the speaker.
 /// </summary>
 public sealed class Floor(Room room)
 {
@@ -14,11 +14,13 @@ public sealed class Floor(Room room)
     public RoomAnswer DecideRaise(RaiseHand raise, UnitOfWork work)
     {
         var member = raise.Actor.Member;
-        var refusal =
-            room.Attendance.Find(member) is not { Inside: true } ? GatheringRefusals.NotInside
-            : room.Log.Projection.IsMuted(member) ? PostRefusals.Muted
-            : room.Log.Projection.Floor.Speaker?.Member == member ? FloorRefusals.HandSpeaking
-            : null;
+        var refusal = room.Attendance.Find(member) switch
+        {
+            not { Inside: true } => GatheringRefusals.NotInside,
+            _ when room.Log.Projection.IsMuted(member) => PostRefusals.Muted,
+            _ when room.HasFloor(member) => FloorRefusals.HandSpeaking,
+            _ => null,
+        };
         if (refusal is not null)
         {
             return Refuse(refusal);
@@ -50,20 +52,20 @@ public sealed class Floor(Room room)
 
     public RoomAnswer DecideLower(LowerHand lower, UnitOfWork work)
     {
-        var own = lower.Member.Length == 0 || lower.Member == lower.Actor.Member;
-        if (own ? !room.IsVisibleTo(lower.Actor) : !room.IsOfficer(lower.Actor))
+        var isOwnHand = lower.Member.Length == 0 || lower.Member == lower.Actor.Member;
+        if (isOwnHand ? !room.IsVisibleTo(lower.Actor) : !room.IsOfficer(lower.Actor))
         {
             return room.RefuseNonOfficer(lower.Actor);
         }
 
-        var member = own ? lower.Actor.Member : lower.Member;
+        var member = isOwnHand ? lower.Actor.Member : lower.Member;
         if (room.Log.Projection.Floor.HandOf(member) is null)
         {
             return Done with { At = work.At };
         }
 
         var entry = new Entry(work.NextSeq, EntryKind.HandLowered, work.At, lower.Actor.Member, Subject: member);
-        if (!own)
+        if (!isOwnHand)
         {
             return room.Log.WriteAudited(work, entry, FloorActions.Skip);
         }
@@ -79,6 +81,7 @@ public sealed class Floor(Room room)
             return Invite(give, work);
         }
 
+        // Without a named member, take the first in the queue who is inside, preferring those who have not lost their connection.
         var hand =
             give.Member.Length > 0
                 ? room.Log.Projection.Floor.HandOf(give.Member)
@@ -176,6 +179,7 @@ public sealed class Floor(Room room)
         }
 
         var now = (work.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
+        // A pause stores the milliseconds that are left, and a resumption the new end time. Both are null if there is no time limit.
         var entry = pause.On
             ? new Entry(work.NextSeq, EntryKind.FloorPaused, work.At, pause.Actor.Member, Value: speaker.EndsAt - now)
             : new Entry(work.NextSeq, EntryKind.FloorResumed, work.At, pause.Actor.Member, Value: speaker.Left + now);

@@ -96,19 +96,16 @@ public sealed class Leading(Room room)
     public RoomAnswer DecideSummonAgain(SummonAgain again, UnitOfWork work)
     {
         // Skip members who were reminded individually a moment ago.
-        var absent = room
-            .Attendance.People.Where(static who => who is { Expected: true, Presence: Presence.Absent })
-            .ToLookup(who => IsReminded(who, work.At), static who => who.Member);
-        if (
-            work.At - _lastSummonedAgainAt < RoomLimits.SummonAgainEvery
-            || (absent[true].Any() && !absent[false].Any())
-        )
+        var absent = room.Attendance.People.Where(static who => who is { Expected: true, Presence: Presence.Absent }).ToList();
+        string[] toRemind = [.. absent.Where(who => !IsReminded(who, work.At)).Select(static who => who.Member)];
+        var wereAllJustReminded = absent.Count > 0 && toRemind.Length == 0;
+        if (work.At - _lastSummonedAgainAt < RoomLimits.SummonAgainEvery || wereAllJustReminded)
         {
             return Refuse(GatheringRefusals.AgainTooSoon);
         }
 
         work.Add(new Call(work.At));
-        work.News.Add(("again", [.. absent[false]]));
+        work.News.Add(("again", toRemind));
         return room.Log.WriteAudited(
             work,
             new Entry(work.NextSeq, EntryKind.SummonedAgain, work.At, again.Actor.Member),

@@ -10,7 +10,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed class Lifecycle(Room room)
 {
-    private bool _warned;
+    private bool _hasWarnedOfEnd;
 
     public MinutesVersion? Minutes { get; set; }
 
@@ -20,7 +20,8 @@ public sealed class Lifecycle(Room room)
     /// </summary>
     public void Open(UnitOfWork work)
     {
-        var (end, length) = (room.Terms.ClosesAt, room.Terms.ClosesAt - room.Info.OpensAt);
+        var plannedEnd = room.Terms.ClosesAt;
+        var length = plannedEnd - room.Info.OpensAt;
         room.SetTerms(
             work,
             room.Terms with
@@ -34,7 +35,7 @@ public sealed class Lifecycle(Room room)
         room.Conversation.Rules.LogCurrentRules(work);
         room.Agenda.ShowMaterial(work);
         // Notify nobody if the planned end has already passed.
-        if (work.At < end)
+        if (work.At < plannedEnd)
         {
             work.Add(new Call(work.At));
         }
@@ -49,7 +50,9 @@ public sealed class Lifecycle(Room room)
             work.Audit(room.Info.Summoner, RoomActions.Emergency, room.Info.Id, why.ToString());
         }
 
-        if (room.Attendance.People.Count(static w => w.Line is { Granted: true }) is > 0 and var granted)
+        // Audit how many members may vote here only because a policy from above allows it.
+        var granted = room.Attendance.People.Count(static w => w.Line is { Granted: true });
+        if (granted > 0)
         {
             work.Audit("", VotePolicyActions.Applied, room.Info.Id, $"{granted}");
         }
@@ -86,7 +89,7 @@ public sealed class Lifecycle(Room room)
         room.Rounds.OnTick(work);
         room.Splitting.EndGroupsInTime(work);
         new Voting(room, work).OnTick(room.Overtime.OvertimeBegins);
-        var ended = room.Outage.TakeEndInOutage();
+        var endedInOutage = room.Outage.TakeEndInOutage();
         if (room.Outage.LostTheMeeting || room.Planning.LacksChair(work.At))
         {
             room.Planning.EndAsNotHeld(work);
@@ -98,10 +101,10 @@ public sealed class Lifecycle(Room room)
             && !room.Overtime.AwaitsNextVote(work.At)
         )
         {
-            CloseRoom(work, actor: null, ended);
+            CloseRoom(work, actor: null, endedInOutage);
         }
         else if (
-            !_warned
+            !_hasWarnedOfEnd
             && work.At >= room.EndsAt - RoomLimits.WarnBefore
             && room.EndsAt - room.Terms.OpenedAt > RoomLimits.WarnBefore
         )
@@ -179,7 +182,7 @@ public sealed class Lifecycle(Room room)
     }
 
     /// <summary>Stops all that runs in the room, writes the closing entry, and marks everybody as gone.</summary>
-    public void EndLog(UnitOfWork work, Actor? actor, DateTimeOffset? ended = null)
+    public void EndLog(UnitOfWork work, Actor? actor, DateTimeOffset? endedInOutage = null)
     {
         room.Splitting.CallGroupsBack(work);
         room.Recording.StopRecording(work, RecordingState.Off);
@@ -194,7 +197,7 @@ public sealed class Lifecycle(Room room)
         }
 
         room.Log.Write(work, new Entry(work.NextSeq, EntryKind.Closed, work.At, actor?.Member));
-        foreach (var mark in room.Attendance.EndAll(ended ?? work.At))
+        foreach (var mark in room.Attendance.EndAll(endedInOutage ?? work.At))
         {
             work.Add(mark);
         }
@@ -204,20 +207,20 @@ public sealed class Lifecycle(Room room)
     {
         if (entry.Kind is EntryKind.Closing or EntryKind.Extended)
         {
-            _warned = entry.Kind == EntryKind.Closing;
+            _hasWarnedOfEnd = entry.Kind == EntryKind.Closing;
         }
     }
 
-    private void CloseRoom(UnitOfWork work, Actor? actor, DateTimeOffset? ended = null)
+    private void CloseRoom(UnitOfWork work, Actor? actor, DateTimeOffset? endedInOutage = null)
     {
-        EndLog(work, actor, ended);
+        EndLog(work, actor, endedInOutage);
         if (room.Info.Trial)
         {
             EndTrial(work);
             return;
         }
 
-        room.SetTerms(work, room.Terms with { State = GatheringState.Closed, ClosedAt = ended ?? work.At });
+        room.SetTerms(work, room.Terms with { State = GatheringState.Closed, ClosedAt = endedInOutage ?? work.At });
         work.Add(Minutes = MinutesDraft.Write(room));
         work.Add(new NotJoined());
         LapsedPlaces.Mark(room.Info, work);

@@ -34,10 +34,8 @@ public sealed class Outage(Room room)
         // when the outage began, so that they are not marked as leaving early.
         var isCutOff = room.Attendance.People.Any(static who => who is { Inside: true, OnSite: false });
         var lastAlive = room.Attendance.People.Select(static who => who.LastMarkAt).Append(from).Max();
-        _endedInOutage =
-            until <= room.EndsAt ? null
-            : isCutOff || lastAlive > room.EndsAt ? lastAlive
-            : room.EndsAt;
+        var effectiveEnd = isCutOff || lastAlive > room.EndsAt ? lastAlive : room.EndsAt;
+        _endedInOutage = until > room.EndsAt ? effectiveEnd : null;
         LostTheMeeting =
             !room.Info.Trial
             && until >= room.EndsAt

@@ -14,11 +14,13 @@ public static class Trials
     /// group are each counted against a limit or recorded.
     /// </summary>
     public static Refusal? Validate(GatheringInfo info) =>
-        !info.Trial ? null
-        : OutsideTree.IsOutside(info.NodePath) ? GatheringRefusals.TrialOrganisation
-        : info is not { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null } || info.WasPlanned()
-            ? GatheringRefusals.TrialPlain
-        : null;
+        info switch
+        {
+            { Trial: false } => null,
+            _ when OutsideTree.IsOutside(info.NodePath) => GatheringRefusals.TrialOrganisation,
+            { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null } when !info.WasPlanned() => null,
+            _ => GatheringRefusals.TrialPlain,
+        };
 
     private static Sql SummonerOf(string id) => $"select summoner from gathering where id = {id}";
 

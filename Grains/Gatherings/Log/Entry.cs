@@ -129,12 +129,22 @@ public sealed record Entry(
     /// The last entry before the reader joined a chat. Up to there the reader sees only notices, and later entries do
     /// not repeat the text of those messages.
     /// </param>
-    public Entry For(string? reader, bool officer, long from = 0) =>
-        (IsPrivate && !officer && reader != Subject) || (Seq <= from && !IsNotice)
-            ? new Entry(Seq, EntryKind.Reactions, At)
-        : Repeats == 0 || Repeats > from ? this
-        : Kind == EntryKind.Message ? this with { Quote = null }
-        : new Entry(Seq, EntryKind.Reactions, At);
+    public Entry For(string? reader, bool officer, long from = 0)
+    {
+        var isWithheld = (IsPrivate && !officer && reader != Subject) || (Seq <= from && !IsNotice);
+        if (isWithheld)
+        {
+            return new Entry(Seq, EntryKind.Reactions, At);
+        }
+
+        var repeatsTextFromBeforeJoining = Repeats != 0 && Repeats <= from;
+        if (!repeatsTextFromBeforeJoining)
+        {
+            return this;
+        }
+
+        return Kind == EntryKind.Message ? this with { Quote = null } : new Entry(Seq, EntryKind.Reactions, At);
+    }
 
     /// <summary>Returns this message with the edit applied.</summary>
     public Entry ChangedBy(Entry edit) => this with { Text = edit.Text, EditedAt = edit.At };

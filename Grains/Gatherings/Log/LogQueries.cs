@@ -126,13 +126,8 @@ public sealed class LogQueries(HubDatabase database) : IFeature
     )
     {
         var retractions = new Retractions();
-        foreach (
-            var entry in await GetAlterations(
-                gathering,
-                [.. page.Select(static e => e.Seq).Concat(page.Select(static e => e.Target).OfType<long>()).Distinct()],
-                cancellation
-            )
-        )
+        long[] seqsAndTargets = [.. page.Select(static e => e.Seq).Concat(page.Select(static e => e.Target).OfType<long>()).Distinct()];
+        foreach (var entry in await GetAlterations(gathering, seqsAndTargets, cancellation))
         {
             retractions.Note(entry);
         }
@@ -147,9 +142,9 @@ public sealed class LogQueries(HubDatabase database) : IFeature
         CancellationToken cancellation = default
     )
     {
-        var about = await GetAlterations(gathering, [seq], cancellation);
-        var last = about.LastOrDefault(static e => e.Kind is EntryKind.Hidden or EntryKind.Restored);
-        return (last?.Kind == EntryKind.Hidden, [.. about.Where(static e => e.Kind == EntryKind.Edited)]);
+        var alterations = await GetAlterations(gathering, [seq], cancellation);
+        var last = alterations.LastOrDefault(static e => e.Kind is EntryKind.Hidden or EntryKind.Restored);
+        return (last?.Kind == EntryKind.Hidden, [.. alterations.Where(static e => e.Kind == EntryKind.Edited)]);
     }
 
     /// <summary>Whether any message with this upload is hidden. No other message may then show it.</summary>
@@ -161,7 +156,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
     )
     {
         // Search by author, because one author's messages are few and indexed.
-        var carriers = await database.Query<long>(
+        var messagesWithUpload = await database.Query<long>(
             $"""
             select seq from message
             where gathering = {gathering} and author = {owner} and client_id is not null and kind = 'Message'
@@ -169,12 +164,12 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             """,
             cancellation
         );
-        return carriers.Count > 0
+        return messagesWithUpload.Count > 0
             && (
                 await database.Query<long>(
                     $"""
                     select h.target from message h
-                    where h.gathering = {gathering} and h.kind = 'Hidden' and h.target in {carriers.ToArray()}
+                    where h.gathering = {gathering} and h.kind = 'Hidden' and h.target in {messagesWithUpload.ToArray()}
                         and not exists (select 1 from message r where r.gathering = h.gathering and r.kind = 'Restored'
                             and r.target = h.target and r.seq > h.seq)
                     """,

@@ -49,7 +49,7 @@ public static partial class RecordKeys
 
     public static bool Is(this RecordField field, string kind) => field.Key.StartsWith(kind, StringComparison.Ordinal);
 
-    /// <summary>The agenda item whose gist this key names; null for any other key.</summary>
+    /// <summary>The number of the agenda item whose notes (its "gist") this key names; null for any other key.</summary>
     public static int? GistOf(string key) =>
         key.StartsWith(Text, StringComparison.Ordinal) && int.TryParse(key.AsSpan(Text.Length), null, out var item)
             ? item
@@ -70,10 +70,13 @@ public static partial class RecordKeys
             field.Key is Place or Recorder or Remarks
             || (field.Key is Chair or Lecturer && isLate)
             || (ofItem.Success && (!int.TryParse(ofItem.Groups["item"].ValueSpan, null, out var nth) || nth <= agenda));
-        return !isKnown ? RecordRefusals.Field
-            : PlainText.CodePoints(field.Text) > (IsProse(field.Key) ? AgendaItem.GistCodePoints : NameCodePoints)
-                ? RecordRefusals.TooLong
-            : null;
+        if (!isKnown)
+        {
+            return RecordRefusals.Field;
+        }
+
+        var maxLength = IsProse(field.Key) ? AgendaItem.GistCodePoints : NameCodePoints;
+        return PlainText.CodePoints(field.Text) > maxLength ? RecordRefusals.TooLong : null;
     }
 
     private static bool IsProse(string key) =>

@@ -40,11 +40,14 @@ public sealed class Signing(Room room, UnitOfWork work)
     }
 
     public static Refusal? ValidateSign(MinutesVersion latest, int version, string note, string why) =>
-        version != latest.Version ? MinutesRefusals.Version
-        : PlainText.CodePoints(note) > MinutesDraft.RemarksCodePoints ? MinutesRefusals.Remarks
-        : latest.SignedBy is not null && why.Length == 0 || PlainText.CodePoints(why) > RoomLimits.ReasonCodePoints
-            ? MinutesRefusals.Reason
-        : null;
+        latest switch
+        {
+            _ when version != latest.Version => MinutesRefusals.Version,
+            _ when PlainText.CodePoints(note) > MinutesDraft.RemarksCodePoints => MinutesRefusals.Remarks,
+            { SignedBy: not null } when why.Length == 0 => MinutesRefusals.Reason,
+            _ when PlainText.CodePoints(why) > RoomLimits.ReasonCodePoints => MinutesRefusals.Reason,
+            _ => null,
+        };
 
     // The officer's device is retrying a signature whose reply was lost.
     private static bool IsRepeat(MinutesVersion latest, Actor actor, int version, string note, string why) =>

@@ -18,18 +18,16 @@ public sealed class Planning(Room room)
             Topic = reschedule.Topic ?? room.Info.Topic,
             ForYear = reschedule.ForYear ?? room.Info.ForYear,
         };
-        var clash = Edits.Merge(
-            reschedule.Was,
-            sent,
-            new
-            {
-                OpensAt = room.Info.OpensAt.Ms(),
-                room.Info.Place,
-                room.Info.Topic,
-                room.Info.ForYear,
-            },
-            out var edit
-        );
+        var stored = new
+        {
+            OpensAt = room.Info.OpensAt.Ms(),
+            room.Info.Place,
+            room.Info.Topic,
+            room.Info.ForYear,
+        };
+
+        // Merge the request with any edit that somebody else has made since the sender read the meeting.
+        var clash = Edits.Merge(reschedule.Was, sent, stored, out var edit);
         var (opensAt, place) = (DateTimeOffset.FromUnixTimeMilliseconds(edit.OpensAt), PlainText.Clean(edit.Place));
         if ((AuthorizeChange(reschedule.Actor, work.At) ?? clash ?? ValidateNewTime(opensAt, work.At)) is { } refusal)
         {
@@ -198,9 +196,9 @@ public sealed class Planning(Room room)
 
     private void NotifyInvited(UnitOfWork work, Urgency urgency, string place, Actor actor)
     {
-        var line = $"{place}/{work.At.ToUnixTimeMilliseconds()}";
+        var eventId = $"{place}/{work.At.ToUnixTimeMilliseconds()}";
         Sql members =
             $"select distinct w.member from ({Rosters.Invited(room.Info)}) w where w.member <> {actor.Member}";
-        work.Add(SqlWrite.May(InboxLines.Add(members, line, urgency, place, work.At)));
+        work.Add(SqlWrite.May(InboxLines.Add(members, eventId, urgency, place, work.At)));
     }
 }

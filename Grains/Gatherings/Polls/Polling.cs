@@ -34,7 +34,7 @@ public sealed class Polling(Room room)
             return Refuse(PollRefusals.TooMany);
         }
 
-        Put(work, new PollDraft(form.Id, form));
+        SaveDraft(work, new PollDraft(form.Id, form));
         work.Audit(prepare.Actor.Member, PollActions.Prepare, room.Info.Id, form.Id);
         return Done with { At = work.At };
     }
@@ -49,7 +49,7 @@ public sealed class Polling(Room room)
 
         if (Polls.Prepared(drop.Poll) is not null)
         {
-            Put(work, new PollDraft(drop.Poll, Form: null));
+            SaveDraft(work, new PollDraft(drop.Poll, Form: null));
             work.Audit(drop.Actor.Member, PollActions.Drop, room.Info.Id, drop.Poll);
         }
 
@@ -76,7 +76,7 @@ public sealed class Polling(Room room)
             return Refuse(PollRefusals.Voters);
         }
 
-        Put(work, new PollDraft(form.Id, Form: null));
+        SaveDraft(work, new PollDraft(form.Id, Form: null));
         var eligible = room.Attendance.People.Count(w => ValidateBallot(w, form) is null);
         return room.Log.WriteAudited(
             work,
@@ -134,10 +134,12 @@ public sealed class Polling(Room room)
             return Done with { At = work.At, ClientId = vote.ClientId, Repeat = repeat };
         }
 
-        var refusal =
-            poll.Secret.HasVoted(who.Member) ? PollRefusals.Voted
-            : poll.Closed || poll.Lost ? PollRefusals.Closed
-            : ValidateBallot(who, poll.Form) ?? (poll.Form.Allows(vote.Choices) ? null : PollRefusals.Choice);
+        var refusal = poll switch
+        {
+            _ when poll.Secret.HasVoted(who.Member) => PollRefusals.Voted,
+            { Closed: true } or { Lost: true } => PollRefusals.Closed,
+            _ => ValidateBallot(who, poll.Form) ?? (poll.Form.Allows(vote.Choices) ? null : PollRefusals.Choice),
+        };
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = vote.ClientId };
@@ -232,11 +234,8 @@ public sealed class Polling(Room room)
             // everybody chose the same option, the list of earners would reveal their choice, so everybody who could
             // have answered earns the point.
             var unanimous = tally is not null && tally.Contains(poll.Turnout);
-            foreach (
-                var who in room.Attendance.People.Where(who =>
-                    poll.Secret.HasVoted(who.Member) || (unanimous && CouldAnswer(who, poll))
-                )
-            )
+            var earners = room.Attendance.People.Where(who => poll.Secret.HasVoted(who.Member) || (unanimous && CouldAnswer(who, poll)));
+            foreach (var who in earners)
             {
                 RewardAnswer(work, poll, who.Member);
             }
@@ -245,7 +244,7 @@ public sealed class Polling(Room room)
         }
     }
 
-    private void Put(UnitOfWork work, PollDraft poll)
+    private void SaveDraft(UnitOfWork work, PollDraft poll)
     {
         work.Add(poll);
         Polls.Apply(poll);

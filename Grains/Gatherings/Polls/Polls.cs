@@ -85,7 +85,7 @@ public sealed record PollForm(
             Title = PlainText.Clean(Title),
             Options = [.. Options.Select(o => PlainText.Clean(o))],
         };
-        var good =
+        var isValid =
             RequestId.IsValid(Id)
             && PlainText.CodePoints(form.Title) is > 0 and <= RoomLimits.PollTitleCodePoints
             && form.Options.Length is >= 2 and <= RoomLimits.MaxPollOptions
@@ -94,7 +94,7 @@ public sealed record PollForm(
             && Most >= 1
             && Most <= form.Options.Length
             && Enum.IsDefined(Electorate);
-        return good ? form : null;
+        return isValid ? form : null;
     }
 
     /// <summary>Whether the choices are distinct options, at least one and at most <see cref="Most"/>.</summary>
@@ -107,7 +107,7 @@ public sealed record PollForm(
 
 /// <summary>A poll as clients see it: its opening log entry, updated by later tally and closing entries.</summary>
 /// <param name="Ballots">How many people have answered.</param>
-/// <param name="Counts">Ballots for each option; null while they are sealed.</param>
+/// <param name="Counts">Ballots for each option; null while they are secret.</param>
 [GenerateSerializer, Immutable, Alias("poll-state")]
 public sealed record PollState(
     [property: Id(0)] Entry Opened,
@@ -201,15 +201,15 @@ public sealed class PollsState
     public OwnVote[] VotesOf(string member) =>
         [.. _opened.Values.OrderBy(static p => p.Seq).Select(p => p.VoteOf(member)).OfType<OwnVote>()];
 
-    public void Apply(PollDraft work)
+    public void Apply(PollDraft draft)
     {
-        if (work.Form is { } form)
+        if (draft.Form is { } form)
         {
-            _prepared[work.Poll] = form;
+            _prepared[draft.Poll] = form;
         }
         else
         {
-            _prepared.Remove(work.Poll);
+            _prepared.Remove(draft.Poll);
         }
     }
 
@@ -255,7 +255,7 @@ public sealed class PollsState
 public sealed class OpenedPoll(long seq, PollForm form)
 {
     private readonly Dictionary<string, Ballot> _ballots = [];
-    private readonly Dictionary<(string Member, string Id), int[]> _taken = [];
+    private readonly Dictionary<(string Member, string Id), int[]> _choicesByBallotId = [];
     private readonly int[] _counts = new int[form.Options.Length];
     public long Seq => seq;
     public PollForm Form => form;
@@ -292,7 +292,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
     /// <summary>Detects a retry: null unless a ballot with this id was counted, even if since replaced.</summary>
     public Repeat? RepeatOf(string member, string id, int[] choices)
     {
-        if (_taken.TryGetValue((member, id), out var first))
+        if (_choicesByBallotId.TryGetValue((member, id), out var first))
         {
             return first.Order().SequenceEqual(choices.Order()) ? Repeat.Same : Repeat.Changed;
         }
@@ -314,7 +314,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
             _counts[choice]--;
         }
 
-        _taken[(ballot.Member, ballot.Id)] = ballot.Choices;
+        _choicesByBallotId[(ballot.Member, ballot.Id)] = ballot.Choices;
         _ballots[ballot.Member] = ballot;
         foreach (var choice in ballot.Choices)
         {

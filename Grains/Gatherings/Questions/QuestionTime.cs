@@ -23,19 +23,16 @@ public sealed class QuestionTime(Room room)
             return repeated;
         }
 
-        var refusal =
-            room.Attendance.Find(ask.Actor.Member) is not { Inside: true } ? GatheringRefusals.NotInside
-            : room.Log.Projection.IsMuted(ask.Actor.Member) ? PostRefusals.Muted
-            : !room.Conversation.Rules.HasAccepted(ask.Actor.Member) ? PostRefusals.Rules
-            : PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints ? FloorRefusals.QuestionText
-            : room.Log.Projection.Questions.Open >= RoomLimits.MaxQuestions ? FloorRefusals.QuestionTooMany
-            : room.Steering.AuthorizeWrite(ask.Actor)
-                ?? room.Conversation.Posting.SpendRateLimit(
-                    ask.Actor.Member,
-                    room.Log.Projection.SlowSeconds,
-                    room.IsOfficer(ask.Actor),
-                    work.At
-                );
+        var refusal = room.Attendance.Find(ask.Actor.Member) switch
+        {
+            not { Inside: true } => GatheringRefusals.NotInside,
+            _ when room.Log.Projection.IsMuted(ask.Actor.Member) => PostRefusals.Muted,
+            _ when !room.Conversation.Rules.HasAccepted(ask.Actor.Member) => PostRefusals.Rules,
+            _ when PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints => FloorRefusals.QuestionText,
+            _ when room.Log.Projection.Questions.Open >= RoomLimits.MaxQuestions => FloorRefusals.QuestionTooMany,
+            _ => room.Steering.AuthorizeWrite(ask.Actor),
+        };
+        refusal ??= room.Conversation.Posting.SpendRateLimit(ask.Actor.Member, room.Log.Projection.SlowSeconds, room.IsOfficer(ask.Actor), work.At);
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = ask.ClientId };

@@ -33,13 +33,13 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
 
         Sql secretaries =
             $"select o.member from office o where o.role in ('Secretary', 'Deputy') and {Rosters.Held($"{work.At}")}";
-        Sql keeping =
+        Sql stillEntitled =
             info.Type == GatheringType.Secretaries ? secretaries : Rosters.Invited(info with { OpensAt = work.At });
         work.Add(
             SqlWrite.May(
                 $"""
                 update roster_line set lapsed = 1 where gathering = {info.Id}
-                    and member in (select member from roster_line where gathering = {info.Id} except {keeping})
+                    and member in (select member from roster_line where gathering = {info.Id} except {stillEntitled})
                 """
             )
         );

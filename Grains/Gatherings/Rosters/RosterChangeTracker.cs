@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// <typeparam name="TBasis">The count's other inputs. When they change, everybody is re-examined.</typeparam>
 internal sealed class RosterChangeTracker<TBasis>(AttendanceState attendance)
 {
-    private HashSet<string>? _moved;
+    private HashSet<string>? _changedMembers;
     private TBasis? _basis;
 
     /// <summary>
@@ -17,17 +17,17 @@ internal sealed class RosterChangeTracker<TBasis>(AttendanceState attendance)
     public IReadOnlyCollection<Attendee> Take(TBasis basis)
     {
         var people =
-            _moved is not null && EqualityComparer<TBasis>.Default.Equals(_basis, basis)
-                ? [.. _moved.Select(member => attendance.Find(member)!)]
+            _changedMembers is not null && EqualityComparer<TBasis>.Default.Equals(_basis, basis)
+                ? [.. _changedMembers.Select(member => attendance.Find(member)!)]
                 : attendance.People;
-        if (_moved is null)
+        if (_changedMembers is null)
         {
-            _moved = [];
-            attendance.AttendeeChanged += who => _moved.Add(who.Member);
+            _changedMembers = [];
+            attendance.AttendeeChanged += who => _changedMembers.Add(who.Member);
         }
 
         _basis = basis;
-        _moved.Clear();
+        _changedMembers.Clear();
         return people;
     }
 }

@@ -27,25 +27,28 @@ public static class RosterScope
             return actor.Offices.Any(o => o.Node == info.Node && Rights.CommitteeRoles.Contains(o.Role)) ? true : null;
         }
 
-        var home = info.Subtree
+        var belongsHere = info.Subtree
             ? actor.Path.StartsWith(info.NodePath, StringComparison.Ordinal)
             : actor.Node == info.Node;
         var memberships = actor.Memberships.Where(m =>
             m.Node == info.Node || (info.Subtree && m.Path.StartsWith(info.NodePath, StringComparison.Ordinal))
         );
-        var welcome = IsSentIn(info, actor);
+        var isWelcome = IsSentIn(info, actor);
         foreach (var membership in memberships)
         {
-            welcome |=
+            isWelcome |=
                 membership.Kind == MembershipKind.Life
                 || (membership.Kind == MembershipKind.Seat && info.Type.TakesGuests());
-            home |= membership.Kind != MembershipKind.Seat;
+            belongsHere |= membership.Kind != MembershipKind.Seat;
         }
 
-        var invited = info.Activists && Rights.IsInDevelopment(actor.Category);
-        return home && Rights.IsPartyMember(actor.Category) ? true
-            : welcome || (home && invited) ? false
-            : null;
+        if (belongsHere && Rights.IsPartyMember(actor.Category))
+        {
+            return true;
+        }
+
+        var isInvitedActivist = belongsHere && info.Activists && Rights.IsInDevelopment(actor.Category);
+        return isWelcome || isInvitedActivist ? false : null;
     }
 
     /// <summary>
@@ -63,6 +66,7 @@ public static class RosterScope
         return mayLapse && !info.InvitesByList() && !Guests.IsGuest(actor.Member) && Covers(info, actor) is null;
     }
 
+    /// <summary>Whether the actor holds a committee post in the organisation that meets, but has their home branch elsewhere.</summary>
     private static bool IsSentIn(GatheringInfo info, Actor actor) =>
         actor.Offices.Any(o => o.Node == info.Node && Rights.CommitteeRoles.Contains(o.Role))
         && !RoomId.IsChat(info.Id)
@@ -87,20 +91,20 @@ public static class RosterScope
 
     public static bool IsOfficer(GatheringType type, string path, string summoner, Actor actor)
     {
-        var called = summoner == actor.Member;
+        var isSummoner = summoner == actor.Member;
         // Only committee posts count in a committee's meeting. A working post, such as group leader, does not.
-        var holder =
-            type.IsCommittee() && !called
+        var actorWithRelevantPosts =
+            type.IsCommittee() && !isSummoner
                 ? actor with
                 {
                     Offices = [.. actor.Offices.Where(static o => Rights.CommitteeRoles.Contains(o.Role))],
                 }
                 : actor;
-        return Rights.AuthorizeOfficer(holder, path) is null
-            || (called && !type.HoldsVotes() && !type.IsLifeMeeting() && Rights.Convenes(actor, path))
+        return Rights.AuthorizeOfficer(actorWithRelevantPosts, path) is null
+            || (isSummoner && !type.HoldsVotes() && !type.IsLifeMeeting() && Rights.Convenes(actor, path))
             || (type.HoldsVotes() && Rights.Chairs(actor, path))
-            || (called && type.SpansUnits() && Rights.LeadsCentreOf(actor, path))
-            || (called && OutsideTree.IsOutside(path) && Rights.Belongs(actor, path));
+            || (isSummoner && type.SpansUnits() && Rights.LeadsCentreOf(actor, path))
+            || (isSummoner && OutsideTree.IsOutside(path) && Rights.Belongs(actor, path));
     }
 
     public static Refusal? AuthorizeSummoner(GatheringInfo info, Actor actor) =>
@@ -139,11 +143,13 @@ public static class RosterScope
     /// summoned the gathering moderates it.
     /// </summary>
     public static Refusal? AuthorizeRoster(GatheringInfo info, Actor actor) =>
-        RoomId.IsChat(info.Id) ? CommonRefusals.NotFound
-        : !IsOfficer(info, actor) ? RightRefusals.OfficerOnly
-        : OutsideTree.IsOutside(info.NodePath) && Rights.AuthorizeOfficer(actor, info.NodePath) is not null
-            ? VirtualRefusals.LeaderOnly
-        : null;
+        info switch
+        {
+            _ when RoomId.IsChat(info.Id) => CommonRefusals.NotFound,
+            _ when !IsOfficer(info, actor) => RightRefusals.OfficerOnly,
+            _ when OutsideTree.IsOutside(info.NodePath) && Rights.AuthorizeOfficer(actor, info.NodePath) is not null => VirtualRefusals.LeaderOnly,
+            _ => null,
+        };
 
     /// <summary>
     /// Whether the actor is responsible for attendance: the summoner, or an officer of the node that meets. Officers of

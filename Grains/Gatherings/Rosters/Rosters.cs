@@ -5,7 +5,8 @@ namespace Grains.Gatherings;
 /// <summary>
 /// Builds the SQL that selects a meeting's roster: who is expected, who is only invited, and who may vote. The preview,
 /// the invitations and the roster that is frozen at the opening all use it, so they agree. A "tie" is one reason to be
-/// on the roster, such as home membership or a post; a "unit" is an organisation (node) that takes part.
+/// on the roster, such as home membership or a post; a "unit" is an organisation (node) that takes part. The SQL
+/// fragments share table aliases: <c>m</c> is the member, <c>o</c> a post, <c>n</c> a unit, <c>h</c> the member's home node and <c>g</c> the gathering.
 /// </summary>
 public static class Rosters
 {

@@ -33,17 +33,19 @@ public enum GatheringScope
 /// <summary>
 /// One member's attendance at a gathering. <paramref name="Inside"/> says whether they are in the room now, on any
 /// device. <paramref name="Expected"/> is null if no frozen roster lists the member.
+/// <paramref name="MayLapse"/> says whether their place can end with an office or membership (see <see cref="LapsedPlaces"/>).
 /// </summary>
 [method: ExplicitConstructor]
 public sealed record RosterPlace(string Gathering, bool? Expected, Presence Presence, bool Inside, bool MayLapse);
 
 /// <summary>
 /// Reads gatherings for lists and pages directly from the database, without their grains. A member's gatherings are
-/// those whose roster lists them or, before the roster is frozen at the opening, those that would invite them. An
+/// those whose roster (participant list) has them or, before the roster is frozen at the opening, those that would invite them. An
 /// officer's are those of their organisation and all below it.
 /// </summary>
 public sealed class GatheringQueries(HubDatabase database) : IFeature
 {
+    /// <summary>From this many meetings in a subtree, <see cref="LatestBelow"/> scans instead of sorting.</summary>
     private const int ManyMeetings = 200;
 
     public async Task<GatheringSummary?> Find(string id, CancellationToken cancellation = default) =>
@@ -168,7 +170,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
     /// </param>
     private Task<IReadOnlyList<GatheringSummary>> List(
         GatheringScope scope,
-        Sql which,
+        Sql condition,
         string? before,
         int? count,
         CancellationToken cancellation
@@ -176,10 +178,10 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
     {
         Sql list = scope switch
         {
-            GatheringScope.Live => $"g.state = 'Open' and {which} {After(before)} order by g.opens_at desc, g.id",
+            GatheringScope.Live => $"g.state = 'Open' and {condition} {After(before)} order by g.opens_at desc, g.id",
             GatheringScope.Planned =>
-                $"g.state = 'Planned' and {which} {After(before)} and {IsNextOfPlan} order by g.opens_at, g.id",
-            _ => $"{IsOver} and {which} {After(before)} order by g.opens_at desc, g.id",
+                $"g.state = 'Planned' and {condition} {After(before)} and {IsNextOfPlan} order by g.opens_at, g.id",
+            _ => $"{IsOver} and {condition} {After(before)} order by g.opens_at desc, g.id",
         };
         return Read($"{list} limit {Paging.Clamp(count)}", cancellation);
     }
@@ -204,17 +206,19 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                     limit case when {CountBelow(path)} < {ManyMeetings} then 0 else {Paging.Clamp(count)} end) many)
             """;
 
+    /// <summary>Counts the subtree's meetings, but stops at <see cref="ManyMeetings"/>.</summary>
     private static Sql CountBelow(string path) =>
         $"(select count(*) from (select 1 from gathering where {IsBelow($"node_path", path)} limit {ManyMeetings}) found)";
 
     private static Sql IsBelow(Sql column, string path) => $"{column} >= {path} and {column} < {Paths.End(path)}";
 
     /// <summary>
-    /// This is worded exactly like the partial index <c>gathering_past</c>. With <c>in</c>, SQLite would start from all
+    /// The condition for a past meeting. It is worded exactly like the partial index <c>gathering_past</c>. With <c>in</c>, SQLite would start from all
     /// past meetings.
     /// </summary>
     private static Sql IsOver => $"g.state not in ('Planned', 'Open', 'Cancelled') and g.trial = 0";
 
+    /// <summary>The paging condition: the gathering is listed after the one with the id <paramref name="before"/>. It is empty for the first page.</summary>
     private static Sql After(string? before) =>
         before is null
             ? (Sql)$""
@@ -222,7 +226,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
 
     private static Sql OpeningOf(string id) => $"(select opens_at from gathering where id = {id})";
 
-    private async Task<IReadOnlyList<GatheringSummary>> Read(Sql which, CancellationToken cancellation) =>
+    private async Task<IReadOnlyList<GatheringSummary>> Read(Sql condition, CancellationToken cancellation) =>
         [
             .. (
                 await database.Query<SummaryRow>(
@@ -236,7 +240,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                             else 0 end as excused_ahead,
                         case when late.gathering is null then 0 else 1 end as is_entered_late,
                         case when late.counted_expected is null then 0 else 1 end as is_counted
-                    from gathering g left join late_entry late on late.gathering = g.id where {which}
+                    from gathering g left join late_entry late on late.gathering = g.id where {condition}
                     """,
                     cancellation
                 )

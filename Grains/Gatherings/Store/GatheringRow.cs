@@ -1,13 +1,13 @@
 namespace Grains.Gatherings;
 
-/// <summary>A gathering's database row, from which its grain loads the <see cref="Room"/>.</summary>
-/// <param name="Epoch">Identifies the log. Sequence numbers from another epoch mean nothing.</param>
+/// <summary>The database row of a gathering (a meeting), from which its grain builds the in-memory state, a <see cref="Room"/>.</summary>
+/// <param name="Info">What the meeting is about, and who called it for which organisation.</param>
+/// <param name="Terms">What changes during the meeting: its state, its times and its agenda.</param>
+/// <param name="Epoch">A random id of the meeting's log of messages and events. Sequence numbers are comparable only within one epoch.</param>
 /// <param name="Head">The sequence number of the last log entry.</param>
-/// <param name="Fence">The fencing token. Each load raises it, and a commit with an older value is rejected.</param>
-/// <param name="AliveAt">
-/// The last time at which an activation is known to have run. After a crash, those who do not return count as having
-/// left then.
-/// </param>
+/// <param name="Fence">A counter that each load raises. A commit with an older value is rejected, so only the latest grain activation can write.</param>
+/// <param name="AliveAt">When the grain last recorded that it was running. After a crash, members who do not reconnect count as having left then.</param>
+/// <param name="IsEnteredLate">Whether the meeting was held without Hub and recorded afterwards.</param>
 public sealed record GatheringRow(
     GatheringInfo Info,
     GatheringTerms Terms,

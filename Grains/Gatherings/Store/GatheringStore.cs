@@ -5,8 +5,8 @@ using Platform.Organisation;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The SQL implementation of <see cref="IGatheringStore"/>. It creates gatherings, freezes their rosters, and reads
-/// what a gathering's grain needs to load its room. The methods throw <see cref="DbException"/> while the database is
+/// The SQL implementation of <see cref="IGatheringStore"/>. It creates gatherings (meetings), freezes their rosters (participant lists), and reads
+/// what a gathering's grain needs to load its in-memory state. The methods throw <see cref="DbException"/> while the database is
 /// unavailable.
 /// </summary>
 public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFeature
@@ -19,14 +19,14 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
 
     public Task<bool> Create(GatheringInfo info, GatheringTerms terms, string epoch, CancellationToken cancellation)
     {
-        var made = CommandWrite.Made(info.Summoner, info.SummonedAt, info.Id);
+        var commandRecord = CommandWrite.Made(info.Summoner, info.SummonedAt, info.Id);
         return database.WriteAsync(
             async (_, transaction) =>
             {
                 var created = await transaction.Execute(Insert(info, terms, epoch)) == 1;
                 if (created)
                 {
-                    await transaction.Execute(made);
+                    await transaction.Execute(commandRecord);
                 }
 
                 if (created && info.OpensAt > info.SummonedAt)
@@ -101,10 +101,9 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         await database.WriteAsync(
             async (_, transaction) =>
             {
-                if (
-                    await transaction.Execute($"update gathering set frozen = 1 where id = {info.Id} and frozen = 0")
-                    == 0
-                )
+                var updated = await transaction.Execute($"update gathering set frozen = 1 where id = {info.Id} and frozen = 0");
+                var wasAlreadyFrozen = updated == 0;
+                if (wasAlreadyFrozen)
                 {
                     return false;
                 }
@@ -295,6 +294,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             cancellation
         );
 
+    // The range from "g-" to "g." selects the ids that begin with "g-", which are those of gatherings.
     public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) =>
         database.Query<string>(
             $"""

@@ -129,6 +129,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
 
     public override string Sequence => Gathering;
 
+    /// <summary>Whether the journal may delay the batch briefly, to share a transaction with others.</summary>
     public override bool CanWait => BelowItem || RoomId.IsChat(Gathering) || AreFewArrivals;
 
     public override int Callers => Math.Max(1, Marks.Count);
@@ -137,6 +138,16 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
         Marks.Count is > 0 and < FewArrivals
         && Entries.Count + Reactions.Count + Ballots.Count + OtherWrites.Count == 0;
 
+    /// <summary>The statement that checks the fence and advances the head, in the table for this kind of room.</summary>
+    private RowStatement AdvanceHead =>
+        Gathering switch
+        {
+            _ when BelowItem => AdvanceThread,
+            _ when RoomId.IsChat(Gathering) => AdvanceChat,
+            _ when RoomId.IsGroup(Gathering) => AdvanceGroup,
+            _ => AdvanceGathering,
+        };
+
     public override int Growth => Entries.Count;
 
     public override void Check() => CheckDense(Entries, Head, static entry => entry.Seq);
@@ -144,12 +155,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
     public override void Write(RowWriter writer)
     {
         writer
-            .Rows(
-                BelowItem ? AdvanceThread
-                : RoomId.IsChat(Gathering) ? AdvanceChat
-                : RoomId.IsGroup(Gathering) ? AdvanceGroup
-                : AdvanceGathering
-            )
+            .Rows(AdvanceHead)
             .Bind(Gathering)
             .Bind(Fence)
             .Bind(Head)

@@ -29,6 +29,7 @@ public interface IGatheringStore
     /// </summary>
     Task<IReadOnlyList<RosterLine>> Newcomers(string gathering, string[] members, CancellationToken cancellation);
 
+    /// <summary>Returns every "came in" and "went out" event, in order.</summary>
     Task<IReadOnlyList<AttendanceMark>> Marks(string gathering, CancellationToken cancellation);
     Task<IReadOnlyList<Excuse>> Excuses(string gathering, CancellationToken cancellation);
 
@@ -46,6 +47,8 @@ public interface IGatheringStore
     /// accepted the rules of those organisations.
     /// </summary>
     Task<RulesRows> PostingRules(GatheringInfo info, CancellationToken cancellation);
+
+    /// <summary>Returns members' reports of messages, and the appeals against hidden messages.</summary>
     Task<FlagRows> Flags(string gathering, CancellationToken cancellation);
 
     /// <summary>Returns the sequence numbers of the messages that earned points, even if later reversed.</summary>

@@ -48,6 +48,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
             room.Attendance.Grace = (await VoteStore.Policy(room.HeldAt)).Grace;
         }
 
+        // Loading marked roster lines as changed. Discard those marks, because nothing is new.
         room.Attendance.TakeChanges(row.AliveAt);
         return room;
     }
@@ -87,6 +88,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         return await ReadNewcomers(room, commands);
     }
 
+    /// <summary>Reads the units by which people are split into breakout groups. A random split needs none.</summary>
     public async Task<Dictionary<string, SplitUnit>> Units(Room room, SplitBy splitBy) =>
         splitBy == SplitBy.Random ? [] : await Breakouts.Units(room.Info, splitBy);
 
@@ -191,11 +193,11 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     /// </summary>
     private async ValueTask ReadChair(Room room, RoomCommand[] commands)
     {
-        var named = room.Chairing.Chair.Member;
+        var chairId = room.Chairing.Chair.Member;
         room.Chairing.IsVacant =
             room.Info.Type.HoldsVotes()
-            && commands.Any(it => it is PassChair or Close && it.Actor.Member != named)
-            && await services.GetRequiredService<IOrganisationStore>().Actor(named, default) is { } chair
+            && commands.Any(it => it is PassChair or Close && it.Actor.Member != chairId)
+            && await services.GetRequiredService<IOrganisationStore>().Actor(chairId, default) is { } chair
             && !room.Chairing.MayChair(chair);
     }
 
@@ -220,22 +222,19 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     private async Task ReadAppealedMessages(Room room, RoomCommand[] commands)
     {
         room.Conversation.Moderation.HiddenMessages.Clear();
-        foreach (
-            var decide in commands
-                .OfType<DecideAppeal>()
-                .Where(d => d.Restore && d.Seq > 0 && d.Seq <= room.Log.Head && room.IsOfficer(d.Actor))
-        )
+        var restorations = commands.OfType<DecideAppeal>().Where(d => d.Restore && d.Seq > 0 && d.Seq <= room.Log.Head && room.IsOfficer(d.Actor));
+        foreach (var decide in restorations)
         {
-            if (await One(decide.Seq) is { } message)
+            if (await ReadEntry(decide.Seq) is { } message)
             {
-                var edit = room.Conversation.Posting.EditOf(decide.Seq) is { } seq ? await One(seq) : null;
+                var edit = room.Conversation.Posting.EditOf(decide.Seq) is { } seq ? await ReadEntry(seq) : null;
                 room.Conversation.Moderation.HiddenMessages[message.Seq] = edit is null
                     ? message
                     : message.ChangedBy(edit);
             }
         }
 
-        async Task<Entry?> One(long seq) =>
+        async Task<Entry?> ReadEntry(long seq) =>
             (await store.Entries(room.Id, seq - 1, 1, CancellationToken.None)).SingleOrDefault();
     }
 

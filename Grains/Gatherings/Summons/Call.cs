@@ -13,7 +13,7 @@ internal sealed record Call(DateTimeOffset At, string? Only = null) : IRoomWrite
     RowWrite IRoomWrite.Row(string gathering)
     {
         // Add 1 ms so that a reminder sent in the same millisecond as the summons gets its own notification.
-        var call = $"{gathering}/{At.ToUnixTimeMilliseconds() + (Only is null ? 0 : 1)}";
+        var eventId = $"{gathering}/{At.ToUnixTimeMilliseconds() + (Only is null ? 0 : 1)}";
         Sql whom = Only is null
             ? (Sql)$"(l.reminded_at is null or l.reminded_at <= {At - RoomLimits.SummonAgainEvery})"
             : (Sql)$"l.member = {Only}";
@@ -23,6 +23,6 @@ internal sealed record Call(DateTimeOffset At, string? Only = null) : IRoomWrite
                 and not exists (select 1 from excuse e where e.gathering = l.gathering and e.member = l.member
                     and e.reason <> '')
             """;
-        return Sql.May(InboxLines.Add(members, call, Urgency.Now, gathering, At));
+        return Sql.May(InboxLines.Add(members, eventId, Urgency.Now, gathering, At));
     }
 }

@@ -20,9 +20,9 @@ public sealed record RosterCall(long Seq, string Author, DateTimeOffset At, stri
 
     RowWrite IRoomWrite.Row(string gathering)
     {
-        var line = $"{gathering}/{Seq}";
+        var eventId = $"{gathering}/{Seq}";
         Sql members = $"select member from roster_line where gathering = {gathering} and member <> {Author}";
         Sql ringAt = $"case when whom.member in ({Seated(gathering)}) then null else {At} end";
-        return Sql.May(InboxLines.Add(members, line, Urgency.Soon, gathering, At, ringAt));
+        return Sql.May(InboxLines.Add(members, eventId, Urgency.Soon, gathering, At, ringAt));
     }
 }

@@ -25,6 +25,7 @@ public sealed record StandIn(string Member, string Name, bool Named);
 /// <summary>The organisations of a grid (a local area), and which of them is its centre enterprise (中心企业).</summary>
 public sealed record GridCentre(string? Unit, IReadOnlyList<MeetingUnit> Units);
 
+/// <summary>What the form for calling a meeting offers to one person for one organisation.</summary>
 /// <param name="StandIns">For the secretary only.</param>
 /// <param name="Centre">Only for officers who may name it.</param>
 public sealed record MeetingOffer(KindOffer[] Kinds, StandIn[]? StandIns, GridCentre? Centre);
@@ -57,9 +58,10 @@ public sealed record MeetingPreview(
     int NeededToBegin
 );
 
+/// <summary>The request that lets a committee member call and chair meetings, or withdraws that if <paramref name="Named"/> is false.</summary>
 public sealed record NameStandIn(string? RequestId, string? Member, bool Named);
 
-/// <param name="Unit">Absent to have no centre enterprise.</param>
+/// <summary>The request that sets a grid's centre enterprise, or clears it if <paramref name="Unit"/> is null.</summary>
 public sealed record NameCentre(string? RequestId, string? Unit = null);
 
 /// <summary>
@@ -201,9 +203,12 @@ public sealed class Summoning(
         }
 
         // The minute-taker reads everything that a committee says, so only its chair may name one.
-        return info.Type.IsCommittee()
-            ? (plan.Recorder is null ? null : AgendaRefusals.ChairOnly, plan with { Chair = chair })
-            : (null, plan with { Chair = chair, Recorder = plan.Recorder ?? NamedPerson.From(actor) });
+        if (info.Type.IsCommittee())
+        {
+            return (plan.Recorder is null ? null : AgendaRefusals.ChairOnly, plan with { Chair = chair });
+        }
+
+        return (null, plan with { Chair = chair, Recorder = plan.Recorder ?? NamedPerson.From(actor) });
     }
 
     /// <summary>The default chair: the secretary, or else a stand-in. Null if there is neither.</summary>

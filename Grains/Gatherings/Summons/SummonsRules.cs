@@ -15,23 +15,23 @@ internal static class SummonsRules
     /// <param name="isRepeat">The meeting exists already, so its opening time may have passed.</param>
     public static Refusal? Validate(string id, Actor actor, GatheringInfo request, TimeSpan length, bool isRepeat)
     {
+        if ((RosterScope.AuthorizeSummoner(request, actor) ?? Trials.Validate(request)) is { } refusal)
+        {
+            return refusal;
+        }
+
         var now = request.SummonedAt;
-        return RosterScope.AuthorizeSummoner(request, actor)
-            ?? Trials.Validate(request)
-            ?? (
-                request.Id != id || !RoomId.IsWellFormed(id, RoomKind.Meeting) ? GatheringRefusals.Id
-                : PlainText.CodePoints(request.Topic) is 0 or > RoomLimits.TopicCodePoints
-                    ? GatheringRefusals.TopicMissing
-                : request.Type.HoldsVotes()
-                && !request.WasPlanned()
-                && !isRepeat
-                && !Rights.Chairs(actor, request.NodePath)
-                    ? AgendaRefusals.ClerkPlans
-                : length < MinLength || length > request.Type.MaxLength() ? GatheringRefusals.LengthOutOfRange
-                : request.OpensAt < now - OpensAtSlack && !isRepeat || request.OpensAt > now + RoomLimits.PlanAhead
-                    ? GatheringRefusals.OpensAtPast
-                : null
-            );
+        var startsVotingMeetingNow = request.Type.HoldsVotes() && !request.WasPlanned() && !isRepeat;
+        return request switch
+        {
+            _ when request.Id != id || !RoomId.IsWellFormed(id, RoomKind.Meeting) => GatheringRefusals.Id,
+            _ when PlainText.CodePoints(request.Topic) is 0 or > RoomLimits.TopicCodePoints => GatheringRefusals.TopicMissing,
+            _ when startsVotingMeetingNow && !Rights.Chairs(actor, request.NodePath) => AgendaRefusals.ClerkPlans,
+            _ when length < MinLength || length > request.Type.MaxLength() => GatheringRefusals.LengthOutOfRange,
+            _ when !isRepeat && request.OpensAt < now - OpensAtSlack => GatheringRefusals.OpensAtPast,
+            _ when request.OpensAt > now + RoomLimits.PlanAhead => GatheringRefusals.OpensAtPast,
+            _ => null,
+        };
     }
 
     public static bool IsRepeatOf(GatheringInfo stored, Actor actor, GatheringInfo request) =>

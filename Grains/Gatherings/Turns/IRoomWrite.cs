@@ -8,5 +8,6 @@ namespace Grains.Gatherings;
 /// </summary>
 public interface IRoomWrite
 {
+    /// <summary>Returns the statement to run for the meeting or chat with this id.</summary>
     public RowWrite Row(string gathering);
 }

@@ -15,11 +15,17 @@ internal sealed class LastBatches
     /// Returns the remembered answers, or null if the batch is new. A batch older than the sender's last gets an empty
     /// array, because nobody waits for it any more.
     /// </summary>
-    public RoomAnswer[]? Find(BatchId id) =>
-        !_bySender.TryGetValue(id.Sender, out var last) || id.Number > last.Number ? null
-        : id.Number == last.Number ? last.Answers
-        : [];
+    public RoomAnswer[]? Find(BatchId id)
+    {
+        if (!_bySender.TryGetValue(id.Sender, out var last) || id.Number > last.Number)
+        {
+            return null;
+        }
 
+        return id.Number == last.Number ? last.Answers : [];
+    }
+
+    /// <summary>Remembers the answers, unless the batch has no id or nothing was done because another activation took over.</summary>
     public void Keep(BatchId id, RoomAnswer[] answers, DateTimeOffset now)
     {
         if (id == default || RoomAnswer.AreOvertaken(answers))

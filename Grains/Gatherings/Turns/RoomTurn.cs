@@ -33,7 +33,7 @@ public sealed partial class RoomTurn<TState, TWork>(ILogOwner<TState, TWork> own
     private readonly LastBatches _lastBatches = new();
     private bool _isDeactivating;
 
-    /// <summary>Whether the last load raised the fencing token. Without it, the state must not be committed.</summary>
+    /// <summary>Whether the last load raised the fencing token, which locks out older activations. Without that, the state must not be committed.</summary>
     private bool _hasFence;
     private DateTimeOffset? _diskFullAt;
 
@@ -134,11 +134,8 @@ public sealed partial class RoomTurn<TState, TWork>(ILogOwner<TState, TWork> own
                 break;
             }
 
-            if (
-                _diskFullAt is { } at
-                && (_clock.GetUtcNow() - at).Duration() < FullDiskPause
-                && Array.TrueForAll(attempt, static it => it is Post)
-            )
+            var wasDiskJustFull = _diskFullAt is { } at && (_clock.GetUtcNow() - at).Duration() < FullDiskPause;
+            if (wasDiskJustFull && Array.TrueForAll(attempt, static it => it is Post))
             {
                 batch.RefuseRest(CommonRefusals.DiskFull);
                 break;
@@ -195,6 +192,7 @@ public sealed partial class RoomTurn<TState, TWork>(ILogOwner<TState, TWork> own
         return null;
     }
 
+    /// <summary>Commits the writes. Returns null on success, or else why the commit failed.</summary>
     private async ValueTask<Refusal?> Store(WriteBatch writes)
     {
         if (!_hasFence)
@@ -240,14 +238,13 @@ public sealed partial class RoomTurn<TState, TWork>(ILogOwner<TState, TWork> own
     {
         var id = log.Fault(fault, $"A turn of {_id}");
         await Reload();
-        return (
-            fault is DiskFullException ? CommonRefusals.DiskFull
-            : fault is DbException ? CommonRefusals.Busy
-            : TurnRefusals.Unexpected
-        ) with
+        var refusal = fault switch
         {
-            FaultId = id,
+            DiskFullException => CommonRefusals.DiskFull,
+            DbException => CommonRefusals.Busy,
+            _ => TurnRefusals.Unexpected,
         };
+        return refusal with { FaultId = id };
     }
 
     private async Task<TState?> Read(TState? discarded, CancellationToken cancellation)
@@ -261,7 +258,8 @@ public sealed partial class RoomTurn<TState, TWork>(ILogOwner<TState, TWork> own
         TState? state;
         try
         {
-            (state, _hasFence) = (await owner.Load(discarded, takesFence: true, cancellation), true);
+            state = await owner.Load(discarded, takesFence: true, cancellation);
+            _hasFence = true;
         }
         catch (DiskFullException)
         {

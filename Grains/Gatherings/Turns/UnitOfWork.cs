@@ -4,7 +4,8 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The unit of work of one turn of a room's grain: everything to store, and everybody to notify afterwards. The parts
+/// The unit of work of one turn (decide, commit, publish) of the grain of a room, which is a meeting, a chat or a breakout group.
+/// It holds everything to store, and everybody to notify afterwards. The parts
 /// of the room fill it while they decide commands. It is committed once through the journal, and then discarded.
 /// </summary>
 /// <param name="fence">The fencing token that the room was loaded with.</param>
@@ -18,7 +19,7 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
     private readonly List<Award> _awards = [];
     private readonly List<AuditWrite> _audit = [];
     private readonly Dictionary<(string Poll, string Member), Ballot> _ballots = [];
-    private readonly Dictionary<string, Func<BallotCount>> _counts = [];
+    private readonly Dictionary<string, Func<BallotCount>> _tallyFactories = [];
     private readonly List<IRoomWrite> _writes = [];
     private readonly List<(Changes Changes, string ActorId)> _changes = [];
 
@@ -64,7 +65,7 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
             + MembersToNotify.Count
             + _audit.Count
             + _ballots.Count
-            + _counts.Count
+            + _tallyFactories.Count
             + _changes.Count
             + _writes.Count
             + Rewrites.Length
@@ -86,7 +87,13 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
 
     public void Add(ReactionWrite reaction) => _reactions.Add(reaction);
 
-    public void Add(Award award) => _awards.AddRange(IsTrial ? [] : [award]);
+    public void Add(Award award)
+    {
+        if (!IsTrial)
+        {
+            _awards.Add(award);
+        }
+    }
 
     public void Add(Ballot ballot) => _ballots[(ballot.Poll, ballot.Member)] = ballot;
 
@@ -95,16 +102,16 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
     /// <summary>Adds changes outside the room to the same commit, such as an admission that was voted on.</summary>
     public void Add(Changes changes, string actorId) => _changes.Add((changes, actorId));
 
-    public void Set(BallotCount count) => _counts[count.Poll] = () => count;
+    public void Set(BallotCount count) => _tallyFactories[count.Poll] = () => count;
 
     /// <summary>
     /// Stores the tally of a secret vote. It is encrypted once, at the end of the turn, however many ballots the turn
     /// adds.
     /// </summary>
-    public void Set(SecretTally tally) => _counts[tally.Poll] = tally.Seal;
+    public void Set(SecretTally tally) => _tallyFactories[tally.Poll] = tally.Seal;
 
     /// <inheritdoc cref="Set(SecretTally)"/>
-    public void Set(string seal, Func<int[]> state) => _counts[seal] = () => new BallotCount(seal, state());
+    public void Set(string seal, Func<int[]> state) => _tallyFactories[seal] = () => new BallotCount(seal, state());
 
     /// <summary>Destroys the encrypted tally, and with it the list of who voted. Only the receipts are kept.</summary>
     public void End(SecretTally tally)
@@ -192,7 +199,7 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
                     : [.. _changes.Select(one => one.Changes.ToWrites(one.ActorId, command: null, at))],
             // Sort by member, so that the order of the rows does not reveal the order in which people voted.
             Ballots = [.. _ballots.Values.OrderBy(static b => b.Member, StringComparer.Ordinal)],
-            BallotCounts = [.. _counts.Values.Select(static seal => seal())],
+            BallotCounts = [.. _tallyFactories.Values.Select(static seal => seal())],
             OtherWrites =
             [
                 .. _writes,

@@ -21,7 +21,7 @@ public sealed record Byline(
     /// <summary>The end of a branch's random id. Every message carries it to every phone, so it is short.</summary>
     public static string Tag(string branch) => branch[^Math.Min(TagLength, branch.Length)..];
 
-    /// <summary>A virtual branch or life group must not learn its members' home branches.</summary>
+    /// <summary>Whether bylines show the author's branch. A virtual branch or life group must not learn its members' home branches.</summary>
     public static bool NamesBranches(GatheringInfo meeting) =>
         (meeting.Subtree || meeting.Type.SpansUnits()) && !OutsideTree.IsOutside(meeting.NodePath);
 
@@ -40,6 +40,7 @@ public sealed record Byline(
         }
 
         var isOutside = OutsideTree.IsOutside(meeting.NodePath);
+        // The longest path belongs to the organisation nearest to the one that meets.
         var nearest = author
             .Offices.Where(it =>
                 it.Node == meeting.Node
@@ -49,12 +50,20 @@ public sealed record Byline(
         return nearest is null ? null : JsonNamingPolicy.CamelCase.ConvertName(nearest.Role.ToString());
     }
 
-    private static string? BranchOf(GatheringInfo meeting, Actor author) =>
-        NamesBranches(meeting)
-        && !Guests.IsGuest(author.Member)
-        && (meeting.Type.SpansUnits() || author.Path.StartsWith(meeting.NodePath, StringComparison.Ordinal))
-        && author.Branch.Id is var branch
-        && branch != meeting.Node
-            ? Tag(branch)
-            : null;
+    private static string? BranchOf(GatheringInfo meeting, Actor author)
+    {
+        if (!NamesBranches(meeting) || Guests.IsGuest(author.Member))
+        {
+            return null;
+        }
+
+        var isFromInvitedUnit = meeting.Type.SpansUnits() || author.Path.StartsWith(meeting.NodePath, StringComparison.Ordinal);
+        if (!isFromInvitedUnit)
+        {
+            return null;
+        }
+
+        var branch = author.Branch.Id;
+        return branch == meeting.Node ? null : Tag(branch);
+    }
 }

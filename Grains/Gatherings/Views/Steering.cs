@@ -13,6 +13,7 @@ public interface ISteeredRoom
     /// <summary>Whether the member is the chair or the lecturer.</summary>
     bool Leads(string member);
 
+    /// <summary>Whether the member is the one who has been given the right to speak.</summary>
     bool HasFloor(string member);
 
     void SetProceedings(UnitOfWork work, Proceedings next);
@@ -28,6 +29,7 @@ public sealed class Steering(ISteeredRoom room, PostingState posting)
 
     private long[] Pins => room.Proceedings.Pins ?? [];
 
+    /// <summary>Returns a refusal if writing is paused for this author, or else null.</summary>
     public Refusal? AuthorizeWrite(Actor author) =>
         room.Proceedings.Paused == true
         && !room.IsOfficer(author)
@@ -38,7 +40,8 @@ public sealed class Steering(ISteeredRoom room, PostingState posting)
 
     public RoomAnswer DecidePin(PinMessage pin, UnitOfWork work)
     {
-        if (Pins.Contains(pin.Seq) == pin.On)
+        var isAlreadyAsRequested = Pins.Contains(pin.Seq) == pin.On;
+        if (isAlreadyAsRequested)
         {
             return Done with { At = work.At };
         }
