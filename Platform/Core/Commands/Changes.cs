@@ -63,7 +63,11 @@ public sealed class Changes
         _audit.AddRange(next._audit);
         _defaultAudit ??= next._defaultAudit;
         _notices.AddRange(next._notices);
-        _result = next._result.Length > 0 ? next._result : _result;
+        if (next._result.Length > 0)
+        {
+            _result = next._result;
+        }
+
         return this;
     }
 

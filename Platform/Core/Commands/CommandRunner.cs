@@ -61,14 +61,17 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
                 now,
                 changes
             );
+            // Overtaken means that a conflicting change was committed first, so the loop decides again.
             if (refusal != CommonRefusals.Overtaken || attempt == MaxAttempts)
             {
                 // If the request was sent twice at once, this one may have been refused only because the other
                 // succeeded.
-                return
-                    changes.Refusal is not null && await FindEarlierOutcome(member, request, subject) is { } meanwhile
-                    ? meanwhile
-                    : new CommandOutcome(refusal, refusal is null ? changes.Result : "");
+                if (changes.Refusal is not null && await FindEarlierOutcome(member, request, subject) is { } meanwhile)
+                {
+                    return meanwhile;
+                }
+
+                return new CommandOutcome(refusal, refusal is null ? changes.Result : "");
             }
         }
     }
@@ -117,9 +120,12 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     /// or else null.
     /// </summary>
     private async Task<CommandOutcome?> FindEarlierOutcome(string member, string request, string subject) =>
-        await commands.FindAndCompare(member, request) is not { } done ? null
-        : done.Subject == subject ? new CommandOutcome(null, done.Result)
-        : new CommandOutcome(CommonRefusals.Conflict, "");
+        await commands.FindAndCompare(member, request) switch
+        {
+            null => (CommandOutcome?)null,
+            var done when done.Subject == subject => new CommandOutcome(null, done.Result),
+            _ => new CommandOutcome(CommonRefusals.Conflict, ""),
+        };
 
     /// <summary>
     /// Commits changes once, without a request id or a retry. It is meant for background work, which is still due at
@@ -141,8 +147,10 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
         }
 
         var writes = (outside is null ? changes : changes.Then(outside)).ToWrites(actor, command, now);
-        if (await journal.AppendAsync(writes) is not Platform.Storage.Journal.Commit.Done and var outcome)
+        var outcome = await journal.AppendAsync(writes);
+        if (outcome != Platform.Storage.Journal.Commit.Done)
         {
+            // Fenced without a fault is an ordinary conflict. Anything else fails the background job that is running, if any.
             if (outcome != Platform.Storage.Journal.Commit.Fenced || writes.FaultId is not null)
             {
                 JobTurn.CommitFailed(writes.FaultId);

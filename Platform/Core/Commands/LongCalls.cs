@@ -2,7 +2,7 @@ namespace Platform.Core;
 
 /// <summary>
 /// The timeout for grain calls that may legitimately be slow. The default is a few seconds, so that a call to a dead
-/// silo fails soon. Slow calls carry <c>[ResponseTimeout(LongCalls.Max)]</c> instead, and all of them are safe to
+/// silo fails soon. Slow calls carry <c>[ResponseTimeout(LongCalls.MaxDuration)]</c> instead, and all of them are safe to
 /// retry.
 /// </summary>
 /// <remarks>

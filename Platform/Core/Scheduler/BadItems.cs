@@ -23,9 +23,9 @@ public sealed class BadItems(TimeProvider clock)
     public string[] GetSkipped()
     {
         var now = clock.Now();
-        foreach (var over in _failedAt.Where(it => (now - it.Value).Duration() >= Pause))
+        foreach (var expired in _failedAt.Where(it => (now - it.Value).Duration() >= Pause))
         {
-            _failedAt.TryRemove(over);
+            _failedAt.TryRemove(expired);
         }
 
         return JobTurn.IsActive ? [.. _failedAt.Keys] : [];
@@ -40,10 +40,10 @@ public sealed class BadItems(TimeProvider clock)
     /// </summary>
     public async Task<string[]> Run(IReadOnlyCollection<string> items, Func<string[], Task> work)
     {
-        var aside = GetSkipped();
-        string[] ready = [.. items.Except(aside)];
+        var skipped = GetSkipped();
+        string[] ready = [.. items.Except(skipped)];
         var failed = ready.Length == 0 ? [] : await Bisect(ready, work);
-        return [.. items.Intersect(aside), .. failed];
+        return [.. items.Intersect(skipped), .. failed];
     }
 
     private static bool IsOutage(Exception fault) =>

@@ -40,8 +40,8 @@ public sealed partial class ClockGuard(
     private TimeSpan MaxGap => TimeSpan.FromHours(settings.Value.MaxGapHours);
 
     /// <summary>
-    /// Returns an SQL condition that is false if the stored time came from a clock that was behind, and the true time
-    /// was not before <paramref name="before"/>.
+    /// Returns an SQL condition that keeps a row from expiring early. It is false if <paramref name="moment"/> was stamped by a clock that
+    /// was behind, and the true time was not yet before <paramref name="before"/>.
     /// </summary>
     public static Sql IsTrulyBefore(Sql moment, DateTimeOffset before) =>
         $"not exists (select 1 from misdated_span span where {moment} between span.since and span.until and span.true_at >= {before})";
@@ -96,8 +96,8 @@ public sealed partial class ClockGuard(
     public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Observe(cancellation);
 
     /// <summary>
-    /// Returns false after a jump. Otherwise it advances the trusted time, which a command-line run needs while Hub is
-    /// off.
+    /// Returns whether <paramref name="now"/> can be trusted, which it cannot after a jump. If so, it advances the trusted time, because a
+    /// command-line run must do that itself while Hub is off.
     /// </summary>
     internal async Task<bool> Trust(DateTimeOffset now)
     {
@@ -134,14 +134,16 @@ public sealed partial class ClockGuard(
             trusted = now;
         }
 
-        _hasWarned = IsJump(trusted, now);
-        if (_hasWarned || trusted == now)
+        var isStillJump = IsJump(trusted, now);
+        _hasWarned = isStillJump;
+        if (isStillJump || trusted == now)
         {
             // Update only the value that was read, because somebody may have confirmed the clock meanwhile.
             await database.Execute(
                 $"update trusted_time set at = {trusted} where at is null or at = {stored ?? now}",
                 cancellation
             );
+            // Round to milliseconds, as the database does, so that the next read compares equal.
             _stored = (trusted.Ms().Moment(), timestamp);
         }
 
@@ -181,6 +183,7 @@ public sealed partial class ClockGuard(
     private bool IsJump(DateTimeOffset trusted, DateTimeOffset now) =>
         MaxGap > TimeSpan.Zero && (now - trusted).Duration() > MaxGap;
 
+    /// <summary>Whether the clock was changed by more than a correction just after this process stored the trusted time.</summary>
     private bool WasJustSet(DateTimeOffset trusted, DateTimeOffset now) =>
         MaxGap > TimeSpan.Zero
         && SinceStored(trusted) is { } elapsed

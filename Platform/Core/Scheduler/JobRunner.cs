@@ -22,7 +22,7 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
     private JobRecord _record = new(job.Info.Id, JobState.Waiting, null, null, null, 0, null);
     private Task _running = Task.CompletedTask;
     private (DateTimeOffset From, TimeSpan Length) _pause;
-    private bool _hasRecounted;
+    private bool _hasRecountedDeadlines;
     private bool _isStuck;
 
     /// <summary>The keys of the background work that is running. See <see cref="JobTurn.RunInBackground"/>.</summary>
@@ -55,11 +55,11 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
     }
 
     /// <summary>Merges in the record that the previous process stored.</summary>
-    public void Resume(JobRecord stored) => Change(it => it.After(stored));
+    public void Resume(JobRecord stored) => UpdateRecord(it => it.After(stored));
 
     public string Log(Exception fault) => log.Fault(fault, $"The job {Job.Id}", LogLevel.Warning);
 
-    /// <summary>Logs a failed commit, unless the last run had the same fault, and returns its fault id.</summary>
+    /// <summary>Logs a failed commit, unless the last run had the same fault, and returns the id of its log entry. Null logs a new fault.</summary>
     public string LogCommit(string? faultId)
     {
         if (faultId is null)
@@ -75,8 +75,8 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
         return faultId;
     }
 
-    // The scheduler's rounds are not exactly spaced, so a pause of one round is ignored. Setting the clock back ends a
-    // pause.
+    // The scheduler checks for due jobs about once per JobInfo.Round, but not exactly, so a pause of that length is ignored.
+    // Setting the clock back ends a pause.
     private bool IsPaused(DateTimeOffset now) =>
         _pause.Length > JobInfo.Round && now >= _pause.From && now < _pause.From + _pause.Length;
 
@@ -102,7 +102,11 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
             }
             else
             {
-                _hasRecounted = _hasRecounted || (await JobTurn.Try(job.RecountDeadlines) && !turn.HasFailed);
+                if (!_hasRecountedDeadlines)
+                {
+                    _hasRecountedDeadlines = await JobTurn.Try(job.RecountDeadlines) && !turn.HasFailed;
+                }
+
                 await (
                     Job.IsHeavy ? HeavyWork.Run(() => job.Run(grains, now, stopping)) : job.Run(grains, now, stopping)
                 );
@@ -110,11 +114,11 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
         });
 
         // Back off only if the job itself threw. Backing off for a failed item would delay the other items.
-        _pause = hasReturned || Job.Priority != JobPriority.Normal ? (now, Job.Every) : (clock.Now(), BackOff());
+        _pause = hasReturned || Job.Priority != JobPriority.Normal ? (now, Job.Every) : (clock.Now(), GetBackOff());
         return state;
     }
 
-    private TimeSpan BackOff() =>
+    private TimeSpan GetBackOff() =>
         TimeSpan.FromSeconds(
             Math.Min(JobInfo.Round.TotalSeconds * Math.Pow(2, _record.Failures), MaxPause.TotalSeconds)
         );
@@ -125,7 +129,7 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
         await turn.WhenBackgroundDone();
         if (!stopping.IsCancellationRequested)
         {
-            Change(record => ApplyOutcome(record, turn, state, clock.Now()));
+            UpdateRecord(record => ApplyOutcome(record, turn, state, clock.Now()));
         }
 
         _turns.TryRemove(turn, out _);
@@ -144,6 +148,7 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
             return record.WithoutFailure(state);
         }
 
+        // A clean run proves nothing if it skipped work, or if the items that failed earlier may not have been retried yet.
         if (turn.IsPartial || (now - record.FailedAt)?.Duration() < Job.RetriesWithin)
         {
             return record;
@@ -160,7 +165,7 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
         };
     }
 
-    private void Change(Func<JobRecord, JobRecord> change)
+    private void UpdateRecord(Func<JobRecord, JobRecord> change)
     {
         lock (_lock)
         {

@@ -26,7 +26,7 @@ public sealed class JobScheduler : IDisposable
     private readonly ILogger _log;
     private readonly string _node;
     private Task _reporting = Task.CompletedTask;
-    private (JobState, bool, long)[] _reported = [];
+    private (JobState State, bool IsAlarming, long Failures)[] _reported = [];
     private DateTimeOffset _reportedAt;
     private bool _hasResumed;
 
@@ -65,7 +65,7 @@ public sealed class JobScheduler : IDisposable
 
         if (_reporting.IsCompleted)
         {
-            _reporting = Task.Run(() => Report(stopping), CancellationToken.None);
+            _reporting = Task.Run(() => StoreStates(stopping), CancellationToken.None);
         }
     }
 
@@ -84,16 +84,16 @@ public sealed class JobScheduler : IDisposable
     internal async Task Flush()
     {
         await _reporting;
-        await Report(_stopping.Token);
+        await StoreStates(_stopping.Token);
     }
 
-    private async Task Report(CancellationToken stopping)
+    private async Task StoreStates(CancellationToken stopping)
     {
         try
         {
             if (!_hasResumed)
             {
-                await Resume(stopping);
+                await LoadStoredStates(stopping);
             }
 
             var now = _clock.Now();
@@ -101,7 +101,7 @@ public sealed class JobScheduler : IDisposable
             [
                 .. _runners.Where(static it => !it.Job.IsConfidential).Select(static it => it.Record),
             ];
-            // Store the count after each failure until the alarm is raised, or a restart could lose it.
+            // A change of these values is stored at once. They include the failure count until the alarm is raised, or a restart could lose it.
             var states = Array.ConvertAll(records, static it =>
                 (it.State, it.IsAlarming, it.IsAlarming ? 0L : it.Failures)
             );
@@ -121,7 +121,7 @@ public sealed class JobScheduler : IDisposable
     }
 
     /// <summary>Loads the previously stored state, so that a series of failures survives a restart.</summary>
-    private async Task Resume(CancellationToken stopping)
+    private async Task LoadStoredStates(CancellationToken stopping)
     {
         await _store.ForgetGoneNodes(_clock.Now(), stopping);
         foreach (var row in (await _store.Read(stopping)).Where(it => it.Node == _node))

@@ -39,9 +39,9 @@ public sealed class UnfinishedWork(
     {
         // Wait for an earlier attempt with this id, because it deletes the row when it ends.
         await WhenFinished(id);
-        var described = new NewMedia(Owner, null, MediaPurpose.Input, null, "application/octet-stream", 0, 0);
+        var newMedia = new NewMedia(Owner, null, MediaPurpose.Input, null, "application/octet-stream", 0, 0);
         var file = input is { Length: > 0 }
-            ? await media.SaveAsync(described with { Max = input.Length }, input)
+            ? await media.SaveAsync(newMedia with { Max = input.Length }, input)
             : null;
         await database.Execute(
             $"""
@@ -63,14 +63,14 @@ public sealed class UnfinishedWork(
     /// <param name="giveUp">Called after the last attempt, to mark the work as failed where the person sees it.</param>
     public async Task Resume(JobInfo job, Func<string, Stream?, Task> restart, Func<string, Task> giveUp)
     {
-        Sql silent = $"job = {job.Id} and alive_at < {clock.Now() - MaxSilence}";
+        Sql isAbandoned = $"job = {job.Id} and alive_at < {clock.Now() - MaxSilence}";
         var found = await database.Query<(string Id, string? Media, long Attempts)>(
-            $"select id, media, attempts from unfinished_work where {silent}"
+            $"select id, media, attempts from unfinished_work where {isAbandoned}"
         );
         foreach (var (id, file, attempts) in found.Where(it => !IsRunningHere(it.Id)))
         {
             Sql claim =
-                $"update unfinished_work set attempts = attempts + 1, alive_at = {clock.Now()} where id = {id} and {silent}";
+                $"update unfinished_work set attempts = attempts + 1, alive_at = {clock.Now()} where id = {id} and {isAbandoned}";
             if (await database.Execute(claim) == 1)
             {
                 await JobTurn.RunInBackground(() =>
