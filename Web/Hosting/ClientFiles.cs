@@ -15,7 +15,7 @@ public sealed class ClientFiles
     private const string Index = "/index.html";
 
     /// <summary>
-    /// The start page for rooms. It links or inlines all that a room needs, and is the same for everybody
+    /// The start page for rooms (live meetings). It links or inlines all that a room needs, and is the same for everybody
     /// (<c>scripts/roomPage.ts</c>).
     /// </summary>
     private const string RoomPage = "/room.html";
@@ -72,10 +72,16 @@ public sealed class ClientFiles
     }
 
     // The page for confidential reports is a separate client, which uses no session.
-    private ClientFile? StartPageOf(PathString path) =>
-        path.StartsWithSegments(Unobserved.Page) ? _files.GetValueOrDefault(Unobserved.Page + Index)
-        : path.StartsWithSegments("/room") && _files.TryGetValue(RoomPage, out var room) ? room
-        : _files.GetValueOrDefault(Index);
+    private ClientFile? StartPageOf(PathString path)
+    {
+        if (path.StartsWithSegments(Unobserved.Page))
+        {
+            return _files.GetValueOrDefault(Unobserved.Page + Index);
+        }
+
+        var roomPage = path.StartsWithSegments("/room") ? _files.GetValueOrDefault(RoomPage) : null;
+        return roomPage ?? _files.GetValueOrDefault(Index);
+    }
 
     private static FrozenDictionary<string, ClientFile> Read(string folder)
     {
@@ -83,7 +89,7 @@ public sealed class ClientFiles
         {
             Mappings = { [".webmanifest"] = "application/manifest+json" },
         };
-        var all = Embedded() is { Count: > 0 } embedded ? embedded : InFolder(Path.GetFullPath(folder));
+        var all = ReadEmbedded() is { Count: > 0 } embedded ? embedded : ReadFolder(Path.GetFullPath(folder));
         return all
             .Keys.Where(static path =>
                 !path.Contains("/.", StringComparison.Ordinal) && Path.GetExtension(path) is not (".br" or ".gz")
@@ -100,7 +106,7 @@ public sealed class ClientFiles
             );
     }
 
-    private static Dictionary<string, byte[]> InFolder(string root) =>
+    private static Dictionary<string, byte[]> ReadFolder(string root) =>
         !Directory.Exists(root)
             ? []
             : Directory
@@ -108,7 +114,7 @@ public sealed class ClientFiles
                 .ToDictionary(file => "/" + Path.GetRelativePath(root, file).Replace('\\', '/'), File.ReadAllBytes);
 
     /// <summary>Reads the client from embedded resources, as a single-file release has it.</summary>
-    private static Dictionary<string, byte[]> Embedded() =>
+    private static Dictionary<string, byte[]> ReadEmbedded() =>
         Assembly.GetEntryAssembly() is not { } program
             ? []
             : program

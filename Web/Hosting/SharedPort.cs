@@ -27,6 +27,7 @@ public static class SharedPort
             }
         );
         encrypt(listen);
+        // This adds no middleware. It only captures the rest of the pipeline after TLS, where plain connections continue.
         listen.Use(http => plain = http);
     }
 

@@ -34,7 +34,7 @@ public static class WebHosting
     /// The content types that are compressed per response. Client files, pictures and spreadsheets are compressed
     /// already.
     /// </summary>
-    private static readonly string[] Compressed = ["application/json", "text/csv"];
+    private static readonly string[] CompressedTypes = ["application/json", "text/csv"];
 
     /// <summary>How long a connection may stay without a request, or with half of one.</summary>
     private static readonly TimeSpan MaxIdle = TimeSpan.FromSeconds(12);
@@ -72,7 +72,7 @@ public static class WebHosting
         ));
         services.AddSingleton<IResponseCompressionProvider, Compression>();
         services.AddResponseCompression(static options =>
-            (options.EnableForHttps, options.MimeTypes) = (true, Compressed)
+            (options.EnableForHttps, options.MimeTypes) = (true, CompressedTypes)
         );
         services.Configure<RouteHandlerOptions>(static options => options.ThrowOnBadRequest = true);
         services.ConfigureHttpJsonOptions(static options => ApiJson.Configure(options.SerializerOptions));
@@ -102,7 +102,7 @@ public static class WebHosting
             );
             // While this logger is on at any level, every request gets a trace and a log scope that nobody reads.
             log.Rules.Add(new LoggerFilterRule(null, "Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None, null));
-            // It would log a line for each request, including those of people who file confidential reports.
+            // The session handler would log a line for each request, including those of people who file confidential reports.
             log.Rules.Add(new LoggerFilterRule(null, typeof(SessionHandler).FullName, LogLevel.None, null));
         });
 
@@ -122,14 +122,14 @@ public static class WebHosting
         new AuthenticationBuilder(services)
             .AddScheme<AuthenticationSchemeOptions, SessionHandler>(Caller.Scheme, null)
             .AddScheme<AuthenticationSchemeOptions, OperatorHandler>(Caller.OperatorScheme, null);
-        var settled = new AuthorizationPolicyBuilder()
+        var signedInWithOwnPassword = new AuthorizationPolicyBuilder()
             .RequireAuthenticatedUser()
             .RequireAssertion(static context => !context.User.MustChange())
             .Build();
         services
             .AddAuthorizationBuilder()
-            .SetDefaultPolicy(settled)
-            .SetFallbackPolicy(settled)
+            .SetDefaultPolicy(signedInWithOwnPassword)
+            .SetFallbackPolicy(signedInWithOwnPassword)
             .AddPolicy(Caller.EvenMustChange, static policy => policy.RequireAuthenticatedUser());
     }
 
@@ -140,7 +140,7 @@ public static class WebHosting
         app.UseMiddleware<Unobserved>();
         if (settings.Proxies.Count > 0)
         {
-            app.UseForwardedHeaders(Forwarded(settings));
+            app.UseForwardedHeaders(CreateForwardedHeadersOptions(settings));
         }
 
         app.UseMiddleware<SchemeMiddleware>();
@@ -179,7 +179,7 @@ public static class WebHosting
             .AllowAnonymous();
     }
 
-    private static ForwardedHeadersOptions Forwarded(WebSettings settings)
+    private static ForwardedHeadersOptions CreateForwardedHeadersOptions(WebSettings settings)
     {
         var options = new ForwardedHeadersOptions
         {

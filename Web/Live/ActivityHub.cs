@@ -10,6 +10,9 @@ namespace Web.Live;
 /// returned as an answer and never thrown; <see cref="HubGuard"/> turns any exception into a refusal without details.
 /// </summary>
 /// <remarks>
+/// A room is a gathering (a meeting) or a chat, and <c>gathering</c> is its id. <c>seq</c> is the sequence number of an entry in
+/// the room's log. <c>clientId</c> is an idempotency key, and <c>needsSeat</c> requires that the connection has joined the room.
+/// Arguments are nullable because clients may send anything; <c>Shape.Short</c> turns one into a string of bounded length.
 /// The events are declared in <see cref="IActivityClient"/>. They are encoded once and written straight to the connections,
 /// so <see cref="Hub.Clients"/> and <see cref="Hub.Groups"/> are not supported.
 /// </remarks>
@@ -31,6 +34,7 @@ public sealed class ActivityHub(
     public Task<IHubAnswer> Arrive(string? gathering, ArriveRequest? request) =>
         arrival.Arrive(Caller, gathering, request);
 
+    /// <summary>Joins a room. To resume, a client passes the log's version (<paramref name="epoch"/>) and the last entry that it has.</summary>
     public Task<IHubAnswer> Join(string? gathering, string? epoch, long? lastSeq) =>
         arrival.Join(Caller, gathering, epoch, lastSeq, watching: false);
 
@@ -138,6 +142,7 @@ public sealed class ActivityHub(
     public Task<IHubAnswer> Excuse(string? gathering, string? member, string? reason) =>
         rooms.Send(Caller, gathering, actor => new ExcuseMember(actor, Shape.Short(member), Shape.Short(reason)));
 
+    /// <summary>Notifies the members who are still absent once more.</summary>
     public Task<IHubAnswer> SummonAgain(string? gathering) =>
         rooms.Send(Caller, gathering, static actor => new SummonAgain(actor));
 
@@ -192,6 +197,7 @@ public sealed class ActivityHub(
 
     // The floor, which is the right to speak
 
+    /// <summary>Asks for the floor. <paramref name="order"/> marks the request as a point of order.</summary>
     public Task<IHubAnswer> RaiseHand(string? gathering, bool order) =>
         rooms.Send(Caller, gathering, actor => new RaiseHand(actor, order), needsSeat: true);
 
@@ -240,6 +246,7 @@ public sealed class ActivityHub(
     public Task<IHubAnswer> FindOpinion(string? gathering, string? opinion) =>
         rounds.FindOpinion(Caller, gathering, opinion);
 
+    /// <summary>Returns the caller's view of the round, with opinions that resemble the draft in <paramref name="typed"/>.</summary>
     public Task<IHubAnswer> LookAtRound(string? gathering, int round, string? typed) =>
         rounds.Send(Caller, gathering, actor => new ViewRound(actor, round, Shape.Short(typed)));
 
@@ -258,6 +265,7 @@ public sealed class ActivityHub(
     public Task<IHubAnswer> WithdrawOpinion(string? gathering, int round, string? opinion) =>
         rounds.Send(Caller, gathering, actor => new WithdrawOpinion(actor, round, Shape.Short(opinion)));
 
+    /// <summary>Gives the caller the next opinion to judge.</summary>
     public Task<IHubAnswer> DealOpinion(string? gathering, int round, bool more) =>
         rounds.Send(Caller, gathering, actor => new DealOpinion(actor, round, more));
 
@@ -301,8 +309,10 @@ public sealed class ActivityHub(
         return Completed(new Done());
     }
 
+    /// <summary>Reports that a page has shown the gathering's notifications up to the Unix milliseconds <paramref name="until"/>.</summary>
     public Task<IHubAnswer> Shown(string? gathering, long until) => pages.MarkSummonsShown(Caller, gathering, until);
 
+    /// <summary>Reports that a study item is being viewed or, with <paramref name="heard"/>, that its sound or video is playing.</summary>
     public Task<IHubAnswer> Reading(string? item, bool heard) => pages.RecordReading(Caller, item, heard);
 
     private static Task<IHubAnswer> Completed(IHubAnswer answer) => Task.FromResult(answer);

@@ -33,7 +33,7 @@ public sealed class HubGuard(HubConnections connections, LiveMeter meter, ILogge
         if (answer is IHubAnswer { Refusal: { } refusal })
         {
             meter.Refusal(refusal.Rule);
-            Count(invocationContext);
+            CountErrorAgainstBudget(invocationContext);
         }
 
         return answer;
@@ -43,11 +43,11 @@ public sealed class HubGuard(HubConnections connections, LiveMeter meter, ILogge
         connections.Find(call.Context.ConnectionId)?.Scopes is not { } scopes
         || (TokenAccess.Live.TryGetValue(call.HubMethodName, out var needed) && scopes.Contains(needed));
 
-    private void Count(HubInvocationContext invocationContext)
+    private void CountErrorAgainstBudget(HubInvocationContext invocationContext)
     {
-        if (connections.Find(invocationContext.Context.ConnectionId) is { } me && me.Errors.CountError())
+        if (connections.Find(invocationContext.Context.ConnectionId) is { } connection && connection.Errors.CountError())
         {
-            connections.CloseWithBye(me, ByeCode.TooManyErrors);
+            connections.CloseWithBye(connection, ByeCode.TooManyErrors);
         }
     }
 }

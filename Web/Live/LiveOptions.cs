@@ -17,7 +17,7 @@ public sealed class LiveOptions : ISocketOptions
     public bool IsInCluster { get; internal set; }
 
     /// <summary>
-    /// How long a person's standing (category, node, offices) is believed after it was read. Default 1 minute. A change
+    /// How long a person's rights (category, organisation, offices) are cached after a read. Default 1 minute. A change
     /// of rights ends it sooner. 0 reads it at every command.
     /// </summary>
     public TimeSpan ActorTrust { get; set; } = TimeSpan.FromMinutes(1);

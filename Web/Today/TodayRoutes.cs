@@ -36,17 +36,17 @@ public sealed class TodayRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var studies = await parts.IsOn(OptionalPart.Study);
+        var isStudyOn = await parts.IsOn(OptionalPart.Study);
         return Answers.Found(
             await Reads.Together(async () =>
             {
                 var now = gatherings.Read(acting, cancellation);
-                var week = studies
+                var week = isStudyOn
                     ? study.Week(acting, null, cancellation)
                     : Task.FromResult(StudyWeek.None(parts.Today));
-                var talk = chats.Read(acting.Actor.Member, cancellation);
-                var requested = censuses.Own(acting.Actor.Member, cancellation);
-                return await now is { } found ? new TodayView(found, await week, await talk, await requested) : null;
+                var ownChats = chats.Read(acting.Actor.Member, cancellation);
+                var ownCensuses = censuses.Own(acting.Actor.Member, cancellation);
+                return await now is { } found ? new TodayView(found, await week, await ownChats, await ownCensuses) : null;
             })
         );
     }
@@ -63,20 +63,20 @@ public sealed class TodayRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        var pays = await parts.IsOn(OptionalPart.Dues);
+        var areDuesOn = await parts.IsOn(OptionalPart.Dues);
         var state = grains.GetCachedGrain<IOwnStateGrain>(acting.Actor.Member).Read();
         return await Reads.Together(async () =>
         {
-            var news = notices.Read(acting, cancellation);
-            var threads = consultations.Read(acting.Actor.Member, cancellation);
+            var ownNotices = notices.Read(acting, cancellation);
+            var ownConsultations = consultations.Read(acting.Actor.Member, cancellation);
             var unread = chats.Read(acting.Actor.Member, state, cancellation);
-            var moves = transfers.Read(acting, cancellation);
-            var owed = pays ? dues.Own(acting) : Task.FromResult(DuesView.None(acting.Actor.Name, parts.Today));
+            var ownTransfers = transfers.Read(acting, cancellation);
+            var owed = areDuesOn ? dues.Own(acting) : Task.FromResult(DuesView.None(acting.Actor.Name, parts.Today));
             return new TodayCardsView(
                 OwnStateView.From(await state),
-                await news,
-                await threads,
-                await moves,
+                await ownNotices,
+                await ownConsultations,
+                await ownTransfers,
                 await owed,
                 await unread
             );

@@ -9,9 +9,9 @@ using Web.Hosting;
 namespace Web.Live;
 
 /// <summary>
-/// Rejects requests for a live connection as busy when <see cref="SocketAdmission"/> has no room for them, or when this
-/// node is cut off from the cluster. It checks the IP address before any costly work, and checks again after
-/// authentication.
+/// Limits new connections to the SignalR hub. A request is rejected as busy if this web node is cut off from the cluster, or if it exceeds
+/// a limit of <see cref="SocketAdmission"/>. The limits are checked before any costly work. Only clients that pass authentication then use
+/// up the node's shared rate of handshakes.
 /// </summary>
 public sealed class AdmissionMiddleware(
     RequestDelegate next,
@@ -22,7 +22,7 @@ public sealed class AdmissionMiddleware(
 {
     public async Task InvokeAsync(HttpContext context)
     {
-        // A polling client was admitted when it negotiated.
+        // Other paths are not limited here, and a long-polling client was admitted at its negotiate request.
         if (!context.Request.Path.StartsWithSegments(OwnOrigin.LivePath) || OwnOrigin.IsPoll(context.Request))
         {
             await next(context);
@@ -32,38 +32,45 @@ public sealed class AdmissionMiddleware(
         var address = Throttle.AddressOf(context);
         if (readiness.IsCutOff)
         {
-            await TurnAway(context, "cut-off");
+            await RejectAsBusy(context, metricReason: "cut-off");
+            return;
         }
-        else if (!admission.TryBeginHandshake(address))
-        {
-            await TurnAway(context, "rate");
-        }
-        else if (!admission.TryEnter(address))
-        {
-            await TurnAway(context, "address");
-        }
-        else
-        {
-            try
-            {
-                // The authentication middleware later reuses this result.
-                if ((await context.AuthenticateAsync()).Succeeded && !admission.TryAdmitAuthenticated(address))
-                {
-                    await TurnAway(context, "rate");
-                    return;
-                }
 
-                await next(context);
-            }
-            finally
+        // This limits the handshakes per second, both of the IP address and of the whole node.
+        if (!admission.TryBeginHandshake(address))
+        {
+            await RejectAsBusy(context, metricReason: "rate");
+            return;
+        }
+
+        // This takes one of the address's connection slots, which the finally block gives back.
+        if (!admission.TryEnter(address))
+        {
+            await RejectAsBusy(context, metricReason: "address");
+            return;
+        }
+
+        try
+        {
+            // The authentication middleware reuses this result. A request that fails here goes on, and authorization rejects it.
+            var authentication = await context.AuthenticateAsync();
+            if (authentication.Succeeded && !admission.TryAdmitAuthenticated(address))
             {
-                Leave(context, address);
+                await RejectAsBusy(context, metricReason: "rate");
+                return;
             }
+
+            await next(context);
+        }
+        finally
+        {
+            ReleaseSlot(context, address);
         }
     }
 
-    // A socket outlives its request, and counts for its address until the connection ends.
-    private void Leave(HttpContext context, string address)
+    // Gives the address's slot back: at once for an ordinary request, but for a WebSocket, which outlives its request, only when
+    // the connection ends.
+    private void ReleaseSlot(HttpContext context, string address)
     {
         if (context.Response.StatusCode != StatusCodes.Status101SwitchingProtocols)
         {
@@ -74,18 +81,18 @@ public sealed class AdmissionMiddleware(
         context
             .Features.GetRequiredFeature<IConnectionCompleteFeature>()
             .OnCompleted(
-                held =>
+                addressState =>
                 {
-                    admission.Leave((string)held);
+                    admission.Leave((string)addressState);
                     return Task.CompletedTask;
                 },
                 address
             );
     }
 
-    private Task TurnAway(HttpContext context, string reason)
+    private Task RejectAsBusy(HttpContext context, string metricReason)
     {
-        meter.TurnedAway(reason);
+        meter.TurnedAway(metricReason);
         return Answers.Write(context, CommonRefusals.Busy, retryAfter: SocketAdmission.RetryAfter());
     }
 }

@@ -5,18 +5,17 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// The priority lanes of the <see cref="AdmissionQueue"/>. Arrivals that are further along go first, so that what was
-/// begun gets finished.
+/// The priority lanes of the <see cref="AdmissionQueue"/>, highest first. A client may wait at several steps: the TLS handshake, the loaded
+/// page and the joining of a room. Clients that are further along go first, so that what was begun gets finished.
 /// </summary>
 public enum Lane
 {
     /// <summary>
-    /// The handshake of a browser that was here a moment ago, such as the chair's. It alternates with
-    /// <see cref="Socket"/>.
+    /// The TLS handshake of a browser that was here a moment ago, such as the meeting chair's. It alternates with <see cref="Socket"/>.
     /// </summary>
     Returning,
 
-    /// <summary>The handshake of a live socket, or of a program.</summary>
+    /// <summary>The TLS handshake of a WebSocket, or of a program that uses the API.</summary>
     Socket,
 
     /// <summary>A connected page that wants to join a room.</summary>
@@ -25,7 +24,7 @@ public enum Lane
     /// <summary>A page that has loaded, and has yet to open its socket.</summary>
     Page,
 
-    /// <summary>A browser that has had its handshake, and has yet to load the page.</summary>
+    /// <summary>A browser that has had its handshake, and is shown the <see cref="WaitingPage"/> until it may load the real page.</summary>
     Anteroom,
 
     /// <summary>A browser's first handshake.</summary>
@@ -46,12 +45,13 @@ public enum Lane
 [SuppressMessage("Naming", "CA1711", Justification = "It is a queue, although no collection.")]
 public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int cores, Func<Task> afterOtherWork)
 {
-    /// <summary>A batch shares its reads and commits, but a larger one would make the chair wait.</summary>
+    /// <summary>
+    /// The usual batch size per core. The clients of a batch share reads and commits, but a larger batch would delay the meeting's chair.
+    /// </summary>
     public const int PassesPerCore = 24;
 
     /// <summary>
-    /// However busy the node is, each core admits one client this often. An admission step costs less than half of this
-    /// time.
+    /// However busy the node is, each core admits one client this often on average. Serving an admitted client takes less than half of it.
     /// </summary>
     public static readonly TimeSpan MaxPassInterval = TimeSpan.FromMilliseconds(10);
 
@@ -64,19 +64,19 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
     /// </summary>
     public static readonly TimeSpan Overdue = TimeSpan.FromSeconds(15);
 
-    /// <summary>The share of the handshake rate for new pages. The rest is left for reconnects.</summary>
+    /// <summary>Pages are admitted at this share of the permitted rate of WebSocket handshakes. The rest is left for reconnects.</summary>
     private const double ShareOfSockets = 0.9;
 
-    /// <summary>Pages may pass in a burst of this many seconds' worth of their rate.</summary>
+    /// <summary>The size of the token bucket for pages, in seconds' worth of their rate.</summary>
     private const double BurstSeconds = 0.1;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(2);
 
     private readonly Lock _gate = new();
     private readonly Queue<Waiter>[] _lanes = [.. Enum.GetValues<Lane>().Select(static _ => new Queue<Waiter>())];
     private bool _isAdmitting;
-    private bool _wasReturning;
-    private double _pagesSpent;
-    private long _filledAt = time.GetTimestamp();
+    private bool _wasLastLaneReturning;
+    private double _pageTokensSpent;
+    private long _tokensRefilledAt = time.GetTimestamp();
 
     public int Waiting => _lanes.Sum(static lane => lane.Count);
 
@@ -110,8 +110,8 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
         return waiter.Task;
     }
 
-    // Waits until the thread pool is idle, because work leads to more work, which would otherwise queue behind new
-    // arrivals at every step.
+    // Waits until the thread pool is idle and live audio is on time, but no longer than a batch may take. One yield is not enough: work
+    // leads to more work, which would queue behind new arrivals at every step.
     private static async Task AfterOtherWorkAsync(Pace pace)
     {
         var began = Stopwatch.GetTimestamp();
@@ -129,66 +129,103 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
 
     private async Task AdmitUntilEmptyAsync()
     {
-        for (var owed = 0.0; LetSomePass((int)Math.Clamp(owed, PassesPerCore, MaxPasses) * cores) is { } passed; )
+        var passesPerCore = PassesPerCore;
+        while (TryAdmitBatch(passesPerCore * cores, out var admitted))
         {
             var began = time.GetTimestamp();
-            await (passed > 0 ? afterOtherWork() : Task.Delay(MaxPassInterval, time));
-            owed = time.GetElapsedTime(began) / MaxPassInterval;
+            // If nobody was admitted, any clients that still wait are pages, held back by their rate limit.
+            await (admitted > 0 ? afterOtherWork() : Task.Delay(MaxPassInterval, time));
+            // A long wait makes the next batch larger, to keep up the minimum rate.
+            var passesOwed = time.GetElapsedTime(began) / MaxPassInterval;
+            passesPerCore = (int)Math.Clamp(passesOwed, PassesPerCore, MaxPasses);
         }
     }
 
-    /// <summary>Admits a batch and returns its size: null if nobody waits, 0 if pages must wait.</summary>
-    private int? LetSomePass(int max)
+    /// <summary>Admits up to <paramref name="batchSize"/> clients. Returns false, and marks the loop as ended, if nobody waits.</summary>
+    private bool TryAdmitBatch(int batchSize, out int admitted)
     {
+        admitted = 0;
         lock (_gate)
         {
             if (Waiting == 0)
             {
                 _isAdmitting = false;
-                return null;
+                return false;
             }
 
-            var passed = 0;
-            while (passed < max && NextLane(isLast: passed == max - 1) is { } lane)
+            while (admitted < batchSize && ChooseLane(isLastInBatch: admitted == batchSize - 1) is { } lane)
             {
                 var waiter = _lanes[(int)lane].Dequeue();
                 waiter.SetResult();
-                _wasReturning = lane == Lane.Returning;
-                passed += waiter.IsGone ? 0 : 1;
+                _wasLastLaneReturning = lane == Lane.Returning;
+                admitted += waiter.IsGone ? 0 : 1;
             }
 
-            return passed;
+            return true;
         }
     }
 
-    // The last place in a batch is not given to overdue handshakes, so that the lane of pages always moves.
-    private Lane? NextLane(bool isLast) =>
-        First(Lane.Returning) is not null && !(_wasReturning && First(Lane.Socket) is not null) ? Lane.Returning
-        : First(Lane.Socket) is not null ? Lane.Socket
-        : First(Lane.Seat) is not null ? Lane.Seat
-        : !isLast && First(Lane.New) is { } oldest && time.GetElapsedTime(oldest.CameAt) >= Overdue ? Lane.New
-        : First(Lane.Page) is not null && TrySpendPage() ? Lane.Page
-        : First(Lane.Anteroom) is not null ? Lane.Anteroom
-        : First(Lane.New) is not null ? Lane.New
-        : null;
+    /// <summary>Returns the lane to admit from next, or null if nobody may pass now. Choosing a page spends one of its tokens.</summary>
+    private Lane? ChooseLane(bool isLastInBatch)
+    {
+        var isSocketsTurn = _wasLastLaneReturning && HasWaiters(Lane.Socket);
+        if (HasWaiters(Lane.Returning) && !isSocketsTurn)
+        {
+            return Lane.Returning;
+        }
 
-    private Waiter? First(Lane lane) => _lanes[(int)lane].TryPeek(out var first) ? first : null;
+        if (FirstWithWaiters(Lane.Socket, Lane.Seat) is { } furtherAlong)
+        {
+            return furtherAlong;
+        }
 
-    // Pages are rate-limited here, because a page's socket comes a round trip later, when SocketAdmission could only
-    // refuse it.
-    private bool TrySpendPage()
+        // Overdue handshakes go before pages, except for the last place in a batch, so that the lane of pages always moves.
+        if (!isLastInBatch && HasOverdueHandshake())
+        {
+            return Lane.New;
+        }
+
+        if (HasWaiters(Lane.Page) && TrySpendPageToken())
+        {
+            return Lane.Page;
+        }
+
+        return FirstWithWaiters(Lane.Anteroom, Lane.New);
+    }
+
+    private Lane? FirstWithWaiters(params ReadOnlySpan<Lane> lanes)
+    {
+        foreach (var lane in lanes)
+        {
+            if (HasWaiters(lane))
+            {
+                return lane;
+            }
+        }
+
+        return null;
+    }
+
+    private bool HasWaiters(Lane lane) => _lanes[(int)lane].Count > 0;
+
+    private bool HasOverdueHandshake() =>
+        _lanes[(int)Lane.New].TryPeek(out var oldest) && time.GetElapsedTime(oldest.CameAt) >= Overdue;
+
+    // A token bucket limits the rate of pages; a rate of 0 means no limit. Pages are held back here, because a page opens its
+    // WebSocket a round trip later, and SocketAdmission could then only refuse it.
+    private bool TrySpendPageToken()
     {
         var (now, rate) = (time.GetTimestamp(), ShareOfSockets * options.HandshakesPerCore * cores);
-        _pagesSpent = Math.Max(0, _pagesSpent - (rate * time.GetElapsedTime(_filledAt, now).TotalSeconds));
-        _filledAt = now;
+        _pageTokensSpent = Math.Max(0, _pageTokensSpent - (rate * time.GetElapsedTime(_tokensRefilledAt, now).TotalSeconds));
+        _tokensRefilledAt = now;
         if (rate == 0)
         {
             return true;
         }
 
-        var hasRoom = _pagesSpent < rate * BurstSeconds;
-        _pagesSpent += hasRoom ? 1 : 0;
-        return hasRoom;
+        var hasToken = _pageTokensSpent < rate * BurstSeconds;
+        _pageTokensSpent += hasToken ? 1 : 0;
+        return hasToken;
     }
 
     private sealed class Waiter(long cameAt, CancellationToken gone)

@@ -13,7 +13,7 @@ public sealed class ArrivalService(
     HubConnections connections,
     RelayDirectory relays,
     ActorReader actors,
-    WaitingLine line,
+    WaitingLine waitingLine,
     Pace pace,
     Departures departures,
     RunningGatheringsCache running,
@@ -36,13 +36,14 @@ public sealed class ArrivalService(
         };
     }
 
-    /// <summary>Waits for the caller's turn in a crowd, and then greets, joins and starts the sound as requested.</summary>
+    /// <summary>Waits in the admission queue, which paces a crowd of arrivals, and then greets, joins and starts the sound as requested.</summary>
     public Task<IHubAnswer> Arrive(LiveConnection caller, string? gathering, ArriveRequest? request) =>
         Shape.Id(gathering) && RequestShape.IsSoundForm(request?.Listen)
             ? caller.RunJoinOrLeave(() => WaitAndEnter(caller, gathering, request))
             : Task.FromResult<IHubAnswer>(new Joined { Refusal = CommonRefusals.Invalid });
 
-    /// <summary>Joins a room. A client that reconnects passes the epoch and sequence number that it has reached.</summary>
+    /// <summary>Joins a room. A client that reconnects passes the epoch (version of the room's log) and its last sequence number.</summary>
+    /// <param name="watching">Whether an officer follows the room from the console.</param>
     public Task<IHubAnswer> Join(
         LiveConnection caller,
         string? gathering,
@@ -58,7 +59,7 @@ public sealed class ArrivalService(
     {
         if (!caller.Gone)
         {
-            await line.WaitForTurn(caller.Actor, gathering, Lane.Seat);
+            await waitingLine.WaitForTurn(caller.Actor, gathering, Lane.Seat);
         }
 
         if (caller.Gone)
@@ -68,7 +69,7 @@ public sealed class ArrivalService(
 
         // The greeting comes first, so that its failure leaves no seat of which the client knows nothing.
         var welcome = request?.Hello is null ? null : await Greet(caller, request.Hello);
-        var answer = await Enter(caller, gathering, null, null, watching: false);
+        var answer = await Enter(caller, gathering, epoch: null, lastSeq: null, watching: false);
         if (answer is not Joined { Refusal: null } joined || caller.Gone)
         {
             return answer;
@@ -115,6 +116,7 @@ public sealed class ArrivalService(
             return new Joined { Refusal = entered.Refusal ?? CommonRefusals.Busy };
         }
 
+        // An idle relay may end while the connection joins it. The second attempt then starts a new one.
         for (var attempt = 0; attempt < 2 && !caller.Gone; attempt++)
         {
             if (await relays.Open(gathering) is not { } relay)
@@ -122,8 +124,8 @@ public sealed class ArrivalService(
                 return new Joined { Refusal = GatheringRefusals.NotOpen };
             }
 
-            var withheld = await unnamed.For(relay.Room.Info!, relay.Room.Proceedings, actor);
-            if (await relay.Join(caller, entrance, epoch, lastSeq, watching, withheld) is { } joined)
+            var withheldNames = await unnamed.For(relay.Room.Info!, relay.Room.Proceedings, actor);
+            if (await relay.Join(caller, entrance, epoch, lastSeq, watching, withheldNames) is { } joined)
             {
                 // The member's rights may have changed while there was no seat to review.
                 joined.Seat!.CheckedActor = actor;

@@ -26,6 +26,7 @@ public static class ClientHello
             return received.Length > TypeAndVersion + sizeof(short) + MaxRecord ? Lane.New : null;
         }
 
+        // Skip the session id, the cipher suites and the compression methods. A vector is a run of bytes after its length.
         reader = new SequenceReader<byte>(record);
         return
             reader.TryReadExact(BeforeSessionId, out _)
@@ -49,9 +50,8 @@ public static class ClientHello
                 && new SequenceReader<byte>(data).TryReadTo(out ReadOnlySequence<byte> _, "\u0002h2"u8);
         }
 
-        return !offersHttp2 ? Lane.Socket
-            : resumes ? Lane.Returning
-            : Lane.New;
+        var browserLane = resumes ? Lane.Returning : Lane.New;
+        return offersHttp2 ? browserLane : Lane.Socket;
     }
 
     private static bool TryReadVector(ref SequenceReader<byte> reader, out ReadOnlySequence<byte> vector)

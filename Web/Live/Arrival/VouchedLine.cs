@@ -33,6 +33,7 @@ public sealed class VouchedLine(EntranceWaits waits, TimeProvider time) : IVouch
         finally
         {
             _places.Release();
+            // The place is the URL to which the sign-in leads.
             if (place.Split('/', '?', '#') is ["", "room", var gathering, ..] && Shape.Id(gathering))
             {
                 waits.RecordWait(gathering, member, since).Ignore();

@@ -18,7 +18,7 @@ public sealed class WaitingLine(AdmissionQueue admission, RelayDirectory relays,
         var since = time.GetUtcNow() - waited;
         if (relays.Find(gathering)?.Room is { } room && Leads(actor, room))
         {
-            return NoteAfter(Task.CompletedTask);
+            return RecordWaitAfter(Task.CompletedTask);
         }
 
         lock (_places)
@@ -26,14 +26,15 @@ public sealed class WaitingLine(AdmissionQueue admission, RelayDirectory relays,
             var place = _places.GetValueOrDefault(actor.Member);
             if (place is null || place.Turn.IsCompleted)
             {
+                // A member who has already had their turn for this gathering does not queue again.
                 var turn = place?.Gathering == gathering ? Task.CompletedTask : admission.PassAsync(lane);
-                _places[actor.Member] = place = new Place(gathering, NoteAfter(turn));
+                _places[actor.Member] = place = new Place(gathering, RecordWaitAfter(turn));
             }
 
             return place.Turn;
         }
 
-        async Task NoteAfter(Task turn)
+        async Task RecordWaitAfter(Task turn)
         {
             await turn;
             waits.RecordWait(gathering, actor.Member, since).Ignore();

@@ -6,7 +6,7 @@ namespace Web.Live;
 /// </summary>
 public sealed class ErrorBudget(TimeProvider time)
 {
-    /// <summary>Errors in a window before the connection is closed with <c>too-many-errors</c>.</summary>
+    /// <summary>The number of errors in one window at which the connection is closed with <c>too-many-errors</c>.</summary>
     public const int MaxErrors = 20;
 
     /// <summary>The most messages of any kind in a window. More are treated like too many errors.</summary>
@@ -20,6 +20,7 @@ public sealed class ErrorBudget(TimeProvider time)
 
     public bool IsSpent { get; private set; }
 
+    /// <summary>Counts an error. Like <see cref="CountMessage"/>, it returns true if the budget is now spent.</summary>
     public bool CountError() => Add(errors: 1, messages: 0);
 
     public bool CountMessage() => Add(errors: 0, messages: 1);

@@ -40,8 +40,10 @@ public sealed partial class HubConnections(
     private readonly Lock _gate = new();
     private readonly Dictionary<string, List<LiveConnection>> _byMember = new(StringComparer.Ordinal);
     private int _arriving;
-    private long _drain;
-    private long _stuckFrom;
+
+    /// <summary>The milliseconds that connections get to leave while the node is stopping, or 0 before that.</summary>
+    private long _drainMilliseconds;
+    private long _nextStuckScanAt;
     private long _newsAt = time.Milliseconds();
 
     /// <summary>Raised when a member's first device connects (true) or the last leaves (false).</summary>
@@ -83,7 +85,7 @@ public sealed partial class HubConnections(
     {
         lock (_gate)
         {
-            return _byMember.TryGetValue(member, out var own) ? [.. own] : [];
+            return _byMember.TryGetValue(member, out var ofMember) ? [.. ofMember] : [];
         }
     }
 
@@ -156,19 +158,19 @@ public sealed partial class HubConnections(
     {
         _all[live.Id] = live;
         LiveConnection? oldest = null;
-        bool first;
+        bool isFirstDevice;
         lock (_gate)
         {
-            if (!_byMember.TryGetValue(live.Member, out var own))
+            if (!_byMember.TryGetValue(live.Member, out var ofMember))
             {
-                _byMember[live.Member] = own = [];
+                _byMember[live.Member] = ofMember = [];
             }
 
-            first = !live.IsProgram && own.TrueForAll(static c => c.IsProgram);
-            own.Add(live);
-            // Programs are counted apart, so that none pushes its owner's phone out.
-            var alike = own.Where(c => c.CutAt == 0 && c.IsProgram == live.IsProgram);
-            oldest = alike.Count() > MaxConnections ? alike.First() : null;
+            isFirstDevice = !live.IsProgram && ofMember.TrueForAll(static c => c.IsProgram);
+            ofMember.Add(live);
+            // Programs (API tokens) are counted apart, so that none pushes its owner's phone out. CutAt is 0 unless it is closing.
+            var openOfSameKind = ofMember.Where(c => c.CutAt == 0 && c.IsProgram == live.IsProgram);
+            oldest = openOfSameKind.Count() > MaxConnections ? openOfSameKind.First() : null;
         }
 
         meter.Connection(1);
@@ -177,7 +179,7 @@ public sealed partial class HubConnections(
             DeviceConnected?.Invoke(live);
         }
 
-        if (first)
+        if (isFirstDevice)
         {
             MemberChanged?.Invoke(live, true);
         }
@@ -187,7 +189,7 @@ public sealed partial class HubConnections(
             CloseWithBye(oldest, ByeCode.TooManyConnections);
         }
 
-        if (Volatile.Read(ref _drain) is > 0 and var within)
+        if (Volatile.Read(ref _drainMilliseconds) is > 0 and var within)
         {
             CloseWithBye(live, ByeCode.Draining, within);
         }
@@ -199,7 +201,7 @@ public sealed partial class HubConnections(
     /// </summary>
     public void Drain(long within)
     {
-        Volatile.Write(ref _drain, within);
+        Volatile.Write(ref _drainMilliseconds, within);
         foreach (var live in _all.Values)
         {
             CloseWithBye(live, ByeCode.Draining, within);
@@ -244,21 +246,21 @@ public sealed partial class HubConnections(
             }
         }
 
-        if (now >= _stuckFrom)
+        if (now >= _nextStuckScanAt)
         {
             CloseStuck(now);
         }
     }
 
-    /// <summary>Also notes the earliest time at which another scan can find a stuck write.</summary>
+    /// <summary>Closes the connections whose write is stuck, and notes the earliest time at which another scan can find one.</summary>
     private void CloseStuck(long now)
     {
-        _stuckFrom = now + StuckMilliseconds;
+        _nextStuckScanAt = now + StuckMilliseconds;
         foreach (var live in Each.Where(static live => live.CutAt == 0))
         {
             if (StuckMilliseconds - live.BusyFor(now) is > 0 and var left)
             {
-                _stuckFrom = Math.Min(_stuckFrom, now + left);
+                _nextStuckScanAt = Math.Min(_nextStuckScanAt, now + left);
             }
             else
             {
@@ -271,7 +273,7 @@ public sealed partial class HubConnections(
         }
     }
 
-    /// <summary>Gives up the seats of a connection that is gone.</summary>
+    /// <summary>Takes a connection that is gone out of all the rooms that it had joined.</summary>
     public void Vacate(LiveConnection live)
     {
         foreach (var seat in live.Seats.TakeAll())
@@ -285,12 +287,12 @@ public sealed partial class HubConnections(
     {
         live.Gone = true;
         meter.Connection(-1);
-        bool last;
+        bool wasLastDevice;
         lock (_gate)
         {
-            var own = _byMember.GetValueOrDefault(live.Member, []);
-            last = own.Remove(live) && !live.IsProgram && own.TrueForAll(static c => c.IsProgram);
-            if (own.Count == 0)
+            var ofMember = _byMember.GetValueOrDefault(live.Member, []);
+            wasLastDevice = ofMember.Remove(live) && !live.IsProgram && ofMember.TrueForAll(static c => c.IsProgram);
+            if (ofMember.Count == 0)
             {
                 _byMember.Remove(live.Member);
             }
@@ -298,7 +300,7 @@ public sealed partial class HubConnections(
 
         Vacate(live);
         Left?.Invoke(live);
-        if (last)
+        if (wasLastDevice)
         {
             MemberChanged?.Invoke(live, false);
         }
@@ -307,8 +309,8 @@ public sealed partial class HubConnections(
     // Rejects a connection that was never registered: sends the bye event, waits briefly and aborts.
     private static void Refuse(HubOutlet outlet, ByeCode code)
     {
-        _ = Say();
-        async Task Say()
+        _ = SendByeAndAbort();
+        async Task SendByeAndAbort()
         {
             try
             {

@@ -21,7 +21,7 @@ public sealed class LiveConnection
 
     private readonly Outlet _outlet;
     private readonly TimeProvider _time;
-    private readonly Action _written;
+    private readonly Action _onWriteCompleted;
     private readonly Lock _gate = new();
 
     // Allocated only while something waits, which on most connections is never.
@@ -30,15 +30,15 @@ public sealed class LiveConnection
 
     // The start time of the write in progress plus one, or 0 if there is none. Flag and time are one value, so that no
     // thread sees a write without its start time.
-    private long _busySince;
+    private long _busySincePlusOne;
     private long _cutAt;
-    private Task _lastMove = Task.CompletedTask;
+    private Task _lastJoinOrLeave = Task.CompletedTask;
 
     public LiveConnection(Outlet outlet, string session, Actor actor, TimeProvider time)
     {
         (_outlet, Session, Actor, _time) = (outlet, session, actor, time);
         Errors = new ErrorBudget(time);
-        _written = Written;
+        _onWriteCompleted = OnWriteCompleted;
     }
 
     public string Id => _outlet.Id;
@@ -70,27 +70,29 @@ public sealed class LiveConnection
 
     /// <summary>When the connection will be aborted, in monotonic milliseconds, or 0 if that is not planned.</summary>
     public long CutAt => Volatile.Read(ref _cutAt);
+
+    /// <summary>Whether the connection has ended or was aborted.</summary>
     public bool Gone { get; set; }
 
     /// <summary>Whether its page wants the change notices of <see cref="OpenPages"/>.</summary>
     public bool WatchesPages { get; set; }
 
-    /// <summary>Null until it listens or speaks.</summary>
+    /// <summary>The audio state, which is null until the client listens or speaks.</summary>
     public ConnectionVoice? Voice { get; set; }
     public bool IsOpen => _outlet.IsOpen;
-    public bool IsBusy => Volatile.Read(ref _busySince) != 0;
+    public bool IsBusy => Volatile.Read(ref _busySincePlusOne) != 0;
 
     /// <summary>
     /// Runs a join or leave after the previous one has finished. Hub calls run concurrently, and a leave must not
     /// overtake its join.
     /// </summary>
-    public async Task<T> RunJoinOrLeave<T>(Func<Task<T>> move)
+    public async Task<T> RunJoinOrLeave<T>(Func<Task<T>> joinOrLeave)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        await Interlocked.Exchange(ref _lastMove, done.Task);
+        await Interlocked.Exchange(ref _lastJoinOrLeave, done.Task);
         try
         {
-            return await move();
+            return await joinOrLeave();
         }
         finally
         {
@@ -100,7 +102,7 @@ public sealed class LiveConnection
 
     /// <summary>How many milliseconds the write in progress has taken, or 0 if there is none.</summary>
     public long BusyFor(long now) =>
-        Volatile.Read(ref _busySince) is not 0 and var since ? Math.Max(0, now + 1 - since) : 0;
+        Volatile.Read(ref _busySincePlusOne) is not 0 and var since ? Math.Max(0, now + 1 - since) : 0;
 
     /// <summary>
     /// Starts a write, or returns false if one is in progress. It allocates nothing. <paramref name="now"/> is a recent
@@ -108,12 +110,12 @@ public sealed class LiveConnection
     /// </summary>
     public bool TryWrite(ReadyMessage message, long now)
     {
-        if (!Begin(now))
+        if (!TryMarkBusy(now))
         {
             return false;
         }
 
-        Start(message);
+        StartWrite(message);
         return true;
     }
 
@@ -169,9 +171,9 @@ public sealed class LiveConnection
         }
     }
 
-    private bool Begin(long now) => Interlocked.CompareExchange(ref _busySince, now + 1, 0) == 0;
+    private bool TryMarkBusy(long now) => Interlocked.CompareExchange(ref _busySincePlusOne, now + 1, 0) == 0;
 
-    private void Start(ReadyMessage message)
+    private void StartWrite(ReadyMessage message)
     {
         try
         {
@@ -181,7 +183,7 @@ public sealed class LiveConnection
             var awaiter = _write.GetAwaiter();
             if (!awaiter.IsCompleted)
             {
-                awaiter.UnsafeOnCompleted(_written);
+                awaiter.UnsafeOnCompleted(_onWriteCompleted);
                 return;
             }
 
@@ -192,10 +194,10 @@ public sealed class LiveConnection
             Abort();
         }
 
-        End();
+        EndWrite();
     }
 
-    private void Written()
+    private void OnWriteCompleted()
     {
         try
         {
@@ -206,14 +208,14 @@ public sealed class LiveConnection
             Abort();
         }
 
-        End();
+        EndWrite();
     }
 
-    private void End()
+    private void EndWrite()
     {
         _write = default;
         // This is a memory fence, so the check below sees any message that was queued while the connection was busy.
-        Interlocked.Exchange(ref _busySince, 0);
+        Interlocked.Exchange(ref _busySincePlusOne, 0);
         if (Volatile.Read(ref _waiting) is not null)
         {
             Flush();
@@ -222,20 +224,20 @@ public sealed class LiveConnection
 
     private void Flush()
     {
-        while (Volatile.Read(ref _waiting) is not null && Begin(_time.Milliseconds()))
+        while (Volatile.Read(ref _waiting) is not null && TryMarkBusy(_time.Milliseconds()))
         {
-            if (Next() is { } next)
+            if (DequeueWaiting() is { } next)
             {
-                Start(next);
+                StartWrite(next);
             }
             else
             {
-                Interlocked.Exchange(ref _busySince, 0);
+                Interlocked.Exchange(ref _busySincePlusOne, 0);
             }
         }
     }
 
-    private ReadyMessage? Next()
+    private ReadyMessage? DequeueWaiting()
     {
         lock (_gate)
         {

@@ -24,10 +24,18 @@ internal sealed class CameraShare
     {
         _screenRate *= Math.Exp((_measured.At - now) / MeanMilliseconds);
         _screenRate += Math.Max(0, screenBytes - _measured.Bytes) * 1_000 / MeanMilliseconds;
-        _screenRate = screenBytes == 0 ? 0 : _screenRate;
+        if (screenBytes == 0)
+        {
+            _screenRate = 0;
+        }
+
         _measured = (now, screenBytes);
         var share = (int)((rate - _screenRate) / Math.Max(1, cameras));
-        _pausedUntil = share < MinRate && cameras > 0 ? now + PauseMilliseconds : _pausedUntil;
+        if (share < MinRate && cameras > 0)
+        {
+            _pausedUntil = now + PauseMilliseconds;
+        }
+
         return now < _pausedUntil ? 0 : Math.Max(MinRate, share);
     }
 }

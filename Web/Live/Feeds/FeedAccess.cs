@@ -34,7 +34,7 @@ public sealed class FeedAccess(
                 .Select(it => it.Seats.Find(id))
                 .FirstOrDefault(static seat => seat is not null);
 
-        // In a cluster their seat may be on another node.
+        // In a cluster the member's seat (joined hub connection) may be on another node, so the room's grain is asked.
         async Task<Refusal?> Authorize() =>
             await sessions.FindAsync(session, CancellationToken.None) is null
             || await actors.Find(member) is not { } actor
@@ -46,19 +46,23 @@ public sealed class FeedAccess(
     public FeedPass ForOfficer(string id, HttpContext context)
     {
         var (member, session) = (context.User.Member(), context.User.Session());
-        return new FeedPass(id, $"wall {member}", NoSeat, async () => await sessions.FindAsync(
-                session,
-                CancellationToken.None
-            )
-                is null
-                ? CommonRefusals.NotFound
-                : await gatherings.Open(id, member, CancellationToken.None) switch
-                {
-                    null => CommonRefusals.NotFound,
-                    { Officer: false } => RightRefusals.OfficerOnly,
-                    { Gathering.Terms.State: not GatheringState.Open } => GatheringRefusals.NotOpen,
-                    _ => await logs.Authorize(id, member),
-                }) { IsHall = true };
+        return new FeedPass(id, $"wall {member}", NoSeat, Authorize) { IsHall = true };
+
+        async Task<Refusal?> Authorize()
+        {
+            if (await sessions.FindAsync(session, CancellationToken.None) is null)
+            {
+                return CommonRefusals.NotFound;
+            }
+
+            return await gatherings.Open(id, member, CancellationToken.None) switch
+            {
+                null => CommonRefusals.NotFound,
+                { Officer: false } => RightRefusals.OfficerOnly,
+                { Gathering.Terms.State: not GatheringState.Open } => GatheringRefusals.NotOpen,
+                _ => await logs.Authorize(id, member),
+            };
+        }
     }
 
     /// <summary>

@@ -28,7 +28,7 @@ internal sealed class FeedCache(Feed feed)
 
     private volatile CachedFrame[] _frames = [];
     private volatile bool _wantsKey;
-    private volatile uint _lastChange;
+    private volatile uint _lastChangedFrame;
     private long _keyAt;
     private long _received;
 
@@ -46,7 +46,11 @@ internal sealed class FeedCache(Feed feed)
     {
         var (header, frames) = (FrameHeader.From(frame), _frames);
         Interlocked.Add(ref _received, frame.Length);
-        _lastChange = header.Traits.HasFlag(FrameTraits.Unchanged) ? _lastChange : header.Number;
+        if (!header.Traits.HasFlag(FrameTraits.Unchanged))
+        {
+            _lastChangedFrame = header.Number;
+        }
+
         if (header.IsKey)
         {
             Volatile.Write(ref _keyAt, now);
@@ -54,23 +58,22 @@ internal sealed class FeedCache(Feed feed)
             return;
         }
 
-        _frames =
-            frames is [.., { Through: < MaxBytes } last]
-            && frames.Length < MaxFrames
-            && last.Number + 1 == header.Number
-                ?
-                [
-                    .. frames,
-                    new CachedFrame(header.Number, ReadyMessage.FromBytes(frame), last.Through + frame.Length),
-                ]
-                : [];
+        if (frames is [.., { Through: < MaxBytes } last] && frames.Length < MaxFrames && last.Number + 1 == header.Number)
+        {
+            var cached = new CachedFrame(header.Number, ReadyMessage.FromBytes(frame), last.Through + frame.Length);
+            _frames = [.. frames, cached];
+        }
+        else
+        {
+            _frames = [];
+        }
     }
 
     /// <summary>Whether the picture has changed since that frame, and not merely become sharper.</summary>
-    public bool HasChangedSince(uint? seen) => seen < _lastChange;
+    public bool HasChangedSince(uint? seen) => seen < _lastChangedFrame;
 
     /// <summary>Returns the index of a viewer's next frame. One who is before the key frame skips to it.</summary>
-    /// <param name="seen">The number of the last frame that they were sent.</param>
+    /// <param name="seen">The number of the last frame that they were sent, or null. If it is before the key frame, the offset wraps around.</param>
     public static int Next(CachedFrame[] frames, uint? seen) =>
         frames.Length > 0 && seen - frames[0].Number is { } offset && offset < frames.Length ? (int)offset + 1 : 0;
 
@@ -90,6 +93,7 @@ internal sealed class FeedCache(Feed feed)
         var bytes = seen.Select(it => Next(frames, it))
             .Sum(next => frames[^1].Through - (next == 0 ? -keyBytes : frames[next - 1].Through));
         var isKeyCheaper = bytes > 1.5 * viewers * keyBytes;
+        // If a frame has arrived meanwhile, it may be the key frame, so none is requested.
         _wantsKey |= isKeyCheaper && frames == _frames;
         return isKeyCheaper ? 0 : bytes;
     }
@@ -109,8 +113,8 @@ internal sealed class FeedCache(Feed feed)
             return false;
         }
 
-        var rest = isNewcomer || feed.Kind == FeedKind.Camera ? 1_000 : 10_000;
-        _wantsKey |= frames == _frames && now - Volatile.Read(ref _keyAt) >= rest;
+        var minKeyIntervalMilliseconds = isNewcomer || feed.Kind == FeedKind.Camera ? 1_000 : 10_000;
+        _wantsKey |= frames == _frames && now - Volatile.Read(ref _keyAt) >= minKeyIntervalMilliseconds;
         return true;
     }
 }

@@ -6,7 +6,8 @@ namespace Web.Live;
 /// <summary>
 /// Fans the frames of one room's video feeds (a shared screen and cameras) out to the viewers on this node, within the
 /// traffic budget. It works in rounds, each of which visits every viewer. A viewer who is not ready is skipped, and
-/// nothing is queued for them. Any thread may add frames and viewers; one thread runs the rounds.
+/// nothing is queued for them. A viewer is one browser page, and a "hall" is the page on the screen in the meeting hall. Any thread
+/// may add frames and viewers; one thread runs the rounds.
 /// </summary>
 internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider time)
 {
@@ -16,9 +17,9 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     /// <summary>Idle viewers are written to, so that proxies keep them and dead ones are noticed.</summary>
     private const long KeepAliveMilliseconds = 15_000;
 
-    /// <summary>After this many bytes, plus 8 KB per write, a round yields to voice and messages.</summary>
+    /// <summary>A round yields to voice and messages after this cost: the bytes sent, plus <see cref="WriteOverheadBytes"/> per write.</summary>
     private const int PartBytes = 256 * 1024;
-    private const int WriteBytes = 8 * 1024;
+    private const int WriteOverheadBytes = 8 * 1024;
 
     /// <summary>The most latecomers who are sent a new key frame before everybody else.</summary>
     private const int MaxAwaitingKey = 16;
@@ -37,7 +38,9 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     private volatile FeedViewer[] _halls = [];
     private volatile FeedCache[] _feeds = [];
     private volatile FeedList? _list;
-    private volatile int _rate = int.MaxValue;
+
+    /// <summary>The bytes a second that each viewer can be sent, or <c>int.MaxValue</c> if there is no limit.</summary>
+    private volatile int _ratePerViewer = int.MaxValue;
     private OpenFeeds _open = new(-1, []);
 
     /// <summary>
@@ -59,19 +62,22 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         // A polling viewer whose last poll was marked as behind is still behind.
         viewer.LacksSince =
             _list is { } list && viewer.SentListTag == list.Behind.Tag ? viewer.CameAt - BehindMilliseconds : null;
-        FeedViewer[] own;
+        FeedViewer[] holdersViewers;
         lock (_gate)
         {
-            own = Array.FindAll(_viewers, it => it.Pass.Holder == viewer.Pass.Holder && !it.IsOver);
+            holdersViewers = Array.FindAll(_viewers, it => it.Pass.Holder == viewer.Pass.Holder && !it.IsOver);
             // A new viewer is served next, even in a round that a short budget makes long.
             var next = Math.Min(_next, _viewers.Length);
             _viewers = [.. _viewers[..next], viewer, .. _viewers[next..]];
-            _halls = viewer.Pass.IsHall ? [.. _halls, viewer] : _halls;
+            if (viewer.Pass.IsHall)
+            {
+                _halls = [.. _halls, viewer];
+            }
         }
 
-        if (own.Length >= MaxPerHolder)
+        if (holdersViewers.Length >= MaxPerHolder)
         {
-            own.MinBy(static it => it.CameAt)!.End();
+            holdersViewers.MinBy(static it => it.CameAt)!.End();
         }
     }
 
@@ -121,25 +127,25 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     /// </summary>
     public FeedAudience MeasureAudience()
     {
-        _rate = budget.RatesOf(room)?.ForPictures(_viewers.Length) ?? int.MaxValue;
+        _ratePerViewer = budget.RatesOf(room)?.ForPictures(_viewers.Length) ?? int.MaxValue;
         lock (_gate)
         {
             var screen = Array.Find(_feeds, static it => it.Feed.Kind == FeedKind.Screen);
             var cameras = _feeds.Length - (screen is null ? 0 : 1);
-            var cameraRate = _cameraShare.Measure(_rate, screen?.Received ?? 0, cameras, time.Milliseconds());
+            var cameraRate = _cameraShare.Measure(_ratePerViewer, screen?.Received ?? 0, cameras, time.Milliseconds());
             if (_list is { } list && list.CamerasPaused != (cameraRate == 0))
             {
                 _list = new FeedList(_open, cameraRate == 0);
             }
 
-            FindThoseBehind(screen);
+            QueueViewersBehind(screen);
             var people = _viewers.DistinctBy(static it => it.Pass.Holder).Count();
             var backlog = screen is null ? TimeSpan.Zero : BacklogOf(screen);
-            return new FeedAudience(people, _rate, cameraRate, WantedKeys, backlog);
+            return new FeedAudience(people, _ratePerViewer, cameraRate, WantedKeys, backlog);
         }
     }
 
-    private void FindThoseBehind(FeedCache? screen)
+    private void QueueViewersBehind(FeedCache? screen)
     {
         var now = time.Milliseconds();
         _behind.Clear();
@@ -154,10 +160,11 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         }
     }
 
+    /// <summary>Returns how long it would take to send the average viewer the frames of the screen that they lack.</summary>
     private TimeSpan BacklogOf(FeedCache screen)
     {
         var (viewers, now) = (_viewers, time.Milliseconds());
-        if (_rate == int.MaxValue || viewers.Length == 0)
+        if (_ratePerViewer == int.MaxValue || viewers.Length == 0)
         {
             return TimeSpan.Zero;
         }
@@ -165,7 +172,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         var seen = viewers
             .Where(it => it.IsReady(now) && it.Pass.IsValid(now))
             .Select(it => it.GetLastFrame(screen.Feed));
-        var backlog = TimeSpan.FromSeconds((double)screen.Backlog(seen, viewers.Length) / viewers.Length / _rate);
+        var backlog = TimeSpan.FromSeconds((double)screen.Backlog(seen, viewers.Length) / viewers.Length / _ratePerViewer);
         return backlog < MinBacklog ? TimeSpan.Zero : backlog;
     }
 
@@ -189,7 +196,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         {
             if (_list is { } list && MayBeSent(waiting, now))
             {
-                Notify(waiting, list, now, ref cost);
+                SendFeedList(waiting, list, now, ref cost);
                 waiting.Served();
             }
         }
@@ -217,7 +224,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         return RoundStep.Done;
     }
 
-    /// <summary>False if the budget ran out before the viewer had the screen.</summary>
+    /// <summary>Sends the viewer what they lack, if they are ready. Returns false if the budget ran out before they had the screen.</summary>
     private bool Visit(FeedViewer viewer, long now, ref long cost)
     {
         if (!MayBeSent(viewer, now))
@@ -225,24 +232,24 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
             return true;
         }
 
-        var isWhole = Serve(viewer, now, ref cost);
+        var hasScreen = TrySendAllFeeds(viewer, now, ref cost);
         viewer.Served();
-        return isWhole;
+        return hasScreen;
     }
 
-    private bool Serve(FeedViewer viewer, long now, ref long cost)
+    private bool TrySendAllFeeds(FeedViewer viewer, long now, ref long cost)
     {
         if (_list is not { } list)
         {
             return true;
         }
 
-        Notify(viewer, list, now, ref cost);
+        SendFeedList(viewer, list, now, ref cost);
         foreach (var feed in _feeds)
         {
             if (feed.Feed.Kind == FeedKind.Screen)
             {
-                if (!Serve(viewer, feed, viewer.Pass.IsHall ? Traffic.Hall : Traffic.Stage, now, ref cost))
+                if (!TrySendFeed(viewer, feed, viewer.Pass.IsHall ? Traffic.Hall : Traffic.Stage, now, ref cost))
                 {
                     return false;
                 }
@@ -250,24 +257,24 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
                 if (!feed.HasChangedSince(viewer.GetLastFrame(feed.Feed)))
                 {
                     viewer.LacksSince = null;
-                    Notify(viewer, list, now, ref cost);
+                    SendFeedList(viewer, list, now, ref cost);
                 }
             }
             else if (!list.CamerasPaused && feed.Feed.Member != viewer.Pass.Holder)
             {
-                Serve(viewer, feed, Traffic.Camera, now, ref cost);
+                TrySendFeed(viewer, feed, Traffic.Camera, now, ref cost);
             }
         }
 
         return true;
     }
 
-    private bool Serve(FeedViewer viewer, FeedCache feed, Traffic kind, long now, ref long cost)
+    private bool TrySendFeed(FeedViewer viewer, FeedCache feed, Traffic kind, long now, ref long cost)
     {
         var frames = feed.Frames;
         var seen = viewer.GetLastFrame(feed.Feed);
         var next = FeedCache.Next(frames, seen);
-        if (next == frames.Length || feed.ShouldAwaitKeyFrame(frames, next, isNewcomer: seen is null, _rate, now))
+        if (next == frames.Length || feed.ShouldAwaitKeyFrame(frames, next, isNewcomer: seen is null, _ratePerViewer, now))
         {
             if (seen is null && next < frames.Length && _awaitingKey.Count < MaxAwaitingKey)
             {
@@ -291,7 +298,8 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         return true;
     }
 
-    private void Notify(FeedViewer viewer, FeedList open, long now, ref long cost)
+    /// <summary>Sends the list of open feeds, marked if the viewer is behind, when it has changed or a keep-alive is due.</summary>
+    private void SendFeedList(FeedViewer viewer, FeedList open, long now, ref long cost)
     {
         var list = now - viewer.LacksSince >= BehindMilliseconds ? open.Behind : open;
         if (viewer.SentListTag == list.Tag && now - viewer.SentAt < KeepAliveMilliseconds)
@@ -314,7 +322,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     {
         viewer.Send(message, now);
         viewer.SentAt = now;
-        cost += message.Frame.Length + WriteBytes;
+        cost += message.Frame.Length + WriteOverheadBytes;
     }
 }
 

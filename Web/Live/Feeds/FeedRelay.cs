@@ -17,15 +17,15 @@ internal sealed class FeedRelay(
     ILogger log
 ) : IFeedObserver
 {
-    /// <summary>A send round runs at least this often, for viewers who have become ready meanwhile.</summary>
+    /// <summary>A send round (one pass over all viewers) runs at least this often, for viewers who have become ready meanwhile.</summary>
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(200);
     private const long LeaseMilliseconds = 1_000;
 
     private TaskCompletionSource _signal = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Task _leasing = Task.CompletedTask;
     private long _leasedAt = -LeaseMilliseconds;
-    private int[] _requestedKeys = [];
-    private long _checkedAt;
+    private int[] _requestedKeyFrames = [];
+    private long _passesCheckedAt;
 
     public FeedFan Fan { get; } = new(gathering, budget, time);
 
@@ -101,23 +101,23 @@ internal sealed class FeedRelay(
         Fan.BeginRound();
     }
 
-    /// <summary>Renews the lease if it is due or a key frame is wanted, and the passes that are due.</summary>
+    /// <summary>Renews the lease if it is due or a key frame is wanted, and the viewers' passes (permissions) that are due.</summary>
     private void RenewWhatIsDue(IFeedObserver observer)
     {
         var (now, wanted) = (time.Milliseconds(), Fan.WantedKeys);
-        _requestedKeys = [.. _requestedKeys.Intersect(wanted)];
-        if (_leasing.IsCompleted && (now - _leasedAt >= LeaseMilliseconds || wanted.Length > _requestedKeys.Length))
+        _requestedKeyFrames = [.. _requestedKeyFrames.Intersect(wanted)];
+        if (_leasing.IsCompleted && (now - _leasedAt >= LeaseMilliseconds || wanted.Length > _requestedKeyFrames.Length))
         {
-            (_leasedAt, _requestedKeys) = (now, wanted);
+            (_leasedAt, _requestedKeyFrames) = (now, wanted);
             _leasing = LeaseAsync(observer);
         }
 
-        if (now - _checkedAt < Tick.TotalMilliseconds)
+        if (now - _passesCheckedAt < Tick.TotalMilliseconds)
         {
             return;
         }
 
-        _checkedAt = now;
+        _passesCheckedAt = now;
         foreach (var viewer in Fan.Viewers)
         {
             if (viewer.Renewal.IsCompleted && viewer.Pass.NeedsRenewal(now))
@@ -131,8 +131,8 @@ internal sealed class FeedRelay(
     {
         try
         {
-            var asking = grains.GetGrain<IFeedGrain>(gathering).Watch(node, observer, Fan.MeasureAudience());
-            if (await asking.WaitAsync(CommandBatcher.MaxAttempt) is { } open)
+            var subscribing = grains.GetGrain<IFeedGrain>(gathering).Watch(node, observer, Fan.MeasureAudience());
+            if (await subscribing.WaitAsync(CommandBatcher.MaxAttempt) is { } open)
             {
                 await Changed(open);
                 return;
@@ -151,6 +151,7 @@ internal sealed class FeedRelay(
     {
         try
         {
+            // The viewer stays if the pass is renewed (null), or if it cannot be checked right now.
             if (await viewer.Pass.Renew(now) is null or { Status: StatusCodes.Status503ServiceUnavailable })
             {
                 return;

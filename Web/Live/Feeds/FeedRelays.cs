@@ -28,11 +28,13 @@ public sealed class FeedRelays(
     private readonly Dictionary<string, (FeedRelay Relay, long UsedAt)> _relays = new(StringComparer.Ordinal);
 
     /// <summary>Answers a WebSocket handshake or one long poll.</summary>
+    /// <param name="pass">The viewer's permission to watch, or null if they have none.</param>
     /// <param name="after">For a poll, the last frame of each feed that the page has.</param>
     /// <param name="list">For a poll, the tag of the last feed list that the page has.</param>
     public async Task<IResult> Serve(HttpContext context, FeedPass? pass, string? after, string? list)
     {
-        if ((pass is null ? CommonRefusals.NotFound : await pass.Renew(time.Milliseconds())) is { } refusal)
+        var refusal = pass is null ? CommonRefusals.NotFound : await pass.Renew(time.Milliseconds());
+        if (refusal is not null)
         {
             return Answers.Refused(refusal);
         }

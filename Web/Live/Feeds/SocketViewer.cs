@@ -25,7 +25,7 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
     private readonly Queue<long> _unconfirmed = new();
     private long _confirmed;
     private Task _writing = Task.CompletedTask;
-    private bool _isGivenBack;
+    private bool _isTransportReleased;
 
     public override bool IsReady(long now)
     {
@@ -47,7 +47,7 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
     {
         lock (_gate)
         {
-            if (_isGivenBack)
+            if (_isTransportReleased)
             {
                 return;
             }
@@ -64,7 +64,7 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
         lock (_gate)
         {
             // The connection must not be touched after it has been returned to the server.
-            if (!_isGivenBack)
+            if (!_isTransportReleased)
             {
                 transport.Abort();
             }
@@ -98,12 +98,15 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
             End();
             lock (_gate)
             {
-                _isGivenBack = true;
+                _isTransportReleased = true;
             }
         }
     }
 
-    /// <summary>Each must confirm new messages, so a client cannot send more often than the server.</summary>
+    /// <summary>
+    /// Records that the client has processed <paramref name="count"/> messages in all. Returns false unless that confirms new messages that
+    /// were really sent, so a client cannot send more often than the server.
+    /// </summary>
     private bool TryConfirm(long count)
     {
         lock (_gate)

@@ -32,7 +32,7 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
 {
     public static readonly TimeSpan Retry = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>The rest is left for the headers of TLS, TCP and IP, and for pages.</summary>
+    /// <summary>The usable part of the uplink. The rest is left for the headers of TLS, TCP and IP, and for pages.</summary>
     private const double Usable = 0.9;
     private const double BurstSeconds = 0.1;
     private const double BytesPerMegabit = 125_000;
@@ -46,8 +46,12 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
 
     /// <summary>The last waiter in the queue of each room and kind.</summary>
     private readonly Dictionary<(string Room, Traffic Kind), Task> _queues = [];
-    private double _left;
-    private double _earnedByEach;
+
+    /// <summary>The balance of the node's bucket. All amounts are bytes.</summary>
+    private double _balance;
+
+    /// <summary>The running total granted to each room, from which a <see cref="RoomShare"/> works out its income.</summary>
+    private double _earnedPerRoom;
     private double _liveDebt;
     private (long At, long Live) _filled = (time.GetTimestamp(), meter.BytesOnWire);
     private (long At, long Live) _measured = (time.GetTimestamp(), meter.BytesOnWire);
@@ -64,7 +68,7 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
 
         lock (_gate)
         {
-            Fill();
+            Refill();
             var free = Math.Max(0, Rate - Math.Max(_liveRate, voice));
             var others = _rooms.Where(it => it.Key != room).Select(static it => it.Value.Rate.All).ToArray();
             var share = free / (others.Length + 1);
@@ -89,21 +93,23 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
 
         lock (_gate)
         {
-            Fill();
+            Refill();
+            // The lower the priority, the higher the floor: from zero for Hall to four fifths of the bucket for Ahead.
             var floor = Rate * BurstSeconds * (int)kind / ((int)Traffic.Ahead + 1);
-            var share = kind == Traffic.Ahead ? null : ShareOf(room);
+            var share = kind == Traffic.Ahead ? null : GetRefilledShare(room);
+            // A room spends its own share first, and then borrows from the node's balance.
             if (share is not null && (kind == Traffic.Hall ? share.LeftForHall > 0 : share.Left > floor / _rooms.Count))
             {
                 share.Left -= bytes;
                 share.LeftForHall -= kind == Traffic.Hall ? bytes : 0;
             }
-            else if (_left <= floor)
+            else if (_balance <= floor)
             {
                 return false;
             }
 
             share?.Count(bytes, kind);
-            _left -= bytes;
+            _balance -= bytes;
             return true;
         }
     }
@@ -112,16 +118,16 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
     public async ValueTask SpendAsync(string room, int bytes, Traffic kind, CancellationToken cancellation)
     {
         var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        Task before;
+        Task previousTurn;
         lock (_gate)
         {
-            before = _queues.GetValueOrDefault((room, kind), Task.CompletedTask);
+            previousTurn = _queues.GetValueOrDefault((room, kind), Task.CompletedTask);
             _queues[(room, kind)] = turn.Task;
         }
 
         try
         {
-            await before;
+            await previousTurn;
             cancellation.ThrowIfCancellationRequested();
             while (!TrySpend(room, bytes, kind))
             {
@@ -142,27 +148,27 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
         }
     }
 
-    private RoomShare ShareOf(string room)
+    private RoomShare GetRefilledShare(string room)
     {
         if (!_rooms.TryGetValue(room, out var share))
         {
-            _rooms[room] = share = new RoomShare(_earnedByEach);
+            _rooms[room] = share = new RoomShare(_earnedPerRoom);
         }
 
         share.LastUsedAt = time.Milliseconds();
-        share.Fill(_earnedByEach, Rate * BurstSeconds / _rooms.Count);
+        share.Fill(_earnedPerRoom, Rate * BurstSeconds / _rooms.Count);
         return share;
     }
 
-    private void Fill()
+    private void Refill()
     {
         var (rate, now, live) = (Rate, time.GetTimestamp(), meter.BytesOnWire);
         var balance = (time.GetElapsedTime(_filled.At, now).TotalSeconds * rate) - (live - _filled.Live) - _liveDebt;
         var earned = Math.Max(0, balance);
         // If live traffic alone exceeded the budget, at most one second's worth is carried over as debt.
         _liveDebt = Math.Min(earned - balance, rate);
-        _left = Math.Min(_left + earned, rate * BurstSeconds);
-        _earnedByEach += earned / Math.Max(1, _rooms.Count);
+        _balance = Math.Min(_balance + earned, rate * BurstSeconds);
+        _earnedPerRoom += earned / Math.Max(1, _rooms.Count);
         _filled = (now, live);
         if (time.GetElapsedTime(_measured.At, now).TotalSeconds is >= 1 and var seconds)
         {

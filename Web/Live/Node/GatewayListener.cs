@@ -52,7 +52,7 @@ public sealed class GatewayListener(
                 await Refresh(member, devices);
             }
 
-            Push(People(devices), Events.Notice(notice));
+            Push(WithoutPrograms(devices), Events.Notice(notice));
         }
 
         foreach (var content in push.Contents ?? [])
@@ -78,10 +78,10 @@ public sealed class GatewayListener(
 
     private async Task Announce(GatheringNews news)
     {
-        // Clear the cache first, so that a connection made from now on reloads it, and an earlier one gets the push
+        // Clear the cache first. A client that connects from now on reads a fresh list, and an earlier one gets the push
         // below.
         running.Invalidate();
-        var only = news.Only is { } some ? new HashSet<string>(some, StringComparer.Ordinal) : null;
+        var onlyMembers = news.Only is { } some ? new HashSet<string>(some, StringComparer.Ordinal) : null;
         var invited = await running.Invited(news.Gathering.Info, connections.All.Select(static it => it.Member));
         var encoded = new Dictionary<Mine, ReadyMessage>();
         using var batch = SendBatch.Gather();
@@ -89,7 +89,7 @@ public sealed class GatewayListener(
         {
             if (
                 NewsScope.Find(news.Gathering.Info, news.Gathering.Terms, connection.Actor, invited) is not { } mine
-                || (only is not null && !only.Contains(connection.Member) && !mine.Officer)
+                || (onlyMembers is not null && !onlyMembers.Contains(connection.Member) && !mine.Officer)
             )
             {
                 continue;
@@ -109,7 +109,7 @@ public sealed class GatewayListener(
         switch (content)
         {
             case ConsultationPush consultation:
-                Push(People(devices), Events.Consultation(consultation, member));
+                Push(WithoutPrograms(devices), Events.Consultation(consultation, member));
                 break;
             case PointsPush points:
                 Push(devices, Events.Points(points));
@@ -117,7 +117,7 @@ public sealed class GatewayListener(
         }
     }
 
-    private static IEnumerable<LiveConnection> People(LiveConnection[] devices) =>
+    private static IEnumerable<LiveConnection> WithoutPrograms(LiveConnection[] devices) =>
         devices.Where(static it => !it.IsProgram);
 
     private static void Push(IEnumerable<LiveConnection> devices, ReadyMessage message)

@@ -50,7 +50,7 @@ public sealed class GatewayNode(
     private const int MinSocketsForLowLatency = 1_000;
 
     /// <summary>
-    /// From this many seats on, heavy background work is told of the live rooms. Fewer need only the half core that
+    /// From this many connections in rooms on, heavy background work yields to the rooms. Fewer need only the half core that
     /// they get anyway.
     /// </summary>
     private const int LiveSeats = 50;
@@ -73,26 +73,30 @@ public sealed class GatewayNode(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(TickInterval, time);
-        var (slow, checkingSessions, checkingStudy, checkingReflections) = (
-            Task.CompletedTask,
-            Task.CompletedTask,
-            Task.CompletedTask,
-            Task.CompletedTask
-        );
-        var (routing, checkingRights) = (Task.CompletedTask, Task.CompletedTask);
+        // These hold the latest run of each asynchronous duty.
+        var grainDuties = Task.CompletedTask;
+        var checkingSessions = Task.CompletedTask;
+        var checkingStudy = Task.CompletedTask;
+        var checkingReflections = Task.CompletedTask;
+        var checkingRights = Task.CompletedTask;
+        var registeringPolls = Task.CompletedTask;
         for (var tick = 0L; ; tick++)
         {
-            // Heavy work takes only what the rooms leave, so it is no reason to slow them.
+            // Heavy background work gets only the time that the live rooms leave, so it does not count as load.
             pace.Adjust(Environment.CpuUsage.TotalTime - HeavyWork.Processor, admission.Waiting);
             Try("sweep", connections.Sweep);
             // New study items and reflections (comments) reach their readers within a second. Checking the latter may
             // cost a send to thousands.
-            checkingReflections =
-                checkingReflections.IsCompleted && tick % 3 == 0
-                    ? Try("reflections", reflections.PushChanges)
-                    : checkingReflections;
-            checkingStudy =
-                checkingStudy.IsCompleted && tick % 2 == 0 ? Try("study", study.PushChanges) : checkingStudy;
+            if (tick % 3 == 0)
+            {
+                StartUnlessRunning(ref checkingReflections, "reflections", reflections.PushChanges);
+            }
+
+            if (tick % 2 == 0)
+            {
+                StartUnlessRunning(ref checkingStudy, "study", study.PushChanges);
+            }
+
             if (tick % (TicksPerSecond * sockets.HeartbeatSeconds) == 0)
             {
                 Try("beat", sockets.SendHeartbeats);
@@ -108,12 +112,16 @@ public sealed class GatewayNode(
                     HeavyWork.NoteLiveRooms();
                 }
 
-                routing = routing.IsCompleted ? Try("poll router", polls.Register) : routing;
+                StartUnlessRunning(ref registeringPolls, "poll router", polls.Register);
                 // This runs apart from the duties that call grains, because ending a session must not wait for a silo.
-                checkingSessions = checkingSessions.IsCompleted ? Try("sessions", sessions.Check) : checkingSessions;
-                checkingRights = checkingRights.IsCompleted ? Try("rights", rights.Check) : checkingRights;
+                StartUnlessRunning(ref checkingSessions, "sessions", sessions.Check);
+                StartUnlessRunning(ref checkingRights, "rights", rights.Check);
                 // A duty that hangs must not be started over and over, nor hold up the sweep.
-                slow = slow.IsCompleted ? RunGrainDuties(tick % TicksPerRenewal == 0) : slow;
+                if (grainDuties.IsCompleted)
+                {
+                    grainDuties = RunGrainDuties(renewal: tick % TicksPerRenewal == 0);
+                }
+
                 _ = Try("readers", () => readers.Report());
             }
 
@@ -164,6 +172,14 @@ public sealed class GatewayNode(
         {
             await Try("branches", branches.Renew);
             Try("actors", () => actors.Sweep(connections.IsConnected));
+        }
+    }
+
+    private void StartUnlessRunning(ref Task latestRun, string duty, Func<Task> work)
+    {
+        if (latestRun.IsCompleted)
+        {
+            latestRun = Try(duty, work);
         }
     }
 

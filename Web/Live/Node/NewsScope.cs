@@ -16,9 +16,10 @@ public static class NewsScope
     public static Mine? Find(GatheringInfo info, GatheringTerms terms, Actor actor, Dictionary<string, bool>? invited)
     {
         var officer = RosterScope.IsOfficer(info, actor);
+        // Null means that the member is not on the roster, and false that they are on it but not expected to attend.
         var expected =
-            invited is not null && invited.TryGetValue(actor.Member, out var counts)
-                ? counts
+            invited is not null && invited.TryGetValue(actor.Member, out var isExpected)
+                ? isExpected
                 : RosterScope.Covers(info, actor);
         return expected is not null || officer || actor.Member == terms.Proceedings.Recorder?.Member
             ? new Mine(expected == true, null, officer)

@@ -7,7 +7,7 @@ namespace Web.Live;
 /// Reports to each organisation's grain which of its members are connected to this web node. A member counts for every
 /// organisation that they belong to and for all above those. A report is sent at most once a second after a change, and
 /// every ten seconds in any case. It names only who came and went, unless a call has failed or the grain has lost
-/// count; then the whole set is sent.
+/// count; then the whole set is sent. Here <c>node</c> is an organisation's id, and <c>options.Node</c> is the web node's name.
 /// </summary>
 public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogger<OnlineReports> logger)
 {
@@ -38,26 +38,26 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
         }
     }
 
-    private void SetOrganisations(string member, HashSet<string> now)
+    private void SetOrganisations(string member, HashSet<string> current)
     {
         var before = _organisationsByMember.GetValueOrDefault(member) ?? [];
-        foreach (var node in before.Where(node => !now.Contains(node)))
+        foreach (var node in before.Where(node => !current.Contains(node)))
         {
             Changed(node, member, online: false);
         }
 
-        foreach (var node in now.Where(node => !before.Contains(node)))
+        foreach (var node in current.Where(node => !before.Contains(node)))
         {
             Changed(node, member, online: true);
         }
 
-        if (now.Count == 0)
+        if (current.Count == 0)
         {
             _organisationsByMember.Remove(member);
         }
         else
         {
-            _organisationsByMember[member] = now;
+            _organisationsByMember[member] = current;
         }
     }
 
@@ -85,9 +85,9 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
             due = [.. _branches.Where(it => all || it.Value.Moved is not null || !it.Value.IsKnown)];
         }
 
-        foreach (var some in due.Chunk(MaxConcurrentReports))
+        foreach (var chunk in due.Chunk(MaxConcurrentReports))
         {
-            await Task.WhenAll(some.Select(it => Report(it.Key, it.Value)));
+            await Task.WhenAll(chunk.Select(it => Report(it.Key, it.Value)));
         }
     }
 
@@ -95,12 +95,20 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
     {
         try
         {
-            branch.IsKnown = branch.IsKnown && await ReportChanges(node, branch);
-            await (branch.IsKnown ? Task.CompletedTask : ReportAllMembers(node, branch));
+            var isGrainUpToDate = branch.IsKnown && await ReportChanges(node, branch);
+            if (!isGrainUpToDate)
+            {
+                branch.IsKnown = false;
+                await ReportAllMembers(node, branch);
+            }
+
             branch.IsKnown = true;
             lock (_gate)
             {
-                _ = branch is { Online.Count: 0, Moved: null } && _branches.Remove(node);
+                if (branch is { Online.Count: 0, Moved: null })
+                {
+                    _branches.Remove(node);
+                }
             }
         }
         catch (Exception fault)
@@ -114,11 +122,11 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
     {
         lock (_gate)
         {
-            var moved = (branch.Moved ?? []).ToLookup(branch.Online.Contains);
+            var changedByIsOnline = (branch.Moved ?? []).ToLookup(branch.Online.Contains);
             branch.Moved = null;
             return grains
                 .Branch(node)
-                .ReportChanges(options.Node, [.. moved[true]], [.. moved[false]], branch.Online.Count);
+                .ReportChanges(options.Node, [.. changedByIsOnline[true]], [.. changedByIsOnline[false]], branch.Online.Count);
         }
     }
 

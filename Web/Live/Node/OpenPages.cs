@@ -28,7 +28,7 @@ public sealed class OpenPages(HubConnections connections) : IWebFeature
         {
             Push(notice);
             await Task.Delay(Pause);
-        } while (WasRepeated(notice));
+        } while (RestartPauseIfRepeated(notice));
     }
 
     private void Push(Notice notice)
@@ -40,7 +40,8 @@ public sealed class OpenPages(HubConnections connections) : IWebFeature
         }
     }
 
-    private bool WasRepeated(Notice notice)
+    /// <summary>Ends the notice's pause. If the notice was repeated during it, starts another pause and returns true.</summary>
+    private bool RestartPauseIfRepeated(Notice notice)
     {
         lock (_paused)
         {

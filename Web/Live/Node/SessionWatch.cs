@@ -19,10 +19,12 @@ public sealed class SessionWatch(
     ILogger<SessionWatch> logger
 )
 {
-    /// <summary>A safeguard, in case the database triggers that list ended sessions are switched off.</summary>
+    /// <summary>Every session is looked up at least this often, in case the database triggers that list ended sessions are switched off.</summary>
     private static readonly TimeSpan CompareAtLeastEvery = TimeSpan.FromMinutes(2);
 
     private long _checkedAt;
+
+    /// <summary>The identity of the database server at the last check. It changes in a failover.</summary>
     private string? _server;
 
     /// <summary>When the last check began, in Unix milliseconds; 0 if it failed.</summary>
@@ -76,15 +78,16 @@ public sealed class SessionWatch(
         {
             var at = time.GetUtcNow();
             var listed = await ListedSinceLastCheck(at);
-            bool IsSuspect(LiveConnection connection) => listed?.Contains(connection.Session) != false;
+            // Without a reliable list, every session may have ended.
+            bool MayHaveEnded(LiveConnection connection) => listed is null || listed.Contains(connection.Session);
 
-            LiveConnection[] doubtful = [.. connections.Each.Where(it => it.SessionGoodUntil <= at || IsSuspect(it))];
-            if (Array.FindAll(doubtful, IsSuspect) is [_, ..] suspects)
+            LiveConnection[] toVerify = [.. connections.Each.Where(it => it.SessionGoodUntil <= at || MayHaveEnded(it))];
+            if (Array.FindAll(toVerify, MayHaveEnded) is [_, ..] suspects)
             {
                 sessions.Forget(suspects.Select(static it => it.Session));
             }
 
-            await VerifySessions(doubtful, at);
+            await VerifySessions(toVerify, at);
             Volatile.Write(ref _confirmedAt, at.ToUnixTimeMilliseconds());
         }
         catch (Exception fault)
@@ -104,12 +107,12 @@ public sealed class SessionWatch(
         return _server == before ? listed : null;
     }
 
-    private async Task VerifySessions(LiveConnection[] doubtful, DateTimeOffset now)
+    private async Task VerifySessions(LiveConnection[] toVerify, DateTimeOffset now)
     {
-        var ids = doubtful.ToLookup(static it => it.IsProgram, static it => it.Session);
-        var open = await ends.Expiries(ids[false], now);
-        var endedTokens = (await tokens.Ended([.. ids[true]])).ToHashSet();
-        foreach (var connection in doubtful)
+        var idsByIsToken = toVerify.ToLookup(static it => it.IsProgram, static it => it.Session);
+        var open = await ends.Expiries(idsByIsToken[false], now);
+        var endedTokens = (await tokens.Ended([.. idsByIsToken[true]])).ToHashSet();
+        foreach (var connection in toVerify)
         {
             if (open.TryGetValue(connection.Session, out var expiry))
             {

@@ -31,8 +31,8 @@ public sealed class Visits(
     /// <summary>The longest that a report is put off while a crowd is joining a gathering.</summary>
     private static readonly TimeSpan MaxWaitInCrowd = TimeSpan.FromMinutes(5);
 
-    private readonly SemaphoreSlim _places = new(MaxConcurrentReports);
-    private readonly ConcurrentDictionary<string, DateOnly> _seen = new(StringComparer.Ordinal);
+    private readonly SemaphoreSlim _reportSlots = new(MaxConcurrentReports);
+    private readonly ConcurrentDictionary<string, DateOnly> _lastVisitByMember = new(StringComparer.Ordinal);
     private int _arrived;
     private long _countedAt,
         _rushAt;
@@ -40,51 +40,52 @@ public sealed class Visits(
     public void RecordConnection(LiveConnection connection)
     {
         var today = calendar.DateOf(time.GetUtcNow());
-        if (_seen.GetValueOrDefault(connection.Member) != today)
+        if (_lastVisitByMember.GetValueOrDefault(connection.Member) != today)
         {
-            _seen[connection.Member] = today;
+            _lastVisitByMember[connection.Member] = today;
             _ = Report(connection.Member);
         }
     }
 
-    public void Dispose() => _places.Dispose();
+    public void Dispose() => _reportSlots.Dispose();
 
     private async Task Report(string member)
     {
-        var came = Stopwatch.GetTimestamp();
+        var arrivedAt = Stopwatch.GetTimestamp();
+        // Every hundredth arrival measures how long the last hundred took.
         if (
             Interlocked.Increment(ref _arrived) % Rush == 0
-            && Stopwatch.GetElapsedTime(Interlocked.Exchange(ref _countedAt, came), came) < RushSpan
+            && Stopwatch.GetElapsedTime(Interlocked.Exchange(ref _countedAt, arrivedAt), arrivedAt) < RushSpan
         )
         {
-            Volatile.Write(ref _rushAt, came);
+            Volatile.Write(ref _rushAt, arrivedAt);
         }
 
-        await _places.WaitAsync();
-        await WaitOutRush(came);
+        await _reportSlots.WaitAsync();
+        await WaitOutRush(arrivedAt);
         try
         {
             await grains.Member(member).Visit();
         }
         catch (Exception fault)
         {
-            _seen.TryRemove(member, out _);
+            _lastVisitByMember.TryRemove(member, out _);
             logger.Fault(fault, "Counting a visit", LogLevel.Warning);
         }
 
-        _places.Release();
+        _reportSlots.Release();
     }
 
-    private async Task WaitOutRush(long came)
+    private async Task WaitOutRush(long arrivedAt)
     {
-        while (
-            (
-                Stopwatch.GetElapsedTime(Volatile.Read(ref _rushAt)) < RushSpan
-                && Stopwatch.GetElapsedTime(came) < MaxWait
-            ) || (pace is { IsRush: true } && Stopwatch.GetElapsedTime(came) < MaxWaitInCrowd)
-        )
+        while (MustWaitForRush() || MustWaitForCrowd())
         {
             await Task.Delay(RushSpan);
         }
+
+        bool MustWaitForRush() =>
+            Stopwatch.GetElapsedTime(Volatile.Read(ref _rushAt)) < RushSpan && Stopwatch.GetElapsedTime(arrivedAt) < MaxWait;
+
+        bool MustWaitForCrowd() => pace is { IsRush: true } && Stopwatch.GetElapsedTime(arrivedAt) < MaxWaitInCrowd;
     }
 }

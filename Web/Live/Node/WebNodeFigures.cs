@@ -17,7 +17,7 @@ public sealed class WebNodeFigures(
 {
     /// <summary>The most rooms in a report. The busiest are chosen.</summary>
     public const int MaxRooms = 50;
-    private const double Mega = 1024 * 1024;
+    private const double BytesPerMegabyte = 1024 * 1024;
 
     private readonly Dictionary<string, double> _totals = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long[]> _buckets = new(StringComparer.Ordinal);
@@ -28,7 +28,7 @@ public sealed class WebNodeFigures(
     {
         var seconds = Math.Max(0.001, time.GetElapsedTime(_readAt).TotalSeconds);
         _readAt = time.GetTimestamp();
-        double Rate(string name, double unit = 1) => Math.Round(GetIncrease(name) / unit / seconds, 1);
+        double Rate(string name, double unit = 1) => Math.Round(TakeIncrease(name) / unit / seconds, 1);
         var sample = new NodeSample(
             options.Node,
             time.Now(),
@@ -38,17 +38,17 @@ public sealed class WebNodeFigures(
             Rate(LiveMeter.Refusals),
             Rate(LiveMeter.Frames),
             Rate(LiveMeter.FrameBytes, 1024),
-            GetP99(LiveMeter.PostDuration),
-            GetP99(JournalMetrics.DurationName),
-            GetP99(LiveMeter.Lag),
+            TakeP99(LiveMeter.PostDuration),
+            TakeP99(JournalMetrics.DurationName),
+            TakeP99(LiveMeter.Lag),
             (int)metrics.Total(JournalMetrics.QueueName),
             Rate(LiveMeter.BehindName),
             Rate(LiveMeter.Resyncs),
             Rate(LiveMeter.SlowCloses),
             Rate(LiveMeter.SignIns),
-            Math.Round(Processor() / seconds, 3),
-            (int)(Environment.WorkingSet / Mega),
-            (int)(GC.GetGCMemoryInfo().HeapSizeBytes / Mega)
+            Math.Round(TakeProcessorSeconds() / seconds, 3),
+            (int)(Environment.WorkingSet / BytesPerMegabyte),
+            (int)(GC.GetGCMemoryInfo().HeapSizeBytes / BytesPerMegabyte)
         )
         {
             Polling = (int)metrics.Total(LiveMeter.PollingName),
@@ -68,7 +68,7 @@ public sealed class WebNodeFigures(
         return grains.Operations.Report(new NodeReport(sample, [.. rooms]));
     }
 
-    private double GetIncrease(string name)
+    private double TakeIncrease(string name)
     {
         var total = metrics.Total(name);
         var before = _totals.GetValueOrDefault(name);
@@ -79,7 +79,7 @@ public sealed class WebNodeFigures(
     /// <summary>
     /// Upper end of the bucket of the 99th percentile since the last report; 0 where nothing was recorded.
     /// </summary>
-    private double GetP99(string name)
+    private double TakeP99(string name)
     {
         var (bounds, buckets) = metrics.Buckets(name);
         var before = _buckets.GetValueOrDefault(name);
@@ -98,7 +98,7 @@ public sealed class WebNodeFigures(
         return 0;
     }
 
-    private double Processor()
+    private double TakeProcessorSeconds()
     {
         var now = Environment.CpuUsage.TotalTime;
         var used = (now - _processor).TotalSeconds;

@@ -33,14 +33,16 @@ public sealed class LivePolls(
     private const long OfferMilliseconds = 120_000;
     private static readonly TimeSpan RouterTimeout = TimeSpan.FromSeconds(3);
 
-    /// <summary>Longer than another node holds a poll.</summary>
+    /// <summary>The wait for the answer to a forwarded request. It is longer than another node holds a poll open.</summary>
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(25);
 
-    private readonly string _name = RandomNumberGenerator.GetHexString(NameLength, lowercase: true);
+    private readonly string _nodeName = RandomNumberGenerator.GetHexString(NameLength, lowercase: true);
     private readonly ConcurrentDictionary<string, (PollCaller Caller, long At)> _offers = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, PollConnection> _all = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, PollConnection> _connections = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<long, (string Node, TaskCompletionSource<LongPollAnswer> Answer)> _forwarded =
         new();
+
+    /// <summary>A ticket numbers a forwarded request, so that its answer can be matched to it.</summary>
     private long _lastTicket;
 
     private IPollHost Reference => field ??= grains.CreateObjectReference<IPollHost>(this);
@@ -49,7 +51,7 @@ public sealed class LivePolls(
     /// <summary>Returns the id under which the first poll opens a connection.</summary>
     public async Task<string> OfferAsync(PollCaller caller)
     {
-        var id = _name + RandomNumberGenerator.GetHexString(IdLength - NameLength, lowercase: true);
+        var id = _nodeName + RandomNumberGenerator.GetHexString(IdLength - NameLength, lowercase: true);
         _offers[id] = (caller, Environment.TickCount64);
         // Ignore a failure, because a client that goes on to use a WebSocket needs no router.
         await Register().WaitAsync(RouterTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -57,11 +59,11 @@ public sealed class LivePolls(
     }
 
     /// <summary>Answers the request here, or forwards it to the node that holds the connection.</summary>
-    public async Task<LongPollAnswer> RouteAsync(LongPollCall request, CancellationToken gone)
+    public async Task<LongPollAnswer> RouteAsync(LongPollCall request, CancellationToken requestAborted)
     {
-        if (request.Connection.Length != IdLength || request.Connection.StartsWith(_name, StringComparison.Ordinal))
+        if (request.Connection.Length != IdLength || request.Connection.StartsWith(_nodeName, StringComparison.Ordinal))
         {
-            return await AnswerAsync(request, gone);
+            return await AnswerAsync(request, requestAborted);
         }
 
         var (node, ticket) = (request.Connection[..NameLength], Interlocked.Increment(ref _lastTicket));
@@ -84,6 +86,7 @@ public sealed class LivePolls(
         }
     }
 
+    /// <summary>Handles a request that another node, <paramref name="asker"/>, has forwarded here, and replies through the router.</summary>
     Task IPollHost.Asked(LongPollCall request, IPollHost asker, long ticket)
     {
         // Observer calls run one at a time, and the next must not wait for a poll that is being held open.
@@ -102,23 +105,23 @@ public sealed class LivePolls(
         return Task.CompletedTask;
     }
 
-    /// <summary>Renews this node's lease, and stops waiting for nodes whose lease has ended.</summary>
+    /// <summary>Renews this node's registration with the router, and gives up requests forwarded to nodes that are no longer registered.</summary>
     public async Task Register()
     {
-        if (_all.IsEmpty && _offers.IsEmpty && _forwarded.IsEmpty)
+        if (_connections.IsEmpty && _offers.IsEmpty && _forwarded.IsEmpty)
         {
             return;
         }
 
         var waiting = _forwarded.Values;
-        var up = await Router.Register(_name, Reference);
-        foreach (var (_, answer) in waiting.Where(request => !up.Contains(request.Node)))
+        var registeredNodes = await Router.Register(_nodeName, Reference);
+        foreach (var (_, answer) in waiting.Where(request => !registeredNodes.Contains(request.Node)))
         {
             answer.TrySetResult(LongPollAnswer.Unknown);
         }
     }
 
-    /// <summary>To be called once a second.</summary>
+    /// <summary>Drops expired ids and dead connections, and sends the heartbeats that are due. Call it once a second.</summary>
     public void CheckHeartbeats() => CheckHeartbeats(Environment.TickCount64);
 
     internal void CheckHeartbeats(long now)
@@ -128,11 +131,11 @@ public sealed class LivePolls(
             _offers.TryRemove(offer);
         }
 
-        foreach (var (id, connection) in _all)
+        foreach (var (id, connection) in _connections)
         {
             if (!connection.SendHeartbeatOrAbort(now))
             {
-                _all.TryRemove(id, out _);
+                _connections.TryRemove(id, out _);
             }
         }
     }
@@ -140,16 +143,16 @@ public sealed class LivePolls(
     public void CloseAll()
     {
         _offers.Clear();
-        foreach (var (_, connection) in _all)
+        foreach (var (_, connection) in _connections)
         {
             connection.Abort();
         }
     }
 
-    private async Task<LongPollAnswer> AnswerAsync(LongPollCall request, CancellationToken gone)
+    private async Task<LongPollAnswer> AnswerAsync(LongPollCall request, CancellationToken requestAborted)
     {
         if (
-            !_all.TryGetValue(request.Connection, out var connection)
+            !_connections.TryGetValue(request.Connection, out var connection)
             || ((LiveCaller)connection.Caller).Session != request.Session
         )
         {
@@ -161,7 +164,7 @@ public sealed class LivePolls(
         switch (request.Action)
         {
             case PollAction.Receive:
-                return await connection.ReceiveAsync(request.Number, gone);
+                return await connection.ReceiveAsync(request.Number, requestAborted);
             case PollAction.Send:
                 return await connection.SendAsync(request.Body);
             default:
@@ -170,6 +173,7 @@ public sealed class LivePolls(
         }
     }
 
+    /// <summary>Opens the connection at its first poll, if this session negotiated the id and its address may have another.</summary>
     private bool TryOpen(LongPollCall request)
     {
         var id = request.Connection;
@@ -183,7 +187,7 @@ public sealed class LivePolls(
             return false;
         }
 
-        var connection = _all[id] = new PollConnection(id, new PollMailbox())
+        var connection = _connections[id] = new PollConnection(id, new PollMailbox())
         {
             Caller = new LiveCaller(offer.Caller.Member, offer.Caller.Session, offer.Caller.Scopes),
             PingsOften = options.IsInCluster,

@@ -12,32 +12,33 @@ internal sealed class PollConnection(string id, PollMailbox mailbox) : LiveTrans
     /// <summary>A request costs far more than a frame, so a client that only listens is answered at most this often.</summary>
     private const int GapMilliseconds = 500;
 
-    /// <summary>Longer than the pause between pings, and shorter than proxies wait.</summary>
+    /// <summary>How long a poll is held open: longer than the pause between pings, and shorter than proxies wait.</summary>
     private static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(20);
 
-    private TaskCompletionSource _called = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private long _calledAt;
+    private TaskCompletionSource _nextCall = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long _lastCallAt;
     private long _answeredAt;
-    private long _answered = 1;
+    private long _expectedPollNumber = 1;
     private bool _isReceiving;
     private bool _isSending;
 
+    /// <summary>Answers a poll once there are messages for the client. A concurrent or repeated poll ends the connection.</summary>
     /// <param name="number">As in <see cref="LongPollCall.Number"/>. The poll that opened the connection was 0.</param>
-    public async Task<LongPollAnswer> ReceiveAsync(long? number, CancellationToken gone)
+    public async Task<LongPollAnswer> ReceiveAsync(long? number, CancellationToken requestAborted)
     {
         // Browsers and proxies repeat a request whose answer they have lost.
-        if (Interlocked.Exchange(ref _isReceiving, true) || (number ?? _answered) != _answered)
+        if (Interlocked.Exchange(ref _isReceiving, true) || (number ?? _expectedPollNumber) != _expectedPollNumber)
         {
             Abort();
             return LongPollAnswer.Conflict;
         }
 
         MarkReceived();
-        using var watch = gone.Register(Abort);
+        using var watch = requestAborted.Register(Abort);
         await KeepGapAsync();
-        await mailbox.Filled.WaitAsync(MaxHold, gone).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await mailbox.Filled.WaitAsync(MaxHold, requestAborted).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var messages = mailbox.Take();
-        (_answered, _answeredAt) = (_answered + 1, Environment.TickCount64);
+        (_expectedPollNumber, _answeredAt) = (_expectedPollNumber + 1, Environment.TickCount64);
         Volatile.Write(ref _isReceiving, false);
         return messages is null ? LongPollAnswer.Ended : LongPollAnswer.Empty with { Body = messages };
     }
@@ -49,8 +50,8 @@ internal sealed class PollConnection(string id, PollMailbox mailbox) : LiveTrans
             return LongPollAnswer.Conflict;
         }
 
-        Volatile.Write(ref _calledAt, Environment.TickCount64);
-        Interlocked.Exchange(ref _called, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
+        Volatile.Write(ref _lastCallAt, Environment.TickCount64);
+        Interlocked.Exchange(ref _nextCall, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
         var written = await Inbound.Writer.WriteAsync(messages);
         Volatile.Write(ref _isSending, false);
         return written.IsCompleted ? LongPollAnswer.Unknown : LongPollAnswer.Empty;
@@ -72,9 +73,9 @@ internal sealed class PollConnection(string id, PollMailbox mailbox) : LiveTrans
     /// <summary>Waits out the gap between responses, unless the client awaits the answer to a call.</summary>
     private async Task KeepGapAsync()
     {
-        var (called, now) = (Volatile.Read(ref _called).Task, Environment.TickCount64);
+        var (called, now) = (Volatile.Read(ref _nextCall).Task, Environment.TickCount64);
         var left = _answeredAt + GapMilliseconds - now;
-        if (left > 0 && now - Volatile.Read(ref _calledAt) > GapMilliseconds)
+        if (left > 0 && now - Volatile.Read(ref _lastCallAt) > GapMilliseconds)
         {
             await Task.WhenAny(called, Task.Delay((int)left));
         }

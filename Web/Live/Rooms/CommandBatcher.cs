@@ -33,7 +33,7 @@ public sealed class CommandBatcher(
     /// </summary>
     public static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(2);
 
-    private static readonly TimeSpan[] Attempts = [MaxAttempt, MaxRetry, MaxRetry, MaxAttempt];
+    private static readonly TimeSpan[] AttemptTimeouts = [MaxAttempt, MaxRetry, MaxRetry, MaxAttempt];
 
     /// <summary>
     /// A batcher that pauses between batches aims to use at most this share of the grain's time, within
@@ -43,7 +43,7 @@ public sealed class CommandBatcher(
 
     private readonly Lock _gate = new();
     private Queue<Waiter> _waiting = new();
-    private BatchId _last = new(Guid.NewGuid(), 0);
+    private BatchId _lastBatchId = new(Guid.NewGuid(), 0);
     private bool _running;
     private Action? _afterAnswers;
 
@@ -112,7 +112,7 @@ public sealed class CommandBatcher(
         {
             var started = Stopwatch.GetTimestamp();
             var answers = await Send(batch);
-            // A pool thread runs its most recently queued work first, so work that this queues runs after the answers
+            // A pool thread runs its most recently queued work first, so whatever the action queues runs after the answers
             // below.
             Interlocked.Exchange(ref _afterAnswers, null)?.Invoke();
             for (var i = 0; i < batch.Length; i++)
@@ -122,8 +122,8 @@ public sealed class CommandBatcher(
 
             if (MaxPause > TimeSpan.Zero)
             {
-                var rest = Stopwatch.GetElapsedTime(started) / BusyShare;
-                await Task.Delay(rest < MaxPause ? rest : MaxPause, TimeProvider.System);
+                var pause = Stopwatch.GetElapsedTime(started) / BusyShare;
+                await Task.Delay(pause < MaxPause ? pause : MaxPause, TimeProvider.System);
             }
         }
 
@@ -137,13 +137,13 @@ public sealed class CommandBatcher(
             ? LiveMeter.Source.StartActivity("batch", ActivityKind.Internal, first, links: Links(batch))
             : null;
         var commands = Array.ConvertAll(batch, static w => w.Command);
-        _last = _last with { Number = _last.Number + 1 };
+        _lastBatchId = _lastBatchId with { Number = _lastBatchId.Number + 1 };
         string? faultId = null;
-        foreach (var timeout in Attempts)
+        foreach (var timeout in AttemptTimeouts)
         {
             try
             {
-                var answers = await submit(node, commands, _last).WaitAsync(timeout);
+                var answers = await submit(node, commands, _lastBatchId).WaitAsync(timeout);
                 if (!RoomAnswer.AreOvertaken(answers))
                 {
                     return answers;
@@ -177,8 +177,12 @@ public sealed class CommandBatcher(
             if (_waiting.Count == 0)
             {
                 _running = false;
-                // Drop the queue if a burst has made its array large.
-                _waiting = _waiting.EnsureCapacity(0) > RoomLimits.BatchCommands ? new Queue<Waiter>() : _waiting;
+                // Drop the queue if a burst has made its array large. EnsureCapacity(0) only reads the capacity.
+                if (_waiting.EnsureCapacity(0) > RoomLimits.BatchCommands)
+                {
+                    _waiting = new Queue<Waiter>();
+                }
+
                 return null;
             }
 

@@ -14,7 +14,7 @@ namespace Web.Live;
 /// </param>
 /// <param name="Officers">Whether officers need a personal frame.</param>
 /// <param name="Repeats">
-/// The earliest entry whose text the frame repeats. Readers who joined the chat after it need a personal frame.
+/// The earliest entry whose text the frame repeats, or <c>long.MaxValue</c>. Readers who joined the chat after it need a personal frame.
 /// </param>
 /// <param name="NamesParts">
 /// Whether it may name the minute-taker or the lecturer. Readers who may not see those names need a personal frame.
@@ -29,6 +29,7 @@ public readonly record struct EncodedFrame(
     bool NamesParts = false
 )
 {
+    /// <summary>Whether this shared frame suits the reader, who otherwise needs a personal one.</summary>
     public bool IsFor(Reader reader) =>
         !(Officers && reader.Officer)
         && Own?.Contains(reader.Member) != true
@@ -60,12 +61,13 @@ public sealed class FrameWriter(string gathering)
         Reader? reader = null
     )
     {
-        HashSet<string>? own = null;
+        HashSet<string>? needPersonalFrame = null;
         var (leftOut, officers, repeats, namesParts) = (false, false, long.MaxValue, false);
         _buffer.ResetWrittenCount();
         using var writer = new Utf8JsonWriter(_buffer, HubJson.Writer);
         HubJson.Begin(writer, Events.FrameName);
         writer.WriteStartObject();
+        // FrameEvent describes these one-letter properties.
         writer.WriteString("g"u8, gathering);
         writer.WriteString("e"u8, epoch);
         writer.WriteNumber("h"u8, last);
@@ -87,21 +89,22 @@ public sealed class FrameWriter(string gathering)
             {
                 var entry = ring.EntryAt(seq);
                 namesParts |= entry.Proceedings is not null;
+                // Members whom the message answers or mentions get it with a mark, in a personal frame.
                 if (entry.Called is { } called)
                 {
-                    (own ??= new HashSet<string>(StringComparer.Ordinal)).UnionWith(called);
+                    (needPersonalFrame ??= new HashSet<string>(StringComparer.Ordinal)).UnionWith(called);
                 }
 
                 if (ring.IsLeftOut(seq, reader?.Member))
                 {
-                    (own ??= new HashSet<string>(StringComparer.Ordinal)).Add(entry.Author!);
+                    (needPersonalFrame ??= new HashSet<string>(StringComparer.Ordinal)).Add(entry.Author!);
                     leftOut = true;
                     continue;
                 }
 
                 if (reader is null && ring.GetPrivateSubject(seq) is { } subject)
                 {
-                    (own ??= new HashSet<string>(StringComparer.Ordinal)).Add(subject);
+                    (needPersonalFrame ??= new HashSet<string>(StringComparer.Ordinal)).Add(subject);
                     officers = true;
                 }
 
@@ -111,7 +114,7 @@ public sealed class FrameWriter(string gathering)
                 }
 
                 writer.WriteRawValue(
-                    reader is { } one ? ring.Json(seq, one) : ring.Json(seq),
+                    reader is { } person ? ring.Json(seq, person) : ring.Json(seq),
                     skipInputValidation: true
                 );
             }
@@ -128,7 +131,7 @@ public sealed class FrameWriter(string gathering)
         writer.WriteEndObject();
         HubJson.Finish(writer);
         var message = HubJson.Seal(_buffer);
-        return new EncodedFrame(message, last, _buffer.WrittenCount, own, officers, repeats, namesParts);
+        return new EncodedFrame(message, last, _buffer.WrittenCount, needPersonalFrame, officers, repeats, namesParts);
     }
 
     // Writes [[reply, the entry that it answers], …], so that clients count replies that they are not shown.
@@ -140,7 +143,7 @@ public sealed class FrameWriter(string gathering)
         string? reader
     )
     {
-        var isBegun = false;
+        var hasStartedArray = false;
         for (var seq = after + 1; seq <= last; seq++)
         {
             if (ring.EntryAt(seq).Target is not { } target || !ring.IsLeftOut(seq, reader))
@@ -148,10 +151,10 @@ public sealed class FrameWriter(string gathering)
                 continue;
             }
 
-            if (!isBegun)
+            if (!hasStartedArray)
             {
                 writer.WriteStartArray("xr"u8);
-                isBegun = true;
+                hasStartedArray = true;
             }
 
             writer.WriteStartArray();
@@ -160,7 +163,7 @@ public sealed class FrameWriter(string gathering)
             writer.WriteEndArray();
         }
 
-        if (isBegun)
+        if (hasStartedArray)
         {
             writer.WriteEndArray();
         }

@@ -6,17 +6,22 @@ namespace Web.Live;
 /// <summary>
 /// The part of the relay (this node's copy of a live room) that seats connections and reads the room's log from the
 /// database: entries lost between the grain and this node, and older entries that a reconnecting client missed.
-/// Concurrent callers share one read.
+/// Concurrent callers share one read. A seat is a connection's place in the room, a position is a sequence number in the log, and
+/// the ring is the in-memory buffer of the latest entries.
 /// </summary>
 public sealed partial class GatheringRelay
 {
-    private readonly Lock _reads = new();
+    private readonly Lock _readsGate = new();
     private Task? _loadingOlder;
 
     /// <summary>
     /// Gives a seat to a connection that the grain has admitted, and returns the entries that it missed or else a
     /// snapshot. Returns null if the relay has ended meanwhile.
     /// </summary>
+    /// <param name="you">The member's rights and history in the room, as the grain returned them.</param>
+    /// <param name="epoch">The version of the log to which <paramref name="lastSeq"/> refers. Both are null unless the client resumes.</param>
+    /// <param name="watching">Whether an officer follows the room from the console.</param>
+    /// <param name="unnamed">The members whose names are withheld from this reader, if any.</param>
     public async Task<Joined?> Join(
         LiveConnection connection,
         EntranceView you,
@@ -34,13 +39,16 @@ public sealed partial class GatheringRelay
         }
 
         var seat = new RelaySeat(connection, _gathering, you.Officer, watching, you.From) { Unnamed = unnamed };
-        var joined =
-            lastSeq is { } last && await IsValidPosition(epoch, last) && await LoadBackTo(last)
-                ? Resume(seat, you, last) ?? StartFromSnapshot(seat, you)
-                : StartFromSnapshot(seat, you);
-        if (connection.Seats.Put(seat) is { } old)
+        Joined? joined = null;
+        if (lastSeq is { } last && await IsValidPosition(epoch, last) && await LoadBackTo(last))
         {
-            Leave(old);
+            joined = Resume(seat, you, last);
+        }
+
+        joined ??= StartFromSnapshot(seat, you);
+        if (connection.Seats.Put(seat) is { } replacedSeat)
+        {
+            Leave(replacedSeat);
         }
 
         Fan.Add(seat);
@@ -140,7 +148,7 @@ public sealed partial class GatheringRelay
             }
 
             Task reading;
-            lock (_reads)
+            lock (_readsGate)
             {
                 reading = _loadingOlder ??= ReadBefore(after);
             }
@@ -173,7 +181,7 @@ public sealed partial class GatheringRelay
         }
         finally
         {
-            lock (_reads)
+            lock (_readsGate)
             {
                 _loadingOlder = null;
             }
@@ -183,9 +191,14 @@ public sealed partial class GatheringRelay
     /// <summary>Reads the announced entries that this node lacks, or joins the read in progress.</summary>
     private Task FillGap()
     {
-        lock (_reads)
+        lock (_readsGate)
         {
-            return _fillingGap = _fillingGap.IsCompleted ? Task.Run(ReadMissingEntries) : _fillingGap;
+            if (_fillingGap.IsCompleted)
+            {
+                _fillingGap = Task.Run(ReadMissingEntries);
+            }
+
+            return _fillingGap;
         }
     }
 

@@ -8,7 +8,7 @@ namespace Web.Live;
 /// Relays one live room (a gathering, one of its groups or a chat) from its grain to the connections on this web node.
 /// It subscribes to the grain, keeps a copy of the room in <see cref="Room"/> and runs the loop in which
 /// <see cref="Fan"/> sends it out. A lost frame is noticed at the next frame or heartbeat, and its entries are read
-/// from the database once for everyone.
+/// from the database once for everyone. The other part of the class has those reads, and the joining and leaving of connections.
 /// </summary>
 /// <remarks>
 /// If the grain falls silent or is replaced, the relay subscribes again and enters its connections again. If the
@@ -125,7 +125,8 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         Review.ReviewFormerRecorder();
         // In a large room, answer the poster before sending to everybody. Otherwise each step of the answer's way back
         // from the grain would wait behind a part of the send round.
-        if (Fan.Members <= RelayFan.MaxPart || !_batcher.AfterAnswers(SignalLoop))
+        var isSignalDeferred = Fan.Members > RelayFan.MaxPart && _batcher.AfterAnswers(SignalLoop);
+        if (!isSignalDeferred)
         {
             SignalLoop();
         }
@@ -145,7 +146,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         return Task.CompletedTask;
     }
 
-    /// <summary>Keeps the relay alive for a listener without a seat: the hall's screen or a guest.</summary>
+    /// <summary>Keeps the relay alive for a listener that has no hub connection in the room: the hall's screen or a guest.</summary>
     public void KeepAlive() => EmptySince = _services.Time.Milliseconds();
 
     /// <summary>Makes the loop run now instead of at its next timer.</summary>
@@ -171,14 +172,18 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         }
 
         var now = _services.Time.Milliseconds();
-        var lease = now - Volatile.Read(ref _renewedAt) >= (long)RenewEvery.TotalMilliseconds;
-        var silent = now - Math.Max(Volatile.Read(ref _heardAt), Volatile.Read(ref _renewedAt)) >= SilenceMilliseconds;
-        if ((lease || silent) && !Room.IsClosed)
+        var isRenewalDue = now - Volatile.Read(ref _renewedAt) >= (long)RenewEvery.TotalMilliseconds;
+        var isGrainSilent = now - Math.Max(Volatile.Read(ref _heardAt), Volatile.Read(ref _renewedAt)) >= SilenceMilliseconds;
+        if ((isRenewalDue || isGrainSilent) && !Room.IsClosed)
         {
             Renew();
         }
 
-        EmptySince = IsEmpty ? EmptySince : now;
+        if (!IsEmpty)
+        {
+            EmptySince = now;
+        }
+
         return Fan.SendDue();
     }
 
@@ -232,19 +237,20 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         }
     }
 
+    /// <summary>Starts or renews the subscription, and applies the grain's snapshot. Returns false if the room is not live.</summary>
     private async Task<bool> Subscribe()
     {
         Volatile.Write(ref _renewedAt, _services.Time.Milliseconds());
-        var before = Room.Incarnation;
-        if (
-            await _services
-                .Grains.Room(_gathering)
-                .Subscribe(_services.Node, _listener)
-                .WaitAsync(before == 0 ? CommandBatcher.MaxAttempt : CommandBatcher.MaxRetry)
-            is not { } snapshot
-        )
+        // The incarnation numbers the grain's activations, and is 0 until the first subscription.
+        var previousIncarnation = Room.Incarnation;
+        var isRenewal = previousIncarnation != 0;
+        var snapshot = await _services
+            .Grains.Room(_gathering)
+            .Subscribe(_services.Node, _listener)
+            .WaitAsync(isRenewal ? CommandBatcher.MaxRetry : CommandBatcher.MaxAttempt);
+        if (snapshot is null)
         {
-            if (before != 0)
+            if (isRenewal)
             {
                 // The room has ended and this node missed the frame that said so. Read the end from the log.
                 Room.ExpectMoreEntries();
@@ -256,7 +262,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 
         Room.Start(snapshot);
         Review.ReviewFormerRecorder();
-        if (before != 0 && before != snapshot.Incarnation)
+        if (isRenewal && previousIncarnation != snapshot.Incarnation)
         {
             Review.ReviewAll();
         }

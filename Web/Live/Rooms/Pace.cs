@@ -8,7 +8,8 @@ namespace Web.Live;
 /// <remarks>
 /// The interval depends on what sending at once <em>would</em> cost, not on what sending costs now. A slower pace
 /// therefore does not make the node look idle, and the pace cannot oscillate. The actual cost only chooses between a
-/// short ("brisk") interval and the longest. Thread-safe.
+/// short ("brisk") interval and the longest. A send round is one pass over a room's connections, and <c>members</c> is their
+/// number. Each pair of constants <c>…Easy</c> and <c>…Full</c> gives the loads at which a slowdown begins and is complete. Thread-safe.
 /// </remarks>
 public sealed class Pace(TimeProvider time, int cores = 1)
 {
@@ -78,17 +79,23 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         LateForMilliseconds = 20;
 
     private readonly Lock _gate = new();
-    private readonly MovingRate _wanted = new(time.Milliseconds());
-    private readonly MovingRate _other = new(time.Milliseconds());
-    private readonly MovingRate _sound = new(time.Milliseconds());
-    private readonly MovingRate _sent = new(time.Milliseconds());
+
+    // The first four rates are processor seconds per second, that is, shares of a core.
+    private readonly MovingRate _sendAtOnceLoad = new(time.Milliseconds());
+    private readonly MovingRate _otherLoad = new(time.Milliseconds());
+    private readonly MovingRate _soundLoad = new(time.Milliseconds());
+    private readonly MovingRate _actualSendLoad = new(time.Milliseconds());
     private readonly MovingRate _newcomers = new(time.Milliseconds());
     private volatile bool _isRush;
     private long _lateUntil = long.MinValue;
-    private TimeSpan? _processor;
-    private double _fill;
+    private TimeSpan? _lastProcessorTime;
+
+    /// <summary>From 0 (send at once) to 1 (wait the whole interval).</summary>
+    private double _waitFraction;
+
+    /// <summary>From 0 (the interval is the brisk one) to 1 (it is the longest).</summary>
     private double _strain;
-    private double _soundFill;
+    private double _soundStretchFraction;
 
     /// <summary>The share of this node's sockets that it encrypts itself. Such a send costs a quarter more.</summary>
     public double Encrypted { get; set; }
@@ -102,17 +109,17 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// </summary>
     public bool IsSoundLate => time.Milliseconds() < Volatile.Read(ref _lateUntil);
 
-    private double Cost => SendSeconds * (1 + (Encrypted / 4));
+    private double SecondsPerSend => SendSeconds * (1 + (Encrypted / 4));
 
-    /// <summary>Milliseconds between frames for these connections and entries a second. 0 means at once.</summary>
+    /// <summary>Returns the milliseconds between frames, or 0 to send at once. <paramref name="rate"/> is the room's entries a second.</summary>
     public long Interval(int members, double rate)
     {
         // One room is sent by one thread, however many cores the node has.
-        var fill = Math.Max(Volatile.Read(ref _fill), FractionBetween(members * rate * Cost, SendingEasy, SendingFull));
+        var waitFraction = Math.Max(Volatile.Read(ref _waitFraction), FractionBetween(members * rate * SecondsPerSend, SendingEasy, SendingFull));
         var longest = MaxInterval(members);
-        var forFrames = Math.Max(MinBriskFrames, BriskShare - (rate * EntrySeconds));
-        var brisk = Math.Min(longest, Math.Max(MinBriskMilliseconds, members * Cost / forFrames * 1_000));
-        return (long)Math.Round(fill * double.Lerp(brisk, longest, Volatile.Read(ref _strain)));
+        var shareForFrames = Math.Max(MinBriskFrames, BriskShare - (rate * EntrySeconds));
+        var brisk = Math.Min(longest, Math.Max(MinBriskMilliseconds, members * SecondsPerSend / shareForFrames * 1_000));
+        return (long)Math.Round(waitFraction * double.Lerp(brisk, longest, Volatile.Read(ref _strain)));
     }
 
     /// <summary>
@@ -134,7 +141,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// <summary>Milliseconds of sound in one frame for a room with so many connections.</summary>
     public long SoundInterval(int members) =>
         Math.Max(
-            ShortestSound(members) + (long)Math.Round(Volatile.Read(ref _soundFill) * SoundStretchMilliseconds),
+            ShortestSound(members) + (long)Math.Round(Volatile.Read(ref _soundStretchFraction) * SoundStretchMilliseconds),
             _isRush && members > SmallRoom ? RushSoundMilliseconds : 0
         );
 
@@ -152,7 +159,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     {
         lock (_gate)
         {
-            _sound.Add(members * SendSeconds * milliseconds / ShortestSound(members));
+            _soundLoad.Add(members * SendSeconds * milliseconds / ShortestSound(members));
         }
     }
 
@@ -179,9 +186,10 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     {
         lock (_gate)
         {
-            _wanted.Add(entries * members * Cost);
-            _other.Add(-sends * Cost);
-            _sent.Add(sends * Cost);
+            _sendAtOnceLoad.Add(entries * members * SecondsPerSend);
+            // Adjust adds the node's whole processor time, so taking the sends off leaves the other work.
+            _otherLoad.Add(-sends * SecondsPerSend);
+            _actualSendLoad.Add(sends * SecondsPerSend);
         }
     }
 
@@ -191,24 +199,21 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     {
         lock (_gate)
         {
-            _other.Add((processor - (_processor ?? processor)).TotalSeconds);
-            _processor = processor;
+            _otherLoad.Add((processor - (_lastProcessorTime ?? processor)).TotalSeconds);
+            _lastProcessorTime = processor;
             var now = time.Milliseconds();
-            _isRush = _newcomers.Update(now) / cores >= (_isRush ? RushFrom / 2 : RushFrom) || waiting >= RushQueue;
-            var (wanted, other) = (_wanted.Update(now) / cores, _other.Update(now) / cores);
-            var full = FractionBetween(wanted + other + (_sound.Update(now) / cores), NodeEasy, NodeFull);
-            Volatile.Write(ref _fill, Math.Max(FractionBetween(wanted, SendingEasy, SendingFull), full));
-            Volatile.Write(ref _soundFill, full);
-            var sent = _sent.Update(now) / cores;
-            Volatile.Write(
-                ref _strain,
-                _isRush
-                    ? 1
-                    : Math.Max(
-                        FractionBetween(sent, SentEasy, SentFull),
-                        FractionBetween(sent + other, NodeEasy, NodeFull)
-                    )
+            var rushThreshold = _isRush ? RushFrom / 2 : RushFrom;
+            _isRush = _newcomers.Update(now) / cores >= rushThreshold || waiting >= RushQueue;
+            var (sendAtOnce, other) = (_sendAtOnceLoad.Update(now) / cores, _otherLoad.Update(now) / cores);
+            var full = FractionBetween(sendAtOnce + other + (_soundLoad.Update(now) / cores), NodeEasy, NodeFull);
+            Volatile.Write(ref _waitFraction, Math.Max(FractionBetween(sendAtOnce, SendingEasy, SendingFull), full));
+            Volatile.Write(ref _soundStretchFraction, full);
+            var sent = _actualSendLoad.Update(now) / cores;
+            var strain = Math.Max(
+                FractionBetween(sent, SentEasy, SentFull),
+                FractionBetween(sent + other, NodeEasy, NodeFull)
             );
+            Volatile.Write(ref _strain, _isRush ? 1 : strain);
         }
     }
 

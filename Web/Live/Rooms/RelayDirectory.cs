@@ -8,7 +8,7 @@ namespace Web.Live;
 /// Holds this web node's relay (its copy of a live room) and command batcher for each room. A relay starts when it is
 /// first needed and ends after it has been empty for a while. If it fails to start, the next caller tries again.
 /// </summary>
-public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatcher> gateLogger) : IAsyncDisposable
+public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatcher> batcherLogger) : IAsyncDisposable
 {
     /// <summary>How long a room without connections is kept.</summary>
     public const long EmptyMilliseconds = 30_000;
@@ -24,9 +24,9 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatche
                     id,
                     s.services.Node,
                     RoomId.IsThread(id) ? s.services.Grains.Reflections(id).Submit : s.services.Grains.Room(id).Submit,
-                    s.gateLogger
+                    s.batcherLogger
                 ),
-            (services, gateLogger)
+            (services, batcherLogger)
         );
 
     /// <summary>

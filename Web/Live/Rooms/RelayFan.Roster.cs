@@ -10,12 +10,13 @@ public sealed partial class RelayFan
 {
     private void SendRoster()
     {
-        if (room.RosterWatchers == 0 || _now - _rosterAt < CountsMilliseconds)
+        if (room.RosterWatchers == 0 || _now - _rosterSentAt < CountsMilliseconds)
         {
             return;
         }
 
-        _rosterAt = _now;
+        _rosterSentAt = _now;
+        // Watchers at the same version share one encoded event, which covers the versions from sharedFrom to sharedTo.
         ReadyMessage? shared = null;
         var (sharedFrom, sharedTo) = (-1L, -1L);
         foreach (var seat in _seats)

@@ -8,7 +8,7 @@ namespace Web.Live;
 /// Fans one room's log entries out to its seats (joined connections) on this web node, in send rounds. Seats that are
 /// up to date share one encoded frame. A seat with a write in progress is skipped and later gets one merged frame, and
 /// a seat that is behind the ring of recent entries gets a snapshot, so nothing waits for a slow client. One thread at
-/// a time runs the rounds; any thread may add or remove seats.
+/// a time runs the rounds; any thread may add or remove seats. Other parts of the class send sound and roster changes.
 /// </summary>
 public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvider time, LiveMeter meter, Pace pace)
 {
@@ -21,7 +21,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     /// </summary>
     public const long SilentMilliseconds = 10_000;
 
-    /// <summary>Counts and roster changes are sent at most this often.</summary>
+    /// <summary>Attendance counts and changes of the roster (the attendance list) are sent at most this often.</summary>
     public const long CountsMilliseconds = 1_000;
 
     /// <summary>A seat further behind than this first gets a frame with only the counts.</summary>
@@ -32,20 +32,26 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private const int LookAhead = 32;
 
     private readonly Lock _gate = new();
-    private readonly List<RelaySeat> _coming = [];
+    private readonly List<RelaySeat> _joiningSeats = [];
     private readonly List<RelaySeat> _seats = [];
-    private readonly Dictionary<(long After, bool Merged, bool Counts), EncodedFrame> _frames = [];
+    private readonly Dictionary<(long After, bool Merged, bool Counts, bool HasEntries), EncodedFrame> _frames = [];
     private readonly Dictionary<(bool Officer, bool Muted, long From), ReadyMessage> _resyncs = [];
-    private readonly MovingRate _entries = new(time.Milliseconds());
-    private long _nextAt;
-    private long _lateAt;
-    private long _heartbeatAt;
-    private long _countsAt;
-    private long _rosterAt;
+    private readonly MovingRate _entryRate = new(time.Milliseconds());
+
+    /// <summary>The earliest time for the next round with news. All times are monotonic milliseconds.</summary>
+    private long _nextRoundAt;
+    private long _lateRoundAt;
+    private long _lastHeartbeatAt;
+    private long _countsSentAt;
+    private long _rosterSentAt;
     private long _sentHead;
     private long _sentCountsVersion = -1;
+
+    /// <summary>Whether some seat is new or was skipped, and so needs another round even without news.</summary>
     private bool _hasLateSeats;
-    private bool _silent;
+    private bool _isRoomSilent;
+
+    // The remaining fields describe the round in progress. This one is the room's state when it began.
     private (long Head, long First, int Generation, long CountsVersion) _round;
 
     /// <summary>The last entry that this part of the round carries.</summary>
@@ -53,15 +59,16 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private bool _countsDue;
     private bool _heartbeatDue;
     private long _now;
-    private long _bytes;
-    private long _leftOut;
-    private int _sent;
+    private long _bytesSent;
+    private long _reportedLeftOut;
+    private int _framesSent;
     private int _nextSeat;
 
+    /// <summary>The number of seats.</summary>
     public int Members { get; private set; }
 
     /// <summary>Entries a second, over the last seconds.</summary>
-    public double Rate => _entries.PerSecond;
+    public double Rate => _entryRate.PerSecond;
 
     /// <summary>The minimum milliseconds between frames with entries. Zero means that they are sent at once.</summary>
     public long Interval => pace.Interval(Members, Rate);
@@ -71,7 +78,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     {
         lock (_gate)
         {
-            _coming.Add(seat);
+            _joiningSeats.Add(seat);
             Members++;
             _hasLateSeats = true;
         }
@@ -91,7 +98,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     {
         lock (_gate)
         {
-            return [.. _seats.Concat(_coming).Where(static s => !s.Left)];
+            return [.. _seats.Concat(_joiningSeats).Where(static s => !s.Left)];
         }
     }
 
@@ -101,47 +108,49 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     /// </summary>
     public long SendDue()
     {
-        if (_nextSeat < _seats.Count && !SendSome())
+        if (_nextSeat < _seats.Count && !SendPartOfRound())
         {
             return 0;
         }
 
         _now = time.Milliseconds();
         _round = room.PrepareRound();
-        _entries.Update(_now);
-        _countsDue = _sentCountsVersion != _round.CountsVersion && _now - _countsAt >= CountsMilliseconds;
-        _heartbeatDue = _now - _heartbeatAt >= HeartbeatInterval;
+        _entryRate.Update(_now);
+        _countsDue = _sentCountsVersion != _round.CountsVersion && _now - _countsSentAt >= CountsMilliseconds;
+        _heartbeatDue = _now - _lastHeartbeatAt >= HeartbeatInterval;
         var hasNews = _round.Head != _sentHead || IsVoiceDue;
-        var due = _countsDue || _heartbeatDue || (hasNews && _now >= _nextAt) || (_hasLateSeats && _now >= _lateAt);
+        var due = _countsDue || _heartbeatDue || (hasNews && _now >= _nextRoundAt) || (_hasLateSeats && _now >= _lateRoundAt);
         if (due)
         {
-            Begin();
-            if (!SendSome())
+            BeginRound();
+            if (!SendPartOfRound())
             {
                 return 0;
             }
         }
 
         SendRoster();
-        var next =
-            room.Head != _sentHead || IsVoiceDue ? OverdueAt
-            : _hasLateSeats ? _lateAt
-            : _heartbeatAt + HeartbeatInterval;
+        var next = _hasLateSeats ? _lateRoundAt : _lastHeartbeatAt + HeartbeatInterval;
+        if (room.Head != _sentHead || IsVoiceDue)
+        {
+            next = OverdueAt;
+        }
+
         if (_sentCountsVersion != room.CountsVersion)
         {
-            next = Math.Min(next, _countsAt + CountsMilliseconds);
+            next = Math.Min(next, _countsSentAt + CountsMilliseconds);
         }
 
         return Math.Clamp(next - time.Milliseconds(), 1, HeartbeatMilliseconds);
     }
 
-    private long HeartbeatInterval => _silent ? SilentMilliseconds : HeartbeatMilliseconds;
+    private long HeartbeatInterval => _isRoomSilent ? SilentMilliseconds : HeartbeatMilliseconds;
 
-    private void Begin()
+    private void BeginRound()
     {
         // Clear the late flag before taking in new seats. A seat added just afterwards then sets it again, and need not
         // wait for the next heartbeat.
-        (_hasLateSeats, _bytes, _sent, _nextSeat, _newest) = (false, 0, 0, 0, _round.Head);
+        (_hasLateSeats, _bytesSent, _framesSent, _nextSeat, _newest) = (false, 0, 0, 0, _round.Head);
         BeginVoice();
         UpdateSeats();
         _frames.Clear();
@@ -150,7 +159,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
     // Sends one part of a round, and returns true if the round is over. The kernel sends on this thread, so thousands
     // of writes without a pause would keep answers and acknowledgements waiting for a whole round.
-    private bool SendSome()
+    private bool SendPartOfRound()
     {
         IncludeNewEntries();
         BeginSoundPart();
@@ -159,9 +168,9 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         {
             while (_nextSeat < until)
             {
-                var some = CollectionsMarshal.AsSpan(_seats)[_nextSeat..Math.Min(until, _nextSeat + LookAhead)];
-                _nextSeat += some.Length;
-                Send(some);
+                var nextSeats = CollectionsMarshal.AsSpan(_seats)[_nextSeat..Math.Min(until, _nextSeat + LookAhead)];
+                _nextSeat += nextSeats.Length;
+                Send(nextSeats);
             }
         }
 
@@ -177,31 +186,31 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
         // Entries from before this node subscribed do not count as load.
         var entries = Math.Max(0, _round.Head - Math.Max(_sentHead, _round.First - 1));
-        _entries.Add(entries);
+        _entryRate.Add(entries);
         // Entries that travel with sound cost no writes of their own.
-        pace.RecordRound(_isSoundRound ? 0 : entries, _seats.Count, _sent);
+        pace.RecordRound(_isSoundRound ? 0 : entries, _seats.Count, _framesSent);
         var news = _countsDue || _round.Head != _sentHead;
         if (_heartbeatDue || news)
         {
-            (_heartbeatAt, _silent) = (_now, !news);
+            (_lastHeartbeatAt, _isRoomSilent) = (_now, !news);
         }
 
         var delay = _round.Head != _sentHead ? room.Age(_sentHead, time.Milliseconds()) : 0;
         _sentHead = _round.Head;
         if (_countsDue)
         {
-            (_sentCountsVersion, _countsAt) = (_round.CountsVersion, _now);
+            (_sentCountsVersion, _countsSentAt) = (_round.CountsVersion, _now);
         }
 
         // A slow round delays the next one, so that the relay never takes more than half of the time.
         var took = time.Milliseconds() - _now;
         // Sound may take more than half, because a late frame would lengthen every listener's buffer.
-        _nextAt = _now + (_isSoundRound ? Math.Max(EndSoundRound(), 5 * took / 4) : Math.Max(Interval, 2 * took));
+        _nextRoundAt = _now + (_isSoundRound ? Math.Max(EndSoundRound(), 5 * took / 4) : Math.Max(Interval, 2 * took));
         // Newcomers and slow readers get the slowest pace: otherwise each of them would set off one round after another.
-        _lateAt = Math.Max(_nextAt, _now + Pace.MaxInterval(_seats.Count));
-        meter.Round(_sent, _bytes, took, delay);
-        meter.LeftOut(room.LeftOut - _leftOut);
-        _leftOut = room.LeftOut;
+        _lateRoundAt = Math.Max(_nextRoundAt, _now + Pace.MaxInterval(_seats.Count));
+        meter.Round(_framesSent, _bytesSent, took, delay);
+        meter.LeftOut(room.LeftOut - _reportedLeftOut);
+        _reportedLeftOut = room.LeftOut;
         return true;
     }
 
@@ -235,11 +244,12 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         {
             if (open[i] && !seats[i].Left)
             {
-                _sent += seats[i].Listener is { } listener ? SendWithSound(seats[i], listener) : Send(seats[i]);
+                _framesSent += seats[i].Listener is { } listener ? SendWithSound(seats[i], listener) : Send(seats[i]);
             }
         }
     }
 
+    /// <summary>Sends one seat what it lacks, and returns the number of frames written.</summary>
     private int Send(RelaySeat seat)
     {
         var connection = seat.Connection;
@@ -263,12 +273,12 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             seat.Probed = true;
             _hasLateSeats = true;
             meter.Behind();
-            return Write(seat, entries: 0, merged: true) ? 1 : 0;
+            return TryWriteFrame(seat, withEntries: false, merged: true) ? 1 : 0;
         }
 
         while (seat.Cursor < _newest)
         {
-            if (!Write(seat, entries: 1, merged: behind))
+            if (!TryWriteFrame(seat, withEntries: true, merged: behind))
             {
                 _hasLateSeats = true;
                 return sent;
@@ -283,28 +293,26 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         }
 
         seat.Probed = false;
-        return sent == 0 && (_heartbeatDue || seat.NeedsCounts) && Write(seat, entries: 1, merged: false) ? 1 : sent;
+        if (sent == 0 && (_heartbeatDue || seat.NeedsCounts))
+        {
+            return TryWriteFrame(seat, withEntries: true, merged: false) ? 1 : 0;
+        }
+
+        return sent;
     }
 
     /// <summary>
-    /// Writes the entries after the seat's position, or a frame without any if <paramref name="entries"/> is 0. Returns
+    /// Writes one frame from the seat's position on. A <paramref name="merged"/> frame is a larger one, for catching up. Returns
     /// false if the connection is busy or the position has left the ring.
     /// </summary>
-    private bool Write(RelaySeat seat, int entries, bool merged)
+    private bool TryWriteFrame(RelaySeat seat, bool withEntries, bool merged)
     {
         var counts = _countsDue || merged || seat.NeedsCounts;
-        var key = (seat.Cursor, merged && entries > 0, counts);
-        if (entries == 0)
-        {
-            key.Cursor = -1 - seat.Cursor;
-        }
-
+        var key = (seat.Cursor, merged && withEntries, counts, withEntries);
         if (!_frames.TryGetValue(key, out var frame))
         {
-            var max =
-                entries == 0 ? 0
-                : merged ? RelayRoom.CatchUpEntries
-                : RelayRoom.FrameEntries;
+            var entryLimit = merged ? RelayRoom.CatchUpEntries : RelayRoom.FrameEntries;
+            var max = withEntries ? entryLimit : 0;
             var encoded = room.Frame(seat.Cursor, max, merged ? RelayRoom.CatchUpBytes : RelayRoom.FrameBytes, counts);
             if (encoded is null)
             {
@@ -316,12 +324,14 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             meter.Encoded();
         }
 
+        // A reader who may see more or less than the shared frame holds gets a personal one.
+        var needsPersonalFrame = seat.Cursor < seat.Reader.From || !frame.IsFor(seat.Reader);
         if (
-            (seat.Cursor < seat.Reader.From || !frame.IsFor(seat.Reader))
-            && room.Frame(seat.Cursor, (int)(frame.Last - seat.Cursor), int.MaxValue, counts, seat.Reader) is { } own
+            needsPersonalFrame
+            && room.Frame(seat.Cursor, (int)(frame.Last - seat.Cursor), int.MaxValue, counts, seat.Reader) is { } personal
         )
         {
-            frame = own;
+            frame = personal;
             meter.Encoded();
         }
 
@@ -331,12 +341,13 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         }
 
         NoteSoundWritten();
-        _bytes += frame.Bytes;
+        _bytesSent += frame.Bytes;
         seat.Cursor = frame.Last;
         seat.NeedsCounts = false;
         return true;
     }
 
+    /// <summary>Sends a snapshot to a seat that cannot continue from its position. Returns the number of frames written.</summary>
     private int Resync(RelaySeat seat)
     {
         var (snapshot, generation) = room.Snapshot(seat.Reader.From, seat.Unnamed);
@@ -363,8 +374,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     {
         lock (_gate)
         {
-            _seats.AddRange(_coming);
-            _coming.Clear();
+            _seats.AddRange(_joiningSeats);
+            _joiningSeats.Clear();
             _seats.RemoveAll(static s => s.Left);
         }
     }

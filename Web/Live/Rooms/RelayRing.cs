@@ -44,7 +44,7 @@ public sealed class RelayRing
     /// </summary>
     public bool Add(Entry entry, long now, bool leftOut = false)
     {
-        MakeRoom();
+        GrowIfFull();
         At(_count) = CreateSlot(entry, now, leftOut);
         _count++;
         Head = entry.Seq;
@@ -70,7 +70,7 @@ public sealed class RelayRing
 
         for (var i = entries.Count - 1; i >= 0; i--)
         {
-            MakeRoom();
+            GrowIfFull();
             _start = (_start - 1 + _slots.Length) & (_slots.Length - 1);
             _slots[_start] = CreateSlot(entries[i], now, leftOut: false);
             _count++;
@@ -99,8 +99,9 @@ public sealed class RelayRing
             return EntryJson.EncodeForCalled(_retractions.ApplyTo(slot.Entry));
         }
 
-        return
-            slot.Entry.IsPrivate || seq <= reader.From || (slot.Entry.Repeats > 0 && slot.Entry.Repeats <= reader.From)
+        // A chat's reader may not see what was written up to reader.From, before they joined, nor a repetition of such a text.
+        var predatesReader = seq <= reader.From || (slot.Entry.Repeats > 0 && slot.Entry.Repeats <= reader.From);
+        return slot.Entry.IsPrivate || predatesReader
             ? EntryJson.Encode(
                 _retractions.ApplyTo(slot.Entry).For(reader.Member, reader.Officer, reader.From),
                 hidden: false
@@ -120,7 +121,7 @@ public sealed class RelayRing
 
     public Entry EntryAt(long seq) => At((int)(seq - First)).Entry;
 
-    /// <summary>Whether it is not shown live to this reader. Its author and those mentioned always get it.</summary>
+    /// <summary>Whether the display cap of a large room hides the entry from this reader. Its author and those mentioned always get it.</summary>
     public bool IsLeftOut(long seq, string? reader)
     {
         ref var slot = ref At((int)(seq - First));
@@ -182,9 +183,10 @@ public sealed class RelayRing
         return new Slot(entry, json, now, leftOut);
     }
 
+    /// <summary>Returns the slot at this offset from the oldest. The array's length is a power of two, so the mask wraps around.</summary>
     private ref Slot At(int index) => ref _slots[(_start + index) & (_slots.Length - 1)];
 
-    private void MakeRoom()
+    private void GrowIfFull()
     {
         if (_count < _slots.Length)
         {

@@ -6,7 +6,8 @@ namespace Web.Live;
 
 /// <summary>
 /// The part of this node's copy of a room that brings a joining connection up to date. It replays the entries after the
-/// client's last position if they all fit in one answer, and otherwise supplies a snapshot of the room.
+/// client's last position (a sequence number in the room's log) if they all fit in one answer, and otherwise supplies a snapshot
+/// of the room. The ring is the in-memory buffer of the latest entries.
 /// </summary>
 public sealed partial class RelayRoom
 {
@@ -99,17 +100,9 @@ public sealed partial class RelayRoom
         {
             if (unnamed is not null)
             {
-                var whole = _fold!.ToState();
-                return (
-                    CreatePersonalSnapshot(
-                        whole with
-                        {
-                            Proceedings = UnnamedParts.In(whole.Proceedings, unnamed),
-                        },
-                        from
-                    ),
-                    Generation
-                );
+                var whole = _projection!.ToState();
+                var withoutNames = whole with { Proceedings = UnnamedParts.In(whole.Proceedings, unnamed) };
+                return (CreatePersonalSnapshot(withoutNames, from), Generation);
             }
 
             var now = time.Milliseconds();
@@ -120,23 +113,21 @@ public sealed partial class RelayRoom
                 || _snapshot.State.Head < _ring.First - 1;
             if (changed && stale)
             {
-                var state = _fold!.ToState();
-                _snapshot = SharedSnapshot.From(_info!, Terms(state), state, Counts);
+                var state = _projection!.ToState();
+                _snapshot = SharedSnapshot.From(_info!, GetTerms(state), state, Counts);
                 (_snapshotAt, _snapshotCounts) = (now, Counts);
                 SnapshotsEncoded++;
             }
 
-            var shared =
-                from == 0
-                || (
-                    from < _snapshot!.State.Head
-                    && !Array.Exists(_snapshot.State.Messages, m =>
-                        m.Entry.Seq <= from || (m.Entry.Repeats > 0 && m.Entry.Repeats <= from)
-                    )
-                );
-            return (shared ? _snapshot! : CreatePersonalSnapshot(_fold!.ToState(), from), Generation);
+            var canShare = from == 0 || IsEntirelyAfter(_snapshot!.State, from);
+            return (canShare ? _snapshot! : CreatePersonalSnapshot(_projection!.ToState(), from), Generation);
         }
     }
+
+    /// <summary>Whether the state is newer than the entry, and none of its messages is that old or repeats a text that is.</summary>
+    private static bool IsEntirelyAfter(RoomState state, long seq) =>
+        seq < state.Head
+        && !Array.Exists(state.Messages, m => m.Entry.Seq <= seq || (m.Entry.Repeats > 0 && m.Entry.Repeats <= seq));
 
     private SharedSnapshot CreatePersonalSnapshot(RoomState state, long from)
     {
@@ -149,7 +140,7 @@ public sealed partial class RelayRoom
                     .Select(m => m with { Entry = m.Entry.For(reader: null, officer: false, from) }),
             ],
         };
-        return SharedSnapshot.From(_info!, Terms(later), later, Counts);
+        return SharedSnapshot.From(_info!, GetTerms(later), later, Counts);
     }
 
     /// <summary>How often a snapshot was encoded.</summary>
@@ -179,6 +170,6 @@ public sealed partial class RelayRoom
         }
     }
 
-    private GatheringTerms Terms(RoomState state) =>
+    private GatheringTerms GetTerms(RoomState state) =>
         new(state.State, _openedAt, state.ClosesAt, _closedAt, state.SlowSeconds);
 }

@@ -15,7 +15,7 @@ public enum FrameOutcome
 }
 
 /// <summary>
-/// This web node's copy of one live room: the state folded from its log, a ring of recent encoded entries and the
+/// This web node's copy of one live room (a gathering or a chat): the state folded from its log, a ring of recent encoded entries and the
 /// attendance counts. <see cref="GatheringRelay"/> feeds it with the grain's frames, and <see cref="RelayFan"/> reads
 /// frames for clients from it. It all derives from the log, so anything lost can be read again. Thread-safe; nothing
 /// waits inside its lock.
@@ -37,8 +37,8 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     private readonly RelayRing _ring = new();
     private readonly FrameWriter _frames = new(gathering);
     private readonly RosterChanges _roster = new();
-    private readonly SortedList<long, RoomFrame> _early = [];
-    private LogProjection? _fold;
+    private readonly SortedList<long, RoomFrame> _heldFrames = [];
+    private LogProjection? _projection;
     private GatheringInfo? _info;
     private DateTimeOffset? _openedAt;
     private DateTimeOffset? _closedAt;
@@ -46,7 +46,11 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
 
     public string Gathering { get; } = gathering;
     public GatheringInfo? Info => _info;
+
+    /// <summary>The version of the room's log. Sequence numbers of different epochs cannot be compared.</summary>
     public string Epoch { get; private set; } = "";
+
+    /// <summary>The number of the grain activation that the relay has subscribed to.</summary>
     public long Incarnation { get; private set; }
 
     /// <summary>Rises when the room restarts from a snapshot, which invalidates all positions.</summary>
@@ -58,6 +62,8 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     /// state between.
     /// </summary>
     public long CountsVersion { get; private set; }
+
+    /// <summary>The sequence number of the newest entry that this node has.</summary>
     public long Head => _ring.Head;
 
     /// <summary>
@@ -65,8 +71,10 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     /// missing.
     /// </summary>
     public long AnnouncedHead { get; private set; }
-    public bool IsClosed => _fold?.State is GatheringState.Closed or GatheringState.Signed;
-    public Proceedings? Proceedings => _fold?.Proceedings;
+    public bool IsClosed => _projection?.State is GatheringState.Closed or GatheringState.Signed;
+
+    /// <summary>The meeting's current procedural state, such as who chairs it.</summary>
+    public Proceedings? Proceedings => _projection?.Proceedings;
 
     /// <summary>The last entry that hid or edited a message. Earlier reads may contain outdated text.</summary>
     public long LastRetraction { get; private set; }
@@ -84,11 +92,11 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         lock (_gate)
         {
             (Incarnation, _info) = (snapshot.Incarnation, snapshot.Info);
-            if (_fold is null || snapshot.Epoch != Epoch || snapshot.State.Head - _ring.Head > RelayRing.MaxEntries)
+            if (_projection is null || snapshot.Epoch != Epoch || snapshot.State.Head - _ring.Head > RelayRing.MaxEntries)
             {
                 Generation++;
                 Epoch = snapshot.Epoch;
-                _fold = new LogProjection(snapshot.State);
+                _projection = new LogProjection(snapshot.State);
                 _openedAt = snapshot.Info.OpensAt;
                 _ring.Reset(snapshot.State.Head);
                 _snapshot = null;
@@ -97,7 +105,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
             }
 
             AnnouncedHead = Math.Max(AnnouncedHead, snapshot.State.Head);
-            TakeEarly();
+            ApplyHeldFrames();
         }
     }
 
@@ -108,7 +116,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     {
         lock (_gate)
         {
-            if (_fold is null)
+            if (_projection is null)
             {
                 Hold(frame);
                 return FrameOutcome.Applied;
@@ -135,7 +143,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
                 Hold(frame);
             }
 
-            TakeEarly();
+            ApplyHeldFrames();
             return AnnouncedHead > _ring.Head ? FrameOutcome.Gap : FrameOutcome.Applied;
         }
     }
@@ -146,7 +154,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         lock (_gate)
         {
             TakeEntries(page);
-            TakeEarly();
+            ApplyHeldFrames();
         }
     }
 
@@ -155,7 +163,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     {
         lock (_gate)
         {
-            return _fold!.ToState();
+            return _projection!.ToState();
         }
     }
 
@@ -217,7 +225,9 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         }
     }
 
-    /// <summary>Roster lines that changed after <paramref name="version"/>.</summary>
+    /// <summary>
+    /// Returns the lines of the roster (attendance list) that changed after <paramref name="version"/>, and the version that they lead to.
+    /// </summary>
     public (RosterStatus[] Lines, long Version, Counts Counts) Roster(long version)
     {
         lock (_gate)
@@ -254,11 +264,12 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
                 continue;
             }
 
-            _fold!.Apply(entry);
+            _projection!.Apply(entry);
             var now = time.Milliseconds();
             var leftOut = cap?.LeavesOut(entry, Counts.Inside, now) ?? false;
             LeftOut += leftOut ? 1 : 0;
-            if (_ring.Add(entry, now, leftOut))
+            var hidesOrEditsEarlierEntries = _ring.Add(entry, now, leftOut);
+            if (hidesOrEditsEarlierEntries)
             {
                 (_snapshot, LastRetraction) = (null, entry.Seq);
             }
@@ -266,7 +277,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
             switch (entry.Kind)
             {
                 case EntryKind.Opened:
-                    // A reopening has an author, and keeps the first time.
+                    // Only a reopening has an author. It does not change the time at which the room first opened.
                     (_openedAt, _closedAt) = (entry.Author is null ? entry.At : _openedAt, null);
                     break;
                 case EntryKind.Closed:
@@ -277,16 +288,16 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     }
 
     // Applies held frames whose gap has closed, and drops those of another epoch.
-    private void TakeEarly()
+    private void ApplyHeldFrames()
     {
         while (
-            _fold is not null
-            && _early.Count > 0
-            && (_early.Keys[0] <= _ring.Head + 1 || _early.Values[0].Epoch != Epoch)
+            _projection is not null
+            && _heldFrames.Count > 0
+            && (_heldFrames.Keys[0] <= _ring.Head + 1 || _heldFrames.Values[0].Epoch != Epoch)
         )
         {
-            var frame = _early.Values[0];
-            _early.RemoveAt(0);
+            var frame = _heldFrames.Values[0];
+            _heldFrames.RemoveAt(0);
             if (frame.Epoch == Epoch)
             {
                 AnnouncedHead = Math.Max(AnnouncedHead, frame.Head);
@@ -298,12 +309,12 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
 
     private void Hold(RoomFrame frame)
     {
-        if (frame.Entries.Length == 0 || _early.Count >= MaxEarly)
+        if (frame.Entries.Length == 0 || _heldFrames.Count >= MaxEarly)
         {
             return;
         }
 
-        _early[frame.Entries[0].Seq] = frame;
+        _heldFrames[frame.Entries[0].Seq] = frame;
     }
 
     // Counts are ordered by the log's head, not by time, because a clock can be set back.

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 namespace Web.Live;
 
 /// <summary>
-/// Checks again whether the connections seated in a room may stay, after rights have changed or the grain has
+/// Checks again whether the seats (joined connections) of a room may stay, after rights have changed or the grain has
 /// restarted, and removes those that may not. It submits the <c>Enter</c> command again for each, so the same rule
 /// grants a seat and keeps it.
 /// </summary>
@@ -13,7 +13,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
 {
     private readonly ConcurrentQueue<RelaySeat> _unanswered = new();
     private string? _recorder;
-    private Task _moving = Task.CompletedTask;
+    private Task _reportingMove = Task.CompletedTask;
 
     private string Id => relay.Room.Gathering;
 
@@ -33,7 +33,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         if (path != relay.Room.Info!.NodePath)
         {
             relay.Room.Move(path);
-            _moving = grains.Room(Id).Moved(path);
+            _reportingMove = grains.Room(Id).Moved(path);
             ReviewAll();
         }
     }
@@ -63,7 +63,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
     }
 
-    /// <summary>Enters one seat again, as its command may reach a new activation before the review does.</summary>
+    /// <summary>Announces one seat to the grain now, for a command that reached a new activation before the review did.</summary>
     public Task EnterAgain(RelaySeat seat) => Review(seat);
 
     /// <summary>Repeats the checks for which the grain could not be reached.</summary>
@@ -87,18 +87,18 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
     {
         var device = seat.Connection;
         var isOfficer = !RoomId.IsGroup(Id) && RosterScope.IsOfficer(relay.Room.Info!, device.Actor);
-        var hasOtherRights = !device.Actor.HasRightsOf(seat.CheckedActor);
+        var haveRightsChanged = !device.Actor.HasRightsOf(seat.CheckedActor);
         seat.IsOutdated |= isOfficer != seat.Officer;
         (seat.Officer, seat.CheckedActor) = (isOfficer, device.Actor);
-        // A failure can be ignored: a grain that misses a move is fenced out by it, and its successor causes another
+        // A failure can be ignored: a grain that misses a move can no longer commit, and its successor causes another
         // review of all seats.
-        await _moving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _reportingMove.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var refusal = await device.RunJoinOrLeave(() => Enter(seat));
         if (refusal?.Status == StatusCodes.Status503ServiceUnavailable)
         {
             _unanswered.Enqueue(seat);
         }
-        else if (hasOtherRights && refusal?.Rule == GatheringRefusals.NotOpen.Rule)
+        else if (haveRightsChanged && refusal?.Rule == GatheringRefusals.NotOpen.Rule)
         {
             // A room that has just closed no longer checks seats. The client can read its log over HTTP, which does
             // check rights.
@@ -111,6 +111,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
     }
 
+    /// <summary>Asks the grain to admit the seat again, and dismisses it if it has lost its right. Returns the grain's refusal, if any.</summary>
     private async Task<Refusal?> Enter(RelaySeat seat)
     {
         var device = seat.Connection;
@@ -142,7 +143,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         return refusal;
     }
 
-    // The notice makes the device join again, and that answer says why it is refused.
+    // Takes the seat away. The notice makes the device try to join again, and the answer to that says why it is refused.
     private void Dismiss(RelaySeat seat)
     {
         if (seat.Connection.Seats.Take(Id) is { } taken)

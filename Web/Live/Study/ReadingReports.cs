@@ -11,6 +11,7 @@ public sealed class ReadingReports(Readership readers, LessonPlayback lessons, I
 {
     private readonly ReadingHeartbeats _heartbeats = new();
 
+    /// <summary>Records that a page shows the item. <paramref name="heard"/> says that its sound or video is playing.</summary>
     public async ValueTask RecordHeartbeat(LiveConnection page, string item, bool heard)
     {
         var isLesson = LessonRules.IsId(item) && await lessons.RecordHeartbeat(page.Actor, item, heard);

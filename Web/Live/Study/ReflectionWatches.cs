@@ -20,15 +20,13 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
     /// <summary>Starts pushing to the page. If it reads the thread after this call, it misses nothing.</summary>
     public async Task<Refusal?> Watch(LiveConnection page, Actor actor, string item)
     {
+        // Officer returns null if the actor may not read the item at all.
         if (await reflections.Officer(actor, item) is null)
         {
             return CommonRefusals.NotFound;
         }
 
-        var head =
-            _items.TryGetValue(item, out var watched) ? watched.Head
-            : await reflections.Heads([item]) is [var thread] ? thread.Head
-            : 0;
+        var head = _items.TryGetValue(item, out var watched) ? watched.Head : await ReadHead(item);
         lock (_gate)
         {
             _items.GetOrAdd(item, static (_, head) => new Watched(head), head).Pages[page.Id] = page;
@@ -104,6 +102,9 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
 
         return readers;
     }
+
+    /// <summary>Returns the sequence number of the newest entry in the item's thread, or 0 if it has none.</summary>
+    private async Task<long> ReadHead(string item) => await reflections.Heads([item]) is [var thread] ? thread.Head : 0;
 
     private sealed class Watched(long head)
     {

@@ -17,19 +17,14 @@ public sealed class StudyWatch(HubDatabase database, Readership readers, HubConn
         {
             var message = Events.Study(news);
             // Most members belong to the same few hundred organisations, so cache the answer for each.
-            var known = new Dictionary<string, bool>(StringComparer.Ordinal);
+            var concernsByOrganisation = new Dictionary<string, bool>(StringComparer.Ordinal);
             foreach (var connection in connections.ForNews())
             {
                 // A withdrawal goes to more people: anyone may be viewing a public item, and an officer any item of a
                 // lower organisation.
-                if (
-                    (
-                        news.IsGone
-                        && (news.Item.Open || StudyRules.AuthorizeOversee(connection.Actor, news.Item.Path) is null)
-                    )
-                    || await Concerns(connection.Actor)
-                    || await readers.Follows(connection.Actor, news)
-                )
+                var getsWithdrawal =
+                    news.IsGone && (news.Item.Open || StudyRules.AuthorizeOversee(connection.Actor, news.Item.Path) is null);
+                if (getsWithdrawal || await Concerns(connection.Actor) || await readers.Follows(connection.Actor, news))
                 {
                     connection.Push(message);
                 }
@@ -42,9 +37,9 @@ public sealed class StudyWatch(HubDatabase database, Readership readers, HubConn
                     return await readers.Concerns(actor, news);
                 }
 
-                return known.TryGetValue(actor.Node, out var concerns)
+                return concernsByOrganisation.TryGetValue(actor.Node, out var concerns)
                     ? concerns
-                    : known[actor.Node] = await readers.Concerns(actor, news);
+                    : concernsByOrganisation[actor.Node] = await readers.Concerns(actor, news);
             }
         }
     }

@@ -4,9 +4,9 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// The part of the room's sender that delivers live sound to listening seats. While somebody speaks, sound packets set
-/// the pace of the send rounds, and messages go out in the same writes. Each part of a round includes the newest
-/// packets, so the last seat of a large room is no further behind than the first. A listener whose connection is busy
+/// The part of the room's sender that delivers live sound to listening seats (joined connections). A send round visits every seat, in
+/// several parts. While somebody speaks, sound packets set the pace of the rounds, and messages go out in the same writes. Each part
+/// includes the newest packets, so the last seat of a large room is no further behind than the first. A listener whose connection is busy
 /// misses that round's sound for good.
 /// </summary>
 public sealed partial class RelayFan
@@ -14,7 +14,7 @@ public sealed partial class RelayFan
     /// <summary>A round may start this early, so that its last packet starts it instead of a timer.</summary>
     private const long EarlyMilliseconds = 8;
 
-    /// <summary>The encoded sound up to <see cref="_partHead"/>, by a listener's last run of packets.</summary>
+    /// <summary>The encoded sound up to <see cref="_partSoundHead"/>, by a listener's last run of packets.</summary>
     private readonly Dictionary<long, SoundFrame> _sounds = [];
     private volatile bool _hasListeners;
 
@@ -23,13 +23,15 @@ public sealed partial class RelayFan
     private volatile bool _hasNewListener;
     private ReadyMessage? _microphones;
     private bool _isSoundRound;
-    private long _roundHead;
-    private long _partHead;
+
+    /// <summary>The number of the newest run (batch) of packets when the round began. The next field is the same for the current part.</summary>
+    private long _roundSoundHead;
+    private long _partSoundHead;
     private long _playedAt;
     private long _packetGrace;
 
     /// <summary>The sound for the seat that is being served, until it is written.</summary>
-    private (SoundListener Ear, SoundFrame Sound)? _unwritten;
+    private (SoundListener Listener, SoundFrame Sound)? _unwritten;
 
     public RelayVoice Voice { get; } = new(gathering, time);
 
@@ -37,10 +39,10 @@ public sealed partial class RelayFan
     public bool HasListeners => _hasListeners || _hadListeners;
 
     private bool IsVoiceDue =>
-        _hasListeners && (_hasNewListener || Voice.Head > _roundHead || Voice.Microphones != _microphones);
+        _hasListeners && (_hasNewListener || Voice.Head > _roundSoundHead || Voice.Microphones != _microphones);
 
     /// <summary>When a timer must start the next round, if no packet has started it.</summary>
-    private long OverdueAt => _nextAt + (_isSoundRound ? _packetGrace : 0);
+    private long OverdueAt => _nextRoundAt + (_isSoundRound ? _packetGrace : 0);
 
     public void Listen(RelaySeat seat, SoundForm form)
     {
@@ -55,35 +57,38 @@ public sealed partial class RelayFan
         (_hasListeners, _hasNewListener) = (false, false);
         _microphones = _hadListeners ? Voice.Microphones : null;
         var head = Voice.Head;
-        (_isSoundRound, _roundHead) = (_hadListeners && head > _roundHead, head);
+        (_isSoundRound, _roundSoundHead) = (_hadListeners && head > _roundSoundHead, head);
     }
 
     private void BeginSoundPart()
     {
-        if (_isSoundRound && Voice.Head is var head && head != _partHead)
+        if (_isSoundRound && Voice.Head is var head && head != _partSoundHead)
         {
-            _partHead = head;
+            _partSoundHead = head;
             _sounds.Clear();
         }
     }
 
+    /// <summary>Sends the seat its log entries and sound, in one write if possible. Returns the number of writes.</summary>
     private int SendWithSound(RelaySeat seat, SoundListener listener)
     {
         _hasListeners = true;
         var connection = seat.Connection;
         if (_microphones is not null && listener.Microphones != _microphones && seat.Ready)
         {
-            connection.Push(listener.Microphones = _microphones);
+            listener.Microphones = _microphones;
+            connection.Push(_microphones);
         }
 
-        if (_isSoundRound && listener.Played < _partHead)
+        if (_isSoundRound && listener.Played < _partSoundHead)
         {
             var listens = listener.IsReady && seat.Ready && connection.CutAt == 0;
             _unwritten = listens && SoundAfter(listener.Played) is { Bytes: > 0 } fresh ? (listener, fresh) : null;
-            listener.Played = _partHead;
+            listener.Played = _partSoundHead;
         }
 
         var sent = Send(seat);
+        // If no frame of entries has carried the sound, it is written by itself.
         if (_unwritten is var (_, sound) && connection.TryWrite(sound.Alone(listener.Form), _now))
         {
             NoteSoundWritten();
@@ -98,7 +103,7 @@ public sealed partial class RelayFan
     {
         if (!_sounds.TryGetValue(run, out var sound))
         {
-            _sounds.Add(run, sound = new SoundFrame(Voice.Between(run, _partHead)));
+            _sounds.Add(run, sound = new SoundFrame(Voice.Between(run, _partSoundHead)));
         }
 
         return sound;
@@ -112,7 +117,7 @@ public sealed partial class RelayFan
         if (_unwritten is var (listener, sound))
         {
             listener.Sent(sound.Bytes);
-            _bytes += sound.Bytes;
+            _bytesSent += sound.Bytes;
             _unwritten = null;
         }
     }

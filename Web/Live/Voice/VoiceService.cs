@@ -38,12 +38,13 @@ public sealed class VoiceService(
             var voice = caller.Voice ??= new ConnectionVoice();
             voice.Listening?.Listener = null;
             voice.Listening = seat;
-            relay.Fan.Listen(
-                seat,
-                form == "silent" ? SoundForm.Silent
-                    : form == "binary" && caller.IsWebSocket ? SoundForm.Binary
-                    : SoundForm.Text
-            );
+            var soundForm = form switch
+            {
+                "silent" => SoundForm.Silent,
+                "binary" when caller.IsWebSocket => SoundForm.Binary,
+                _ => SoundForm.Text,
+            };
+            relay.Fan.Listen(seat, soundForm);
             relay.SignalLoop();
         }
 

@@ -23,9 +23,9 @@ public static class BriefJson
         writer.WriteString("state"u8, EnumNames.Get(terms.State));
         writer.WriteString("summoner"u8, info.SummonerName);
         writer.WriteNumber("opensAt"u8, info.OpensAt.ToUnixTimeMilliseconds());
-        Time(writer, "openedAt"u8, terms.OpenedAt);
+        WriteTime(writer, "openedAt"u8, terms.OpenedAt);
         writer.WriteNumber("closesAt"u8, terms.ClosesAt.ToUnixTimeMilliseconds());
-        Time(writer, "closedAt"u8, terms.ClosedAt);
+        WriteTime(writer, "closedAt"u8, terms.ClosedAt);
         if (info.Place.Length > 0)
         {
             writer.WriteString("place"u8, info.Place);
@@ -94,7 +94,7 @@ public static class BriefJson
         }
     }
 
-    private static void Time(Utf8JsonWriter writer, ReadOnlySpan<byte> name, DateTimeOffset? at)
+    private static void WriteTime(Utf8JsonWriter writer, ReadOnlySpan<byte> name, DateTimeOffset? at)
     {
         if (at is { } time)
         {

@@ -13,13 +13,13 @@ namespace Web.Live;
 public static class EntryJson
 {
     public static byte[] Encode(Entry entry, bool hidden) =>
-        HubJson.Encode((entry, hidden), static (writer, of) => Write(writer, of.entry, of.hidden));
+        HubJson.Encode((entry, hidden), static (writer, state) => Write(writer, state.entry, state.hidden));
 
     /// <summary>Encodes a message for a member whom it answers or mentions.</summary>
     public static byte[] EncodeForCalled(Entry entry) => HubJson.Encode(entry, static (writer, message) =>
         {
             writer.WriteStartObject();
-            Fields(writer, message, hidden: false);
+            WriteFields(writer, message, hidden: false);
             writer.WriteBoolean("me"u8, true);
             writer.WriteEndObject();
         });
@@ -27,7 +27,7 @@ public static class EntryJson
     public static void Write(Utf8JsonWriter writer, Entry entry, bool hidden)
     {
         writer.WriteStartObject();
-        Fields(writer, entry, hidden);
+        WriteFields(writer, entry, hidden);
         writer.WriteEndObject();
     }
 
@@ -35,9 +35,9 @@ public static class EntryJson
     public static void Write(Utf8JsonWriter writer, RoomMessage message)
     {
         writer.WriteStartObject();
-        Fields(writer, message.Entry, message.Hidden);
+        WriteFields(writer, message.Entry, message.Hidden);
         writer.WriteBoolean("hidden"u8, message.Hidden);
-        Optional(writer, "why"u8, message.Why);
+        WriteOptional(writer, "why"u8, message.Why);
         writer.WriteStartArray("reactions"u8);
         foreach (var reaction in message.Reactions)
         {
@@ -56,7 +56,7 @@ public static class EntryJson
     public static void Write(Utf8JsonWriter writer, PollState poll)
     {
         writer.WriteStartObject();
-        Fields(writer, poll.Opened, hidden: false);
+        WriteFields(writer, poll.Opened, hidden: false);
         writer.WriteNumber("ballots"u8, poll.Ballots);
         Numbers(writer, "counts"u8, poll.Counts);
         writer.WriteBoolean("closed"u8, poll.Closed);
@@ -67,14 +67,14 @@ public static class EntryJson
     public static void Write(Utf8JsonWriter writer, QuestionState question)
     {
         writer.WriteStartObject();
-        Fields(writer, question.Entry, question.Hidden);
+        WriteFields(writer, question.Entry, question.Hidden);
         writer.WriteBoolean("hidden"u8, question.Hidden);
         writer.WriteNumber("votes"u8, question.Votes);
-        Optional(writer, "mergedInto"u8, question.MergedInto);
+        WriteOptional(writer, "mergedInto"u8, question.MergedInto);
         writer.WriteBoolean("answered"u8, question.Answered);
-        Optional(writer, "answer"u8, question.Answer);
-        Optional(writer, "answeredBy"u8, question.AnsweredBy);
-        Optional(writer, "why"u8, question.Why);
+        WriteOptional(writer, "answer"u8, question.Answer);
+        WriteOptional(writer, "answeredBy"u8, question.AnsweredBy);
+        WriteOptional(writer, "why"u8, question.Why);
         if (question.Recalled)
         {
             writer.WriteBoolean("recalled"u8, true);
@@ -93,19 +93,19 @@ public static class EntryJson
         }
     }
 
-    private static void Fields(Utf8JsonWriter writer, Entry entry, bool hidden)
+    private static void WriteFields(Utf8JsonWriter writer, Entry entry, bool hidden)
     {
         // Only messages and questions can be hidden. A decision that is marked as hidden by mistake stays on record.
         hidden &= entry.Kind is EntryKind.Message or EntryKind.Question;
         writer.WriteNumber("s"u8, entry.Seq);
         writer.WriteString("k"u8, EnumNames.Get(entry.Kind));
         writer.WriteNumber("at"u8, entry.At.ToUnixTimeMilliseconds());
-        Optional(writer, "by"u8, entry.Author);
-        Optional(writer, "name"u8, entry.Named);
-        Optional(writer, "id"u8, entry.ClientId);
-        Optional(writer, "to"u8, entry.Target);
-        Optional(writer, "who"u8, entry.Subject);
-        Optional(writer, "text"u8, hidden ? null : entry.Said);
+        WriteOptional(writer, "by"u8, entry.Author);
+        WriteOptional(writer, "name"u8, entry.Named);
+        WriteOptional(writer, "id"u8, entry.ClientId);
+        WriteOptional(writer, "to"u8, entry.Target);
+        WriteOptional(writer, "who"u8, entry.Subject);
+        WriteOptional(writer, "text"u8, hidden ? null : entry.Said);
         if (entry.Picture is { } picture && !hidden)
         {
             writer.WriteStartObject("pic"u8);
@@ -134,8 +134,8 @@ public static class EntryJson
             writer.WriteEndObject();
         }
 
-        Optional(writer, "post"u8, entry.Byline?.Post);
-        Optional(writer, "br"u8, entry.Byline?.Branch);
+        WriteOptional(writer, "post"u8, entry.Byline?.Post);
+        WriteOptional(writer, "br"u8, entry.Byline?.Branch);
         if (entry.Byline?.Leads == true)
         {
             writer.WriteBoolean("lead"u8, true);
@@ -164,17 +164,17 @@ public static class EntryJson
             writer.WriteEndObject();
         }
 
-        Optional(writer, "ed"u8, hidden ? null : entry.EditedAt?.ToUnixTimeMilliseconds());
-        Optional(writer, "v"u8, entry.Value);
+        WriteOptional(writer, "ed"u8, hidden ? null : entry.EditedAt?.ToUnixTimeMilliseconds());
+        WriteOptional(writer, "v"u8, entry.Value);
         Write(writer, entry.Proceedings);
         if (entry.Counters is { } counters)
         {
-            Counters(writer, counters);
+            WriteCounters(writer, counters);
         }
 
         if (entry.Poll is { } poll)
         {
-            Form(writer, poll);
+            WritePollForm(writer, poll);
         }
 
         if (entry.Vote is { } vote)
@@ -186,7 +186,7 @@ public static class EntryJson
         Numbers(writer, "c"u8, entry.Tally);
     }
 
-    private static void Form(Utf8JsonWriter writer, PollForm form)
+    private static void WritePollForm(Utf8JsonWriter writer, PollForm form)
     {
         writer.WriteStartObject("poll"u8);
         writer.WriteString("id"u8, form.Id);
@@ -226,7 +226,7 @@ public static class EntryJson
         writer.WriteEndArray();
     }
 
-    private static void Counters(Utf8JsonWriter writer, ReactionCount[] counters)
+    private static void WriteCounters(Utf8JsonWriter writer, ReactionCount[] counters)
     {
         writer.WriteStartArray("r"u8);
         foreach (var counter in counters)
@@ -241,7 +241,7 @@ public static class EntryJson
         writer.WriteEndArray();
     }
 
-    private static void Optional(Utf8JsonWriter writer, ReadOnlySpan<byte> name, string? value)
+    private static void WriteOptional(Utf8JsonWriter writer, ReadOnlySpan<byte> name, string? value)
     {
         if (value is not null)
         {
@@ -249,7 +249,7 @@ public static class EntryJson
         }
     }
 
-    private static void Optional(Utf8JsonWriter writer, ReadOnlySpan<byte> name, long? value)
+    private static void WriteOptional(Utf8JsonWriter writer, ReadOnlySpan<byte> name, long? value)
     {
         if (value is { } number)
         {

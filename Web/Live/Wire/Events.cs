@@ -34,42 +34,42 @@ public static class Events
         SharedSnapshot snapshot,
         string member,
         bool officer
-    ) => Encode(nameof(IActivityClient.Resync), (gathering, epoch, snapshot, member, officer), static (writer, of) =>
+    ) => Encode(nameof(IActivityClient.Resync), (gathering, epoch, snapshot, member, officer), static (writer, state) =>
         {
             writer.WriteStartObject();
-            writer.WriteString("g"u8, of.gathering);
-            writer.WriteString("e"u8, of.epoch);
+            writer.WriteString("g"u8, state.gathering);
+            writer.WriteString("e"u8, state.epoch);
             writer.WritePropertyName("snapshot"u8);
-            of.snapshot.WriteTo(writer, of.member, of.officer);
+            state.snapshot.WriteTo(writer, state.member, state.officer);
             writer.WriteEndObject();
         });
 
     public static ReadyMessage Roster(string gathering, RosterStatus[] lines, Counts counts) =>
-        Encode(nameof(IActivityClient.Roster), (gathering, lines, counts), static (writer, of) =>
+        Encode(nameof(IActivityClient.Roster), (gathering, lines, counts), static (writer, state) =>
         {
             writer.WriteStartObject();
-            writer.WriteString("g"u8, of.gathering);
+            writer.WriteString("g"u8, state.gathering);
             writer.WriteStartArray("lines"u8);
-            foreach (var line in of.lines)
+            foreach (var line in state.lines)
             {
                 RosterJson.Write(writer, line);
             }
 
             writer.WriteEndArray();
-            BriefJson.Write(writer, of.counts);
+            BriefJson.Write(writer, state.counts);
             writer.WriteEndObject();
         });
 
     public static ReadyMessage Branch(BranchLive live) => Serialize(nameof(IActivityClient.Branch), live);
 
     public static ReadyMessage News(GatheringNews news, Mine mine) =>
-        Encode(nameof(IActivityClient.News), (news, mine), static (writer, of) =>
+        Encode(nameof(IActivityClient.News), (news, mine), static (writer, state) =>
         {
-            var brief = of.news.Gathering;
+            var brief = state.news.Gathering;
             writer.WriteStartObject();
-            writer.WriteString("kind"u8, of.news.Kind);
+            writer.WriteString("kind"u8, state.news.Kind);
             writer.WritePropertyName("gathering"u8);
-            BriefJson.Write(writer, brief.Info, brief.Terms, brief.Counts, of.mine);
+            BriefJson.Write(writer, brief.Info, brief.Terms, brief.Counts, state.mine);
             writer.WriteEndObject();
         });
 
@@ -89,11 +89,13 @@ public static class Events
 
     public static ReadyMessage Study(StudyNews news)
     {
-        var kind =
-            news.IsGone ? "gone"
-            : news.IsUrgent ? "urgent"
-            : news.Item.Version > 1 ? "changed"
-            : "new";
+        var kind = news switch
+        {
+            { IsGone: true } => "gone",
+            { IsUrgent: true } => "urgent",
+            { Item.Version: > 1 } => "changed",
+            _ => "new",
+        };
         var item = news.IsGone ? null : StudyBrief.From(news.Item);
         return Serialize(nameof(IActivityClient.Study), new StudyEvent(kind, news.Item.Id, item));
     }
@@ -106,7 +108,7 @@ public static class Events
 
     /// <summary>Encodes sound packets as Base64, for a connection that cannot receive binary messages.</summary>
     public static ReadyMessage Sound(byte[] packets) =>
-        Encode(nameof(IActivityClient.Sound), packets, static (writer, of) => writer.WriteBase64StringValue(of));
+        Encode(nameof(IActivityClient.Sound), packets, static (writer, state) => writer.WriteBase64StringValue(state));
 
     public static ReadyMessage Bye(ByeCode code, int returnAfterMs) =>
         Serialize(nameof(IActivityClient.Bye), new ByeEvent(code.Code, code.Zh, code.En, returnAfterMs));
@@ -130,7 +132,7 @@ public static class Events
         }
 
         writer.WriteStartObject("source"u8);
-        Source(writer, PointSource.From(entry.Source, null));
+        WriteSource(writer, PointSource.From(entry.Source, null));
         writer.WriteEndObject();
         writer.WriteBoolean("reversal"u8, entry.Reversal);
         writer.WriteEndObject();
@@ -142,7 +144,7 @@ public static class Events
     private static ReadyMessage Serialize<T>(string method, T argument) =>
         Encode(method, argument, static (writer, value) => JsonSerializer.Serialize(writer, value, ApiJson.Options));
 
-    private static void Source(Utf8JsonWriter writer, PointSource source)
+    private static void WriteSource(Utf8JsonWriter writer, PointSource source)
     {
         foreach (var (name, place) in new[] { ("gathering", source.Gathering), ("item", source.Item) })
         {

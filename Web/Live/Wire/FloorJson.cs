@@ -31,8 +31,8 @@ public static class FloorJson
             writer.WriteString("member"u8, speaker.Member);
             writer.WriteString("name"u8, speaker.Name);
             writer.WriteNumber("since"u8, speaker.Since.ToUnixTimeMilliseconds());
-            Optional(writer, "endsAt"u8, speaker.EndsAt);
-            Optional(writer, "left"u8, speaker.Left);
+            WriteOptional(writer, "endsAt"u8, speaker.EndsAt);
+            WriteOptional(writer, "left"u8, speaker.Left);
             writer.WriteBoolean("paused"u8, speaker.Paused);
             writer.WriteEndObject();
         }
@@ -42,7 +42,7 @@ public static class FloorJson
         writer.WriteEndObject();
     }
 
-    private static void Optional(Utf8JsonWriter writer, ReadOnlySpan<byte> name, long? value)
+    private static void WriteOptional(Utf8JsonWriter writer, ReadOnlySpan<byte> name, long? value)
     {
         if (value is { } number)
         {

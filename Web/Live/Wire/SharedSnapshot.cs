@@ -15,37 +15,37 @@ public sealed record SharedSnapshot(byte[] Open, byte[] Muted, RoomState State)
 {
     public static SharedSnapshot From(GatheringInfo info, GatheringTerms terms, RoomState state, Counts counts)
     {
-        var whole = HubJson.Encode((info, terms, state, counts), static (writer, of) =>
+        var whole = HubJson.Encode((info, terms, state, counts), static (writer, room) =>
         {
             writer.WriteStartObject();
             writer.WritePropertyName("gathering"u8);
-            BriefJson.Write(writer, of.info, of.terms, of.counts, mine: null);
-            writer.WriteNumber("slowSeconds"u8, of.state.SlowSeconds);
+            BriefJson.Write(writer, room.info, room.terms, room.counts, mine: null);
+            writer.WriteNumber("slowSeconds"u8, room.state.SlowSeconds);
             writer.WriteStartArray("decisions"u8);
-            foreach (var decision in of.state.Decisions)
+            foreach (var decision in room.state.Decisions)
             {
                 EntryJson.Write(writer, decision, hidden: false);
             }
 
             writer.WriteEndArray();
             writer.WriteStartArray("messages"u8);
-            foreach (var message in of.state.Messages)
+            foreach (var message in room.state.Messages)
             {
                 EntryJson.Write(writer, message);
             }
 
             writer.WriteEndArray();
             writer.WriteStartArray("polls"u8);
-            foreach (var poll in of.state.Polls)
+            foreach (var poll in room.state.Polls)
             {
                 EntryJson.Write(writer, poll);
             }
 
             writer.WriteEndArray();
             writer.WritePropertyName("floor"u8);
-            FloorJson.Write(writer, of.state.Floor);
-            EntryJson.Write(writer, of.state.Proceedings);
-            if (of.state.Rules is { } rules)
+            FloorJson.Write(writer, room.state.Floor);
+            EntryJson.Write(writer, room.state.Proceedings);
+            if (room.state.Rules is { } rules)
             {
                 writer.WriteStartObject("rules"u8);
                 writer.WriteNumber("version"u8, rules.Version);
@@ -54,22 +54,22 @@ public sealed record SharedSnapshot(byte[] Open, byte[] Muted, RoomState State)
             }
 
             writer.WriteStartArray("questions"u8);
-            var questions = QuestionsState.ForSnapshot(of.state.Questions);
+            var questions = QuestionsState.ForSnapshot(room.state.Questions);
             foreach (var question in questions)
             {
                 EntryJson.Write(writer, question);
             }
 
             writer.WriteEndArray();
-            if (questions.Length < of.state.Questions.Length)
+            if (questions.Length < room.state.Questions.Length)
             {
                 writer.WriteBoolean("moreQuestions"u8, true);
             }
 
-            if (of.state.Notices.Length > 0)
+            if (room.state.Notices.Length > 0)
             {
                 writer.WriteStartArray("notices"u8);
-                foreach (var notice in of.state.Notices)
+                foreach (var notice in room.state.Notices)
                 {
                     EntryJson.Write(writer, notice);
                 }
@@ -77,8 +77,8 @@ public sealed record SharedSnapshot(byte[] Open, byte[] Muted, RoomState State)
                 writer.WriteEndArray();
             }
 
-            writer.WriteNumber("head"u8, of.state.Head);
-            BriefJson.Write(writer, of.counts);
+            writer.WriteNumber("head"u8, room.state.Head);
+            BriefJson.Write(writer, room.counts);
             writer.WriteEndObject();
         });
         var muted = HubJson.Encode(state.Muted, static (writer, members) =>
@@ -97,10 +97,10 @@ public sealed record SharedSnapshot(byte[] Open, byte[] Muted, RoomState State)
     /// <summary>Writes the snapshot as <paramref name="member"/> may see it.</summary>
     public void WriteTo(Utf8JsonWriter writer, string member, bool officer)
     {
-        var mine = Array.Exists(State.Muted, m => m.Member == member)
+        var closing = Array.Exists(State.Muted, m => m.Member == member)
             ? ",\"meMuted\":true}"u8
             : ",\"meMuted\":false}"u8;
-        var length = Open.Length + (officer ? Muted.Length : 0) + mine.Length;
+        var length = Open.Length + (officer ? Muted.Length : 0) + closing.Length;
         var bytes = ArrayPool<byte>.Shared.Rent(length);
         Open.CopyTo(bytes, 0);
         if (officer)
@@ -108,7 +108,7 @@ public sealed record SharedSnapshot(byte[] Open, byte[] Muted, RoomState State)
             Muted.CopyTo(bytes, Open.Length);
         }
 
-        mine.CopyTo(bytes.AsSpan(length - mine.Length));
+        closing.CopyTo(bytes.AsSpan(length - closing.Length));
         writer.WriteRawValue(bytes.AsSpan(0, length), skipInputValidation: true);
         ArrayPool<byte>.Shared.Return(bytes);
     }
