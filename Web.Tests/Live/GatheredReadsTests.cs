@@ -29,6 +29,24 @@ public sealed class GatheredReadsTests
     }
 
     [Fact]
+    public async Task A_cached_actor_is_read_again_when_a_term_of_office_ends()
+    {
+        var clock = new FakeClock();
+        var office = new Office(Role.Secretary, "n", "/n/") { Until = clock.GetUtcNow().AddMilliseconds(2) };
+        var store = new CountingStore(office);
+        var reader = new ActorReader(store, new LiveOptions(), clock);
+        await reader.Find("m");
+
+        clock.Advance(TimeSpan.FromMilliseconds(1));
+        await reader.Find("m");
+        Assert.Equal(1, store.Reads);
+
+        clock.Advance(TimeSpan.FromMilliseconds(1));
+        await reader.Find("m");
+        Assert.Equal(2, store.Reads);
+    }
+
+    [Fact]
     public async Task One_who_comes_alone_waits_for_nobody()
     {
         var requested = new ConcurrentQueue<string[]>();
@@ -108,7 +126,7 @@ public sealed class GatheredReadsTests
             return keys.Where(static k => k.Length > 0).ToDictionary(static k => k, static k => k.ToUpperInvariant());
         });
 
-    private sealed class CountingStore : IOrganisationStore
+    private sealed class CountingStore(params Office[] offices) : IOrganisationStore
     {
         private int _reads;
 
@@ -121,7 +139,7 @@ public sealed class GatheredReadsTests
         {
             Interlocked.Increment(ref _reads);
             return Task.FromResult<IReadOnlyDictionary<string, Actor>>(
-                members.ToDictionary(static m => m, Someone.Actor)
+                members.ToDictionary(static m => m, m => Someone.Actor(m) with { Offices = offices })
             );
         }
 

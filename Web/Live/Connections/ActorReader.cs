@@ -38,7 +38,7 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
             && now - held.At < (long)options.ActorTrust.TotalMilliseconds
             // An unconfirmed member is always reloaded, because they try again as soon as they have been confirmed.
             && await held.Actor is var known and not { AwaitsConfirmation: true }
-            && known?.Offices.Any(o => o.Until?.ToUnixTimeMilliseconds() <= now) != true
+            && known?.Offices.Any(o => o.Until <= time.GetUtcNow()) != true
         )
         {
             return known;
