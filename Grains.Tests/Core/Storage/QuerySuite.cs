@@ -104,6 +104,16 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_summary_knows_by_how_much_the_clock_was_set_during_the_meeting()
+    {
+        await fixture.Database.Execute($"update gathering set clock_set = 60000 where id = {_gathering}");
+
+        var summary = await new GatheringQueries(fixture.Database).Find(_gathering);
+
+        Assert.Equal(TimeSpan.FromMinutes(1), summary!.Terms.ClockSet);
+    }
+
+    [Fact]
     public async Task A_roster_that_is_over_is_read_page_by_page()
     {
         var summary = (await new GatheringQueries(fixture.Database).Find(_gathering))!;

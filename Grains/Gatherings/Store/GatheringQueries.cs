@@ -234,7 +234,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                     select g.id, g.node, g.node_path, g.node_name, g.subtree, g.type, g.topic, g.activists, g.summoner,
                         g.summoner_name,
                         g.opens_at, g.summoned_at, g.state, g.opened_at, g.closes_at, g.closed_at, g.slow_seconds,
-                            g.epoch, g.head,
+                            g.epoch, g.head, g.clock_set, g.emergency,
                         g.place, g.guests, g.proceedings, g.chaired, g.sms, g.activity, g.trial, g.voided, g.for_year,
                         case when g.state = 'Planned' then (select count(*) from excuse e where e.gathering = g.id)
                             else 0 end as excused_ahead,
