@@ -142,7 +142,7 @@ internal sealed class DemoHistory(HubDatabase database, RosterPlan plan, TimePro
             secretary.Name,
             at,
             at
-        ).ByKind();
+        ).WithOptionsOfKind();
         var meeting = await ScriptedGathering.PlanAsync(store, journal, info, TimeSpan.FromHours(1), null);
         await meeting.OpenAsync(store);
         await meeting.SubmitAsync(at, people.Values.Select(static who => new Enter(who, DemoMeetings.Device)));

@@ -119,7 +119,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
                     {
                         Place = "三楼会议室",
                         Guests = true,
-                    }.ByKind(),
+                    }.WithOptionsOfKind(),
                     Length,
                     opens > now ? Proceedings.None with { Agenda = type.OfferedAgenda() } : null
                 )

@@ -127,7 +127,7 @@ internal sealed class DemoPlans(
         return ScriptedGathering.PlanAsync(
             _store,
             journal,
-            info.ByKind() with
+            info.WithOptionsOfKind() with
             {
                 Place = "二楼党员活动室",
             },

@@ -99,7 +99,7 @@ internal static class DemoVirtual
                 {
                     Writes =
                     [
-                        .. VirtualService.Founded(
+                        .. VirtualService.CreateWrites(
                             row,
                             [.. roster.Select((member, i) => (member, at.AddHours(i)))],
                             rules: 1,

@@ -48,7 +48,7 @@ internal sealed class GatheringGrain(
 
     public async Task<SummonAnswer> Summon(Actor actor, GatheringInfo info, TimeSpan length, Proceedings? plan = null)
     {
-        var requested = info.ByKind() with
+        var requested = info.WithOptionsOfKind() with
         {
             Topic = PlainText.Clean(info.Topic),
             OpensAt = info.OpensAt.WholeMilliseconds(),
@@ -243,7 +243,7 @@ internal sealed class GatheringGrain(
     public Task<RosterPage> GetRoster(int after, int count, Presence? only) =>
         Task.FromResult(
             Turn.State is { } room
-                ? room.RollCall.Page(after, count, only, room.Terms.ClosedAt ?? Now)
+                ? room.RollCall.GetRosterPage(after, count, only, room.Terms.ClosedAt ?? Now)
                 : new RosterPage([], null, new Counts(0, 0, 0, 0, 0, 0))
         );
 
@@ -306,8 +306,8 @@ internal sealed class GatheringGrain(
     public WriteBatch? Seal(Room state, UnitOfWork work)
     {
         state.Recording.CheckRecording(work);
-        state.Stage.Microphones.Check(work.At);
-        state.Feeds.Check(work);
+        state.Stage.Microphones.CloseInvalid(work.At);
+        state.Feeds.CloseInvalid(work);
         // Report before the commit, so that a slow database cannot keep a closed video feed visible.
         Traffic.Report(state);
         if (work.IsEmpty && (!work.IsTick || work.At - _aliveAt < RoomLimits.AliveEvery))

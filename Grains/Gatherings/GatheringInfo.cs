@@ -66,7 +66,7 @@ public sealed record GatheringInfo(
     public bool InvitesByList() => Type.SpansUnits() || Activity is not null;
 
     /// <summary>Returns a copy with fixed values for the options that this kind of meeting lacks.</summary>
-    public GatheringInfo ByKind() =>
+    public GatheringInfo WithOptionsOfKind() =>
         this with
         {
             Subtree = Type.HasScope() ? Subtree : !Type.IsCommittee(),

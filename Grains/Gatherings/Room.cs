@@ -144,7 +144,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public bool IsVisibleTo(Actor actor) =>
         MayEnterUnlisted(actor)
         || (Attendance.Find(actor.Member)?.Line is not null && !(IsOpen && HasLapsed(actor)))
-        || (!Terms.HasRoster() && (RosterScope.Covers(Info, actor) is not null || RosterScope.Prepares(Info, actor)));
+        || (!Terms.HasRoster() && (RosterScope.Covers(Info, actor) is not null || RosterScope.IsPreparingClerk(Info, actor)));
 
     /// <summary>Whether the actor needs no roster line: an officer, an instructor or the minute-taker.</summary>
     public bool MayEnterUnlisted(Actor actor) =>

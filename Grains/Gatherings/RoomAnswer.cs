@@ -35,7 +35,7 @@ public sealed record RoomAnswer(
     /// Records <see cref="Repeat"/> for the current HTTP request, so that its response is marked like that of any other
     /// retry.
     /// </summary>
-    public RoomAnswer Noted()
+    public RoomAnswer RecordRepeat()
     {
         SentContent.Note(Repeat);
         return this;

@@ -73,7 +73,7 @@ public sealed record VirtualBranchRow(
     /// Whether the actor supervises it: as an officer of its county or above or, without a county, as an officer of the
     /// root.
     /// </summary>
-    public bool IsUnder(Actor actor) =>
+    public bool IsSupervisedBy(Actor actor) =>
         (CountyPath is { } county ? Rights.AuthorizeOfficer(actor, county) : Rights.AuthorizeOperator(actor)) is null;
 }
 
@@ -110,4 +110,4 @@ internal sealed record VirtualTurnout(SecretTally? Tally, string[] Waiting);
 /// Whether the member may vote: only those who had joined when the running election began.
 /// </param>
 [method: ExplicitConstructor]
-public sealed record VirtualPlace(bool Member, bool Requested, int Memberships, long Rules, long Pledge, bool Elector);
+public sealed record VirtualMemberStatus(bool Member, bool Requested, int Memberships, long Rules, long Pledge, bool Elector);

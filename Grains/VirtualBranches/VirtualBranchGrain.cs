@@ -22,7 +22,7 @@ internal sealed class VirtualBranchGrain(
     IOptions<VirtualBranchOptions> options
 ) : Grain, IVirtualBranchGrain
 {
-    private static readonly VirtualPlace NonMember = new(false, false, 0, 0, 0, false);
+    private static readonly VirtualMemberStatus NonMember = new(false, false, 0, 0, 0, false);
 
     private readonly VirtualBranchState _state = new($"{context.GrainId.Key}", queries);
 
@@ -54,7 +54,7 @@ internal sealed class VirtualBranchGrain(
     {
         if (
             await _state.Current() is { IsRunning: true } row
-            && CreateRules(row, NonMember, [], clock.Now()).SeeSecretary(actor) is { } changes
+            && CreateRules(row, NonMember, [], clock.Now()).RecordSecretaryVisit(actor) is { } changes
         )
         {
             await commands.Run(ApplyAfterCommit(changes));
@@ -93,7 +93,7 @@ internal sealed class VirtualBranchGrain(
             return CommonRefusals.NotFound;
         }
 
-        var rules = CreateRules(row, await queries.Place(Id, actor.Member), [], clock.Now());
+        var rules = CreateRules(row, await queries.GetStatus(Id, actor.Member), [], clock.Now());
         if (rules.AuthorizeElector(actor) is { } refusal)
         {
             return await queries.LastElection(Id) is { } last && await boxes.HasTaken(last, actor.Member, request)
@@ -129,13 +129,13 @@ internal sealed class VirtualBranchGrain(
         };
         return command is MoveCounty { County: { } county } && !await service.IsCounty(county)
             ? VirtualRefusals.County
-            : CreateRules(row, await queries.Place(Id, concernedMember), await queries.Texts(now), now)
+            : CreateRules(row, await queries.GetStatus(Id, concernedMember), await queries.Texts(now), now)
                 .Decide(actor, command);
     }
 
     private VirtualRules CreateRules(
         VirtualBranchRow row,
-        VirtualPlace status,
+        VirtualMemberStatus status,
         IReadOnlyList<SignedText> texts,
         DateTimeOffset now
     ) => new(row, _state.Applicants, status, texts, options.Value, now);

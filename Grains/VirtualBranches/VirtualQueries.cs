@@ -164,9 +164,9 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             """;
 
     /// <summary>Returns the member's relation to the virtual branch or life group.</summary>
-    public async Task<VirtualPlace> Place(string node, string member, CancellationToken cancellation = default) =>
+    public async Task<VirtualMemberStatus> GetStatus(string node, string member, CancellationToken cancellation = default) =>
         (
-            await database.First<VirtualPlace>(
+            await database.First<VirtualMemberStatus>(
                 $"""
                 select
                     case when exists (select 1 from membership where member = {member} and node = {node}
@@ -230,7 +230,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
         );
 
     /// <summary>Returns a page of the public directory: the active ones whose name or topic matches.</summary>
-    public Task<IReadOnlyList<VirtualSummary>> Register(
+    public Task<IReadOnlyList<VirtualSummary>> ListPublic(
         NodeKind kind,
         string search,
         string? county,
@@ -273,7 +273,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
     /// Returns a page of the central queue: those without a county or whose county was dissolved, including life
     /// groups.
     /// </summary>
-    public Task<IReadOnlyList<VirtualSummary>> Queue(
+    public Task<IReadOnlyList<VirtualSummary>> ListWithoutCounty(
         string search,
         VirtualSummary? after,
         int? count = null,

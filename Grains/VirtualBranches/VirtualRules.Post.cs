@@ -65,7 +65,7 @@ if (refusal is not null)
         if (turnout.Tally is not { } tally)
         {
             (election, tally) = (election with { ClosesAt = now + options.ElectionLength }, election.EmptyTally());
-            changes.Prolong(election);
+            changes.RestartElection(election);
         }
 
         tally.Add(actor.Member, request, [election.Places[candidate]]);
@@ -103,7 +103,7 @@ if (refusal is not null)
     /// Returns the change that records the secretary's activity, or null if the actor is not the secretary or it was
     /// recorded recently.
     /// </summary>
-    public Changes? SeeSecretary(Actor actor) =>
+    public Changes? RecordSecretaryVisit(Actor actor) =>
         IsLeader(actor) && now - row.SeenAt >= VirtualBranchLimits.SeenEvery
             ? new Changes().Save(row, WithSecretaryActive(row))
             : null;
@@ -140,7 +140,7 @@ if (refusal is not null)
         )
         {
             var restarted = election with { OpenedAt = now, ClosesAt = now + options.ElectionLength };
-            return changes.Save(row, row with { DueAt = restarted.ClosesAt }).Prolong(restarted);
+            return changes.Save(row, row with { DueAt = restarted.ClosesAt }).RestartElection(restarted);
         }
 
         return changes

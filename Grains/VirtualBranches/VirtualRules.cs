@@ -13,7 +13,7 @@ namespace Grains.VirtualBranches;
 internal sealed partial class VirtualRules(
     VirtualBranchRow row,
     IReadOnlySet<string> applicants,
-    VirtualPlace status,
+    VirtualMemberStatus status,
     IReadOnlyList<SignedText> texts,
     VirtualBranchOptions options,
     DateTimeOffset now
@@ -138,7 +138,7 @@ internal sealed partial class VirtualRules(
             MemberSummons = row.MemberSummons,
         };
         var clash = Edits.Merge(request, stored, out var change);
-        var (name, topic, about) = Cleaned(change.Name, change.Topic, change.About);
+        var (name, topic, about) = CleanTexts(change.Name, change.Topic, change.About);
         return !IsLeader(actor) ? VirtualRefusals.LeaderOnly
             : (clash ?? ValidateTexts(name, topic, about)) is { } refusal ? refusal
             : Succeed(actor, "changed", VirtualActions.Change)
@@ -159,7 +159,7 @@ internal sealed partial class VirtualRules(
     private Changes Move(Actor actor, MoveCounty move)
     {
         var reason = Texts.Read(() => move.Reason, required: !IsLeader(actor));
-        return !row.IsUnder(actor) && !(IsLeader(actor) && row.Kind == NodeKind.Virtual) ? VirtualRefusals.LeaderOnly
+        return !row.IsSupervisedBy(actor) && !(IsLeader(actor) && row.Kind == NodeKind.Virtual) ? VirtualRefusals.LeaderOnly
             : reason is null ? VirtualRefusals.Reason
             : move.County == row.County ? new Changes().Answer("moved")
             : Succeed(actor, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
@@ -175,9 +175,9 @@ internal sealed partial class VirtualRules(
     private Changes Supervise(Actor actor, SuperviseVirtual supervise)
     {
         var reason = Texts.Required(() => supervise.Reason);
-        if (!row.IsUnder(actor) || reason is null)
+        if (!row.IsSupervisedBy(actor) || reason is null)
         {
-            return row.IsUnder(actor) ? VirtualRefusals.Reason : VirtualRefusals.LeaderOnly;
+            return row.IsSupervisedBy(actor) ? VirtualRefusals.Reason : VirtualRefusals.LeaderOnly;
         }
 
         var after = row with { State = supervise.To, Reason = supervise.To == VirtualState.Active ? null : reason };
@@ -209,7 +209,7 @@ internal sealed partial class VirtualRules(
     public static Refusal? AuthorizeLeader(NodeKind kind, Actor actor) =>
         kind == NodeKind.Virtual && actor.Category != Category.Full ? VirtualRefusals.Leader : null;
 
-    public static (string Name, string Topic, string About) Cleaned(string? name, string? topic, string? about) =>
+    public static (string Name, string Topic, string About) CleanTexts(string? name, string? topic, string? about) =>
         (PlainText.Clean(name), PlainText.Clean(topic), PlainText.Clean(about, lines: true));
 
     public static Refusal? ValidateTexts(string name, string topic, string about) =>

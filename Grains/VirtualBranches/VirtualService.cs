@@ -91,7 +91,7 @@ public sealed class VirtualService(
     /// Returns the writes that create a branch with its first members, who sign the given versions of the texts. The
     /// first member leads it.
     /// </summary>
-    public static IEnumerable<RelationWrite> Founded(
+    public static IEnumerable<RelationWrite> CreateWrites(
         VirtualBranchRow row,
         IReadOnlyList<(string Member, DateTimeOffset At)> roster,
         long rules,
@@ -131,7 +131,7 @@ public sealed class VirtualService(
     internal async Task<Changes> Found(string id, Actor actor, FoundVirtual found, DateTimeOffset now)
     {
         var (kind, me, max) = (OutsideTree.KindOf(id), actor.Member, options.Value.Most);
-        var (name, topic, about) = VirtualRules.Cleaned(found.Name, found.Topic, found.About);
+        var (name, topic, about) = VirtualRules.CleanTexts(found.Name, found.Topic, found.About);
         var texts = await queries.Texts(now);
         bool Signs(string document, long version) =>
             kind == NodeKind.LifeGroup || texts.Any(t => t.Document == document && t.Version == version);
@@ -141,7 +141,7 @@ public sealed class VirtualService(
             ?? (
                 !Signs(SignedText.Rules, found.Rules) || !Signs(SignedText.Pledge, found.Pledge) ? VirtualRefusals.Texts
                 : found.County is { } county && !await IsCounty(county) ? VirtualRefusals.County
-                : (await queries.Place(id, me)).Memberships >= max ? VirtualRefusals.TooMany
+                : (await queries.GetStatus(id, me)).Memberships >= max ? VirtualRefusals.TooMany
                 : null
             );
         if (refusal is not null)
@@ -172,7 +172,7 @@ public sealed class VirtualService(
             1
         );
         return new Changes()
-            .Write(Founded(row, [(me, now)], found.Rules, found.Pledge, max))
+            .Write(CreateWrites(row, [(me, now)], found.Rules, found.Pledge, max))
             .Audit(VirtualActions.Found, id, $"rules {found.Rules}, pledge {found.Pledge}")
             .Push(me, NoticeKind, id)
             .Answer("founded");

@@ -83,7 +83,7 @@ internal static class VirtualWrites
             .Must($"insert into office (member, node, role, since) values ({to}, {row.Node}, {row.Post}, {at})");
 
     /// <summary>Restarts the election with no ballots. The caller must replace the tally.</summary>
-    public static Changes Prolong(this Changes changes, VirtualElection election) =>
+    public static Changes RestartElection(this Changes changes, VirtualElection election) =>
         changes
             .Must(
                 $"update virtual_election set opened_at = {election.OpenedAt}, closes_at = {election.ClosesAt}, ballots = 0 where id = {election.Id} and closed_at is null"

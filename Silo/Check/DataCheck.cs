@@ -57,7 +57,7 @@ internal static class DataCheck
             if (await database.HasTableAsync("trusted_time", cancellation))
             {
                 var guard = new ClockGuard(database, Options.Create(options), clock, NullLogger<ClockGuard>.Instance);
-                if (await guard.Doubt(clock.Now(), cancellation) is { } doubt)
+                if (await guard.DescribeDoubt(clock.Now(), cancellation) is { } doubt)
                 {
                     findings.Add(Finding.Warn(new("时钟", "clock"), doubt, ClockGuard.Advice));
                 }

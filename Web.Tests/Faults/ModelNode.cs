@@ -119,7 +119,7 @@ internal sealed class ModelNode : IRelayObserver
         while (
             client.Log.Position is { } last
             && Room.IsValidPosition(client.Log.Epoch, last)
-            && Room.Missing(last) is > 0 and < RelayRoom.MaxReach
+            && Room.CountMissingEntries(last) is > 0 and < RelayRoom.MaxReach
         )
         {
             var (after, count) = Room.PageBefore(last);

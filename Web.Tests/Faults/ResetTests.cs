@@ -209,7 +209,7 @@ public sealed class ResetTests : IAsyncLifetime
         await open.FallTo(1).WaitAsync(Patience);
         Assert.Single(_server.Services.GetRequiredService<HubConnections>().All);
         Assert.Equal(1, _server.Services.GetRequiredService<LiveSockets>().Count);
-        Assert.Equal(1, _server.Services.GetRequiredService<RelayDirectory>().Find(gathering)!.Fan.Members);
+        Assert.Equal(1, _server.Services.GetRequiredService<RelayDirectory>().Find(gathering)!.Fan.SeatCount);
     }
 
     private async Task<List<SilentClient>> OpenAsync(int count, CancellationToken patience)

@@ -56,7 +56,7 @@ public sealed class WireTests : IAsyncLifetime
         var connections = _server.Services.GetRequiredService<HubConnections>();
         Assert.Equal(Tenant.Officer.Id, Assert.Single(connections.All).Member);
         var relay = _server.Services.GetRequiredService<RelayDirectory>().Find(gathering)!;
-        Assert.Equal(1, relay.Fan.Members);
+        Assert.Equal(1, relay.Fan.SeatCount);
         Assert.True((await bystander.Hub.Ask("Decide", gathering, "d-2", "仍然照常")).GetProperty("ok").GetBoolean());
     }
 

@@ -191,10 +191,10 @@ public sealed class RelayTests : IDisposable
         var (committed, done) = (new TaskCompletionSource<RoomAnswer[]>(), new TaskCompletionSource());
         _gathering.OnSubmit = _ => committed.Task;
         var batcher = Gate();
-        Assert.False(batcher.AfterAnswers(done.SetResult));
+        Assert.False(batcher.TryRunAfterAnswers(done.SetResult));
 
         var answer = batcher.Submit(new Close(Someone.Actor()));
-        Assert.True(batcher.AfterAnswers(done.SetResult));
+        Assert.True(batcher.TryRunAfterAnswers(done.SetResult));
         Assert.False(done.Task.IsCompleted);
         committed.SetResult([new RoomAnswer(null, 7)]);
 
@@ -233,7 +233,7 @@ public sealed class RelayTests : IDisposable
 
         _clock.Advance(TimeSpan.FromMilliseconds(HubConnections.StuckMilliseconds - 1));
         connections.Sweep();
-        Assert.Equal(0, stuck.CutAt);
+        Assert.Equal(0, stuck.AbortAt);
         _clock.Advance(TimeSpan.FromMilliseconds(1));
         connections.Sweep();
         Assert.False(outlet.Aborted);
@@ -274,7 +274,7 @@ public sealed class RelayTests : IDisposable
         _clock.Advance(TimeSpan.FromMilliseconds(HubConnections.CalmMilliseconds));
         Assert.True(connections.IsCalm);
 
-        connections.ForNews();
+        connections.MarkNewsAndGetAll();
 
         Assert.False(connections.IsCalm);
     }

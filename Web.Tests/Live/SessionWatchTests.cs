@@ -44,7 +44,7 @@ public sealed class SessionWatchTests : IAsyncLifetime
         await AssertSignedOutAsync(client);
         Assert.Equal(
             0,
-            Assert.Single(_hub.Services.GetRequiredService<HubConnections>().GetAll(Tenant.NonRegistered.Id)).CutAt
+            Assert.Single(_hub.Services.GetRequiredService<HubConnections>().GetAll(Tenant.NonRegistered.Id)).AbortAt
         );
     }
 

@@ -25,7 +25,7 @@ public sealed class LargeRoomTests
             {
                 attendance.Exit(attendance.Find($"m-{beat}")!, "n-1", "phone", lost: true, Noon);
                 start = GC.GetAllocatedBytesForCurrentThread();
-                _ = (attendance.EndLingering(Noon), votes.Count());
+                _ = (attendance.EndExpiredGracePeriods(Noon), votes.Count());
                 votes.NoteArrivals();
             }
 
@@ -53,7 +53,7 @@ public sealed class LargeRoomTests
             };
             move();
             string[] gone = [.. attendance.People.Where(it => it.Lost?.Until <= now).Select(static it => it.Member)];
-            Assert.Equal(gone, attendance.EndLingering(now).Select(static it => it.Member));
+            Assert.Equal(gone, attendance.EndExpiredGracePeriods(now).Select(static it => it.Member));
 
             var counts = votes.Count();
             Assert.Equal(

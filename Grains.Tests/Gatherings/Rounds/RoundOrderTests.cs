@@ -107,14 +107,14 @@ public sealed class RoundOrderTests
                     Noon,
                     Noon,
                     RoundStage.Published,
-                    _play.Box.People,
+                    _play.Secrets.People,
                     0
                 ),
                 OpinionResult
-                    .GetAll(_play.Box)
+                    .GetAll(_play.Secrets)
                     .Select(it => new OpinionRow(
                         it.Id,
-                        _play.Box.Find(it.Id)!.Text!,
+                        _play.Secrets.Find(it.Id)!.Text!,
                         null,
                         null,
                         1,

@@ -102,7 +102,7 @@ public sealed class RoundPlayTests
 
         _play.ReleaseAll(At(0));
 
-        Assert.Equal((2, names), (JudgeAll(5).Count, _play.Box.Cards.Count(static it => it.Author is not null)));
+        Assert.Equal((2, names), (JudgeAll(5).Count, _play.Secrets.Cards.Count(static it => it.Author is not null)));
     }
 
     [Fact]
@@ -114,7 +114,7 @@ public sealed class RoundPlayTests
 
         Assert.Equal(ids.Distinct(), JudgeAll(20));
         Assert.Empty(JudgeAll(10));
-        Assert.Equal((1, 10, 11), (_play.Opinions, _play.Box.Find(ids[0])!.Joined, _play.Box.Find(ids[0])!.Support));
+        Assert.Equal((1, 10, 11), (_play.OpinionCount, _play.Secrets.Find(ids[0])!.Joined, _play.Secrets.Find(ids[0])!.Support));
     }
 
     [Fact]
@@ -127,7 +127,7 @@ public sealed class RoundPlayTests
         Do(new JoinOpinion(Person(9), 1, id));
         Do(new JudgeOpinion(Person(9), 1, id, Stance.Disagree));
 
-        Assert.Equal((1, 1), (_play.Box.Find(id)!.Support, _play.Box.Find(id)!.Voices));
+        Assert.Equal((1, 1), (_play.Secrets.Find(id)!.Support, _play.Secrets.Find(id)!.Voices));
     }
 
     [Fact]
@@ -135,11 +135,11 @@ public sealed class RoundPlayTests
     {
         var text = string.Concat(Enumerable.Repeat("😀", RoundLimits.MaxOpinionLength));
         Do(Opinion(0, "好"));
-        var length = _play.Box.Seal().Length;
+        var length = _play.Secrets.Seal().Length;
         _play = NewPlay(new RoundSecrets(), seed: 1);
         Do(Opinion(0, text));
 
-        var seal = _play.Box.Seal();
+        var seal = _play.Secrets.Seal();
 
         var box = RoundSecrets.Open(System.Runtime.InteropServices.MemoryMarshal.AsBytes<int>(seal).ToArray())!;
         Assert.Equal((length, text, true), (seal.Length, box.Cards[0].Text, box.Cards[0].IsWaiting));
@@ -157,13 +157,13 @@ public sealed class RoundPlayTests
 
         var second = Do(new JudgeOpinion(Person(9), 1, first, Stance.Agree)).Next!.Id;
         Assert.Equal(second, Do(new JudgeOpinion(Person(9), 1, first, Stance.Agree)).Next!.Id);
-        Assert.Equal([1, 0, 0], _play.Box.Find(first)!.Counts);
+        Assert.Equal([1, 0, 0], _play.Secrets.Find(first)!.Counts);
 
         Do(new JudgeOpinion(Person(9), 1, first, Stance.Disagree));
         Do(new JudgeOpinion(Person(9), 1, second, Stance.Skip));
         Assert.Equal(2, Do(new JudgeOpinion(Person(9), 1, first, Stance.Agree)).Judged);
-        Assert.Equal([0, 1, 0], _play.Box.Find(first)!.Counts);
-        Assert.Equal([0, 0, 1], _play.Box.Find(second)!.Counts);
+        Assert.Equal([0, 1, 0], _play.Secrets.Find(first)!.Counts);
+        Assert.Equal([0, 0, 1], _play.Secrets.Find(second)!.Counts);
     }
 
     [Fact]
@@ -200,14 +200,14 @@ public sealed class RoundPlayTests
         Do(new JoinOpinion(Person(7), 1, ids[0]));
         var first = Do(new DealOpinion(Person(7), 1)).Next!.Id;
         var hand = Do(new JudgeOpinion(Person(7), 1, first, Stance.Agree));
-        var agreeing = _play.Box.Seal();
+        var agreeing = _play.Secrets.Seal();
         Do(new JudgeOpinion(Person(7), 1, first, Stance.Skip));
-        var seal = _play.Box.Seal();
+        var seal = _play.Secrets.Seal();
 
         var box = RoundSecrets.Open(System.Runtime.InteropServices.MemoryMarshal.AsBytes<int>(seal).ToArray())!;
         foreach (var card in box.Cards)
         {
-            (card.Text, card.IsReleased) = (_play.Box.Find(card.Id)!.Text, true);
+            (card.Text, card.IsReleased) = (_play.Secrets.Find(card.Id)!.Text, true);
         }
 
         _play = NewPlay(box, seed: 2);
@@ -235,7 +235,7 @@ public sealed class RoundPlayTests
             writingEnds = 180;
         var (random, support) = (new Random(seed), new Dictionary<string, double>());
         _play = NewPlay(new RoundSecrets(), seed);
-        _play.SavesJudgments = true;
+        _play.ReservesJudgments = true;
         var steps = new PriorityQueue<(int Person, bool Writes), double>();
         for (var n = 0; n < people; n++)
         {
@@ -269,8 +269,8 @@ public sealed class RoundPlayTests
             }
         }
 
-        Assert.InRange(_play.Box.Cards.Min(static it => it.Judged), 10, 20);
-        var found = _play.Box.Cards.OrderByDescending(static it => Wilson.Lower(it.Agreed, it.Judged)).Take(5);
+        Assert.InRange(_play.Secrets.Cards.Min(static it => it.Judged), 10, 20);
+        var found = _play.Secrets.Cards.OrderByDescending(static it => Wilson.Lower(it.Agreed, it.Judged)).Take(5);
         return support.Values.OrderDescending().Take(5).Average() - found.Average(it => support[it.Id]);
     }
 }

@@ -74,7 +74,7 @@ public abstract class RemedySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(since, await ChatSinceAsync());
 
         Task<DateTimeOffset?> ChatSinceAsync() =>
-            Get<ChatQueries>().Since(RoomId.OfChat(_town.From.Id), member, default);
+            Get<ChatQueries>().GetJoinedAt(RoomId.OfChat(_town.From.Id), member, default);
 
         async Task<int> FormerAsync(string path) =>
             (await Get<RosterChangeQueries>().Former(path, 0, default)).Count(it => it.Member == member);

@@ -99,7 +99,7 @@ internal sealed class YearFixture(GrainsOverStorage hub)
                 Summoner = (actor ?? Secretary).Member,
                 SummonedAt = Moment(time),
             }
-        ).ByKind();
+        ).WithOptionsOfKind();
 
     /// <summary>
     /// Holds a gathering, and leaves the clock at its end. It is signed unless the test says otherwise.

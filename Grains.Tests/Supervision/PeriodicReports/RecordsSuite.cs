@@ -145,7 +145,7 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
                 Type = type,
                 Summoner = _secretary.Member,
             }
-        ).ByKind();
+        ).WithOptionsOfKind();
         var gathering = await ScriptedGathering.PlanAsync(
             _people.Scene.Gatherings,
             Get<IJournal>(),

@@ -234,7 +234,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     }
 
     /// <summary>Ends the stays of those who did not reconnect in time, as of when they were lost.</summary>
-    public IEnumerable<AttendanceMark> EndLingering(DateTimeOffset now)
+    public IEnumerable<AttendanceMark> EndExpiredGracePeriods(DateTimeOffset now)
     {
         _awaitingReconnect.RemoveWhere(static w => w.Lost is null);
         return

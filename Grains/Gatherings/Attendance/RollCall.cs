@@ -31,7 +31,7 @@ public sealed class RollCall(Room room)
     }
 
     /// <summary>Returns up to <paramref name="count"/> roster lines after the first <paramref name="after"/>, optionally only those of one status.</summary>
-    public RosterPage Page(int after, int count, Presence? only, DateTimeOffset now)
+    public RosterPage GetRosterPage(int after, int count, Presence? only, DateTimeOffset now)
     {
         var take = Math.Clamp(count, 1, RoomLimits.RosterPage);
         var lines = room

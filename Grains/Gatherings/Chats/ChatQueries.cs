@@ -263,7 +263,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         );
 
     /// <summary>When the member joined the chat, or null if they have no access to it.</summary>
-    public async Task<DateTimeOffset?> Since(string chat, string member, CancellationToken cancellation) =>
+    public async Task<DateTimeOffset?> GetJoinedAt(string chat, string member, CancellationToken cancellation) =>
         RoomId.IsChat(chat)
         && (await Members(RoomId.NodeOfChat(chat), [member], cancellation)).TryGetValue(member, out var it)
             ? it.Since
@@ -346,7 +346,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         ];
 
     /// <summary>The total size of the chat's uploads.</summary>
-    public Task<long> Bytes(string chat, CancellationToken cancellation) =>
+    public Task<long> GetUploadedBytes(string chat, CancellationToken cancellation) =>
         database.First<long>($"select coalesce(sum(bytes), 0) from media where gathering = {chat}", cancellation);
 
     /// <summary>Whether a pinned notice contains the upload.</summary>

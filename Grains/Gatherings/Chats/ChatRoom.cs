@@ -30,8 +30,8 @@ internal sealed class ChatRoom : IConversationHost
             ? Refuse(command, refusal)
             : command switch
             {
-                Enter { Watching: false } enter => Admit(enter, work),
-                Exit exit => Release(exit, work),
+                Enter { Watching: false } enter => DecideEnter(enter, work),
+                Exit exit => DecideExit(exit, work),
                 Post post => Conversation.Post(post, work),
                 Edit edit => Conversation.Edit(edit, work),
                 TakeBack back => Conversation.TakingBack.Decide(back, work),
@@ -99,14 +99,14 @@ internal sealed class ChatRoom : IConversationHost
             _ => null,
         };
 
-    private RoomAnswer Admit(Enter enter, UnitOfWork work)
+    private RoomAnswer DecideEnter(Enter enter, UnitOfWork work)
     {
         _devices.Add(enter.Actor.Member, work.Node, enter.Device);
         var entrance = Conversation.EntranceOf(enter.Actor, work.At) with { From = People.From[enter.Actor.Member] };
         return Done with { At = work.At, Entrance = entrance };
     }
 
-    private RoomAnswer Release(Exit exit, UnitOfWork work)
+    private RoomAnswer DecideExit(Exit exit, UnitOfWork work)
     {
         _devices.Remove(exit.Actor.Member, work.Node, exit.Device);
         return Done;

@@ -33,7 +33,7 @@ internal sealed class FeedTraffic(
         room.Feeds.State.Screen?.Postpone(audience.Backlog, now());
         foreach (var feed in audience.WantedKeys)
         {
-            room.Feeds.State.Find(feed)?.WantKey();
+            room.Feeds.State.Find(feed)?.RequestKeyFrame();
         }
 
         return room.Feeds.State.Snapshot;
@@ -72,7 +72,7 @@ internal sealed class FeedTraffic(
 
         if (paced.Shown.Kind == FeedKind.Screen && room.Recording.IsRecording)
         {
-            paced.KeepKeysClose(now());
+            paced.RequestKeyFrameIfDue(now());
         }
 
         await DelayAnswer(paced, isIdle: frame.Length == 0);
@@ -102,7 +102,7 @@ internal sealed class FeedTraffic(
         var header = sent with { Feed = feed.Shown.Number, At = at.ToUnixTimeMilliseconds() };
         // A rate of 0 means that no node forwards this kind of feed, and then nothing limits it.
         var rate = _nodes.RateOf(kind) is > 0 and var allowed ? allowed : int.MaxValue;
-        if (feed.TryTake(header, rate, IntervalOf(kind), at))
+        if (feed.TryAccept(header, rate, IntervalOf(kind), at))
         {
             var stamped = header.WithPayload(frame.AsSpan(FrameHeader.Bytes));
             _nodes.Forward(stamped);
@@ -112,7 +112,7 @@ internal sealed class FeedTraffic(
                 && !recorder.AddScreen(feed.Owner.Member, stamped)
             )
             {
-                feed.WantKey();
+                feed.RequestKeyFrame();
             }
         }
 
@@ -126,7 +126,7 @@ internal sealed class FeedTraffic(
     private async Task DelayAnswer(PacedFeed feed, bool isIdle)
     {
         var untilDue = (isIdle ? feed.DueAt : feed.AnswerAt) - now();
-        var hasNothingToDo = IsPaused(feed) || (isIdle && !feed.WantsKey && untilDue <= TimeSpan.Zero);
+        var hasNothingToDo = IsPaused(feed) || (isIdle && !feed.NeedsKeyFrame && untilDue <= TimeSpan.Zero);
         var wait = hasNothingToDo || untilDue > FeedLimits.MaxHold ? FeedLimits.MaxHold : untilDue;
         if (wait > TimeSpan.Zero)
         {
@@ -148,7 +148,7 @@ internal sealed class FeedTraffic(
     private FeedStatus StatusOf(Room room, PacedFeed feed) =>
         new(
             Ready: !IsPaused(feed) && feed.DueAt - now() < IntervalOf(feed.Shown.Kind) / 4,
-            feed.WantsKey,
+            feed.NeedsKeyFrame,
             _nodes.Viewers,
             (int)feed.DeliveryTime.TotalMilliseconds,
             feed.IsSlowed,

@@ -117,7 +117,7 @@ public sealed class Feeds(Room room)
     /// Closes the feeds of members who have lost the right to one, or whose page has gone. It runs after every turn, so
     /// that no command has to remember it.
     /// </summary>
-    public void Check(UnitOfWork work)
+    public void CloseInvalid(UnitOfWork work)
     {
         foreach (var feed in State.All)
         {
@@ -148,7 +148,7 @@ public sealed class Feeds(Room room)
 
         if (room.Recording.IsRecording && !_wasRecording)
         {
-            State.Screen?.WantKey();
+            State.Screen?.RequestKeyFrame();
         }
 
         _wasRecording = room.Recording.IsRecording;

@@ -48,7 +48,7 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
     /// <summary>The answer to the last frame is delayed until then.</summary>
     public DateTimeOffset AnswerAt => opened.Overtakes && _overtakeAt < DueAt ? _overtakeAt : DueAt;
 
-    public bool WantsKey { get; private set; } = true;
+    public bool NeedsKeyFrame { get; private set; } = true;
 
     /// <summary>How long the last frame takes to reach every viewer.</summary>
     public TimeSpan DeliveryTime { get; private set; }
@@ -63,9 +63,9 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
         _signal = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 
-    public void WantKey()
+    public void RequestKeyFrame()
     {
-        WantsKey = true;
+        NeedsKeyFrame = true;
         Signal();
     }
 
@@ -73,10 +73,10 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
     /// Requests key frames regularly during a recording. Without ffmpeg, cutting a recording loses the screen up to its
     /// next key frame.
     /// </summary>
-    public void KeepKeysClose(DateTimeOffset now)
+    public void RequestKeyFrameIfDue(DateTimeOffset now)
     {
         var age = now - _lastKey.At;
-        WantsKey |= _afterKey.Frames > 0 && age >= RecordedKeyEvery && age >= _lastKey.DeliveryTime * DeliveriesBetweenKeys;
+        NeedsKeyFrame |= _afterKey.Frames > 0 && age >= RecordedKeyEvery && age >= _lastKey.DeliveryTime * DeliveriesBetweenKeys;
     }
 
     /// <summary>
@@ -110,18 +110,18 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
     /// </summary>
     /// <param name="rate">Bytes a second that each viewer can be sent.</param>
     /// <param name="interval">Between frames, if the rate allows it.</param>
-    public bool TryTake(FrameHeader frame, int rate, TimeSpan interval, DateTimeOffset now)
+    public bool TryAccept(FrameHeader frame, int rate, TimeSpan interval, DateTimeOffset now)
     {
         if (!frame.IsKey && frame.Number != _lastNumber + 1)
         {
-            (_lastNumber, WantsKey) = (null, true);
+            (_lastNumber, NeedsKeyFrame) = (null, true);
             return false;
         }
 
         _lastNumber = frame.Number;
         _afterKey = frame.IsKey ? default : (_afterKey.Bytes + frame.Length, _afterKey.Frames + 1);
-        WantsKey =
-            !frame.IsKey && (WantsKey || _afterKey.Bytes > MaxBytesAfterKey || _afterKey.Frames > MaxFramesAfterKey);
+        NeedsKeyFrame =
+            !frame.IsKey && (NeedsKeyFrame || _afterKey.Bytes > MaxBytesAfterKey || _afterKey.Frames > MaxFramesAfterKey);
         DeliveryTime = TimeSpan.FromSeconds((double)frame.Length / rate);
         IsSlowed = DeliveryTime > interval;
         _lastKey = frame.IsKey ? (now, DeliveryTime) : _lastKey;

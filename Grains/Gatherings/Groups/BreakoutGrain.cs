@@ -155,7 +155,7 @@ internal sealed class BreakoutGrain(
 
     public WriteBatch? Seal(GroupRoom state, UnitOfWork work)
     {
-        state.Microphones.Check(work.At);
+        state.Microphones.CloseInvalid(work.At);
         return work.IsEmpty ? null : work.ToWrites();
     }
 

@@ -216,7 +216,7 @@ Seat(group, SeatOf(who), work);
         return posted;
     }
 
-    public void EndGroupsInTime(UnitOfWork work)
+    public void EndGroupsIfDue(UnitOfWork work)
     {
         if (WallTime(work) >= room.Proceedings.Split?.EndsAt)
         {

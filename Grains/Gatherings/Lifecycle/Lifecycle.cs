@@ -78,7 +78,7 @@ public sealed class Lifecycle(Room room)
             );
         }
 
-        foreach (var mark in room.Attendance.EndLingering(work.At))
+        foreach (var mark in room.Attendance.EndExpiredGracePeriods(work.At))
         {
             work.Add(mark);
             room.Floor.LowerHandOf(mark, work);
@@ -87,7 +87,7 @@ public sealed class Lifecycle(Room room)
         room.Conversation.PublishReactions(work);
         room.Polling.PublishPolls(work);
         room.Rounds.OnTick(work);
-        room.Splitting.EndGroupsInTime(work);
+        room.Splitting.EndGroupsIfDue(work);
         new Voting(room, work).OnTick(room.Overtime.OvertimeBegins);
         var endedInOutage = room.Outage.TakeEndInOutage();
         if (room.Outage.LostTheMeeting || room.Planning.LacksChair(work.At))
@@ -221,7 +221,7 @@ public sealed class Lifecycle(Room room)
         }
 
         room.SetTerms(work, room.Terms with { State = GatheringState.Closed, ClosedAt = endedInOutage ?? work.At });
-        work.Add(Minutes = MinutesDraft.Write(room));
+        work.Add(Minutes = MinutesDraft.Create(room));
         work.Add(new NotJoined());
         LapsedPlaces.Mark(room.Info, work);
         work.Add(new GatheringTouched());

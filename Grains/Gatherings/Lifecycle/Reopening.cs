@@ -18,7 +18,7 @@ public sealed class Reopening(Room room)
     /// Whether the entry records a reopening. That uses the kind Opened, which every reader of a log knows, but unlike
     /// the first opening it has an author.
     /// </summary>
-    public static bool Marks(Entry entry) => entry is { Kind: EntryKind.Opened, Author: not null };
+    public static bool IsReopening(Entry entry) => entry is { Kind: EntryKind.Opened, Author: not null };
 
     /// <summary>Points awarded at the first close are kept, because people may have left when it closed.</summary>
     public void Reopen(Actor actor, UnitOfWork work)
@@ -67,7 +67,7 @@ public sealed class Reopening(Room room)
         {
             _closedAt = entry.At;
         }
-        else if (Marks(entry) && entry.At > _closedAt)
+        else if (IsReopening(entry) && entry.At > _closedAt)
         {
             Breaks += entry.At - _closedAt.Value;
         }

@@ -129,7 +129,7 @@ public sealed record Entry(
     /// The last entry before the reader joined a chat. Up to there the reader sees only notices, and later entries do
     /// not repeat the text of those messages.
     /// </param>
-    public Entry For(string? reader, bool officer, long from = 0)
+    public Entry RedactFor(string? reader, bool officer, long from = 0)
     {
         var isWithheld = (IsPrivate && !officer && reader != Subject) || (Seq <= from && !IsNotice);
         if (isWithheld)

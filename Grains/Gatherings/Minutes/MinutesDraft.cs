@@ -8,7 +8,7 @@ public static class MinutesDraft
 {
     public const int RemarksCodePoints = 2_000;
 
-    public static MinutesVersion Write(Room room)
+    public static MinutesVersion Create(Room room)
     {
         var body = new MinutesBody(
             room.Counts,

@@ -55,7 +55,7 @@ public static partial class RecordKeys
             ? item
             : null;
 
-    public static RecordField Cleaned(string? key, string? text) =>
+    public static RecordField CreateCleanField(string? key, string? text) =>
         new(key ?? "", PlainText.Clean(text, lines: IsProse(key ?? "")));
 
     /// <summary>Validates a field that users type in. Attendance marks and photos are not such fields.</summary>

@@ -63,7 +63,7 @@ public static class PlanRules
 
     /// <summary>Whether the actor may change the meeting's time, agenda and papers.</summary>
     public static bool MayArrange(GatheringInfo info, Actor actor) =>
-        MayLead(info, actor) || RosterScope.Prepares(info, actor);
+        MayLead(info, actor) || RosterScope.IsPreparingClerk(info, actor);
 
     /// <summary>A Party clerk (党务干事) never signs the minutes, not even of a gathering that they summoned.</summary>
     public static bool MaySign(GatheringInfo info, Actor actor) => MayLead(info, Rights.WithoutClerk(actor));

@@ -104,7 +104,7 @@ public sealed class Planning(Room room)
     public bool IsByClerk(RoomCommand command) =>
         room.Terms.State == GatheringState.Planned
         && command is SetAgenda or Reschedule or CancelMeeting or AcceptProposal
-        && RosterScope.Prepares(room.Info, command.Actor);
+        && RosterScope.IsPreparingClerk(room.Info, command.Actor);
 
     public RoomAnswer DecideCancel(CancelMeeting cancel, UnitOfWork work)
     {

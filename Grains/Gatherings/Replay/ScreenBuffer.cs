@@ -38,7 +38,7 @@ internal sealed class ScreenBuffer
     }
 
     /// <summary>Removes and returns all that has been buffered since the last call.</summary>
-    public ScreenTake[] Cut()
+    public ScreenTake[] Drain()
     {
         EndTake();
         ScreenTake[] takes = [.. _takes];

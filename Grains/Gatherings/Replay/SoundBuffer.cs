@@ -67,7 +67,7 @@ public sealed class SoundBuffer
     }
 
     /// <summary>Removes and returns all that has been buffered since the last call.</summary>
-    public Take[] Cut()
+    public Take[] Drain()
     {
         foreach (var track in _tracks.Values)
         {

@@ -51,7 +51,7 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
             return;
         }
 
-        _saving = Save(_saving, room, [.. _sound?.Cut() ?? [], .. FilmSinceSaved(room, now)], _screen?.Cut() ?? []);
+        _saving = Save(_saving, room, [.. _sound?.Drain() ?? [], .. FilmSinceSaved(room, now)], _screen?.Drain() ?? []);
         _savedAt = now;
         (_sound, _screen) = isOn ? (_sound, _screen) : (null, null);
         try
@@ -69,7 +69,7 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
     {
         var (sound, screen) = room.Info.Trial ? (null, null) : (_sound, _screen);
         (_sound, _screen) = (null, null);
-        return _saving = Save(_saving, room, sound?.Cut() ?? [], screen?.Cut() ?? []);
+        return _saving = Save(_saving, room, sound?.Drain() ?? [], screen?.Drain() ?? []);
     }
 
     /// <summary>A silent take for the time in which a film has played, so that the replay does not skip it.</summary>

@@ -110,7 +110,7 @@ public static class RosterScope
     public static Refusal? AuthorizeSummoner(GatheringInfo info, Actor actor) =>
         info.Type switch
         {
-            var type when type.HoldsVotes() => Rights.Chairs(actor, info.NodePath) || Prepares(info, actor)
+            var type when type.HoldsVotes() => Rights.Chairs(actor, info.NodePath) || IsPreparingClerk(info, actor)
                 ? null
                 : AgendaRefusals.ChairNamed,
             var type when type.SpansUnits() && Rights.LeadsCentreOf(actor, info.NodePath) => null,
@@ -119,7 +119,7 @@ public static class RosterScope
         };
 
     /// <summary>The organisation's own Party clerk (党务干事) prepares its meetings, except life meetings.</summary>
-    public static bool Prepares(GatheringInfo info, Actor actor) =>
+    public static bool IsPreparingClerk(GatheringInfo info, Actor actor) =>
         !info.Type.IsLifeMeeting() && actor.Offices.Any(o => o.Role == Role.Clerk && o.Path == info.NodePath);
 
     public static bool MayChair(GatheringInfo info, Actor actor) =>
@@ -129,7 +129,7 @@ public static class RosterScope
     public static bool MayTakeNotes(GatheringInfo info, Proceedings proceedings, Actor actor) =>
         (actor.Member == proceedings.Recorder?.Member && CheckOwner(info, actor) is null)
         || IsOfficer(info, actor)
-        || (Prepares(info, actor) && !info.Type.IsCommittee());
+        || (IsPreparingClerk(info, actor) && !info.Type.IsCommittee());
 
     /// <summary>
     /// Whether somebody who is not on the roster may watch: the gathering's officers, and the organisation's assigned

@@ -20,7 +20,7 @@ public sealed record OpinionResult(string Id, int Joined, int Seen, int Standing
     public static IEnumerable<OpinionResult> GetAll(RoundSecrets secrets)
     {
         var isOrdered =
-            secrets.Players.Count(static it => it.HasJoined || !it.Seen.IsEmpty) >= RoundLimits.MinAnonymousGroup;
+            secrets.Participants.Count(static it => it.HasJoined || !it.Seen.IsEmpty) >= RoundLimits.MinAnonymousGroup;
         var ranks = secrets
             .Cards.Where(static it => it.Text is not null)
             .GroupBy(static it => (Wilson.Lower(it.Support, it.Voices), Wilson.Upper(it.Support, it.Voices)))

@@ -64,7 +64,7 @@ public sealed class OpinionRounds(Room room)
     public void ApplyChanges(RoundChanges changes)
     {
         Revision = changes.Revision;
-        foreach (var card in _play?.Box.Cards ?? [])
+        foreach (var card in _play?.Secrets.Cards ?? [])
         {
             card.IsHidden = changes.Hidden.Contains(card.Id);
         }
@@ -187,7 +187,7 @@ public sealed class OpinionRounds(Room room)
 
         DropUnacknowledged(work);
         _play.IsWriting = round.Stage == RoundStage.Writing;
-        _play.SavesJudgments = room.Attendance.MembersInside > LargeRoom;
+        _play.ReservesJudgments = room.Attendance.MembersInside > LargeRoom;
         if (move is GiveOpinion { Named: true })
         {
             _play.Writers = room.Attendance.People.Count(it => CouldTakePart(it, round));
@@ -276,18 +276,18 @@ public sealed class OpinionRounds(Room room)
         else
         {
             _play.ReleaseAll(work);
-            foreach (var result in OpinionResult.GetAll(_play.Box))
+            foreach (var result in OpinionResult.GetAll(_play.Secrets))
             {
                 work.Add(rows.Store(result));
             }
 
-            Reward(work, round, _play.Box);
+            Reward(work, round, _play.Secrets);
         }
 
         rows.ForgetOrder(work, round.OpenedAt);
         work.Set(new BallotCount(rows.SealName, Counts: null));
-        var stage = _play?.Opinions == 0 ? RoundStage.Empty : RoundStage.Closed;
-        SaveRound(work, round with { Stage = stage, EndsAt = work.At, People = _play?.Box.People });
+        var stage = _play?.OpinionCount == 0 ? RoundStage.Empty : RoundStage.Closed;
+        SaveRound(work, round with { Stage = stage, EndsAt = work.At, People = _play?.Secrets.People });
         _play = null;
     }
 

@@ -63,7 +63,7 @@ public sealed class OpinionService(
 
     public Task<Refusal?> Pick(Actor actor, string gathering, string id, PickOpinion request) =>
         Change(actor, gathering, id, request.RequestId, "pick", (ranking, _) =>
-            CheckStands(ranking, id) ?? Set(gathering, id, RoundActions.Pick, $"picked = {request.On}")
+            ValidateStanding(ranking, id) ?? Set(gathering, id, RoundActions.Pick, $"picked = {request.On}")
         );
 
     public Task<Refusal?> Hide(Actor actor, string gathering, string id, RuleOnOpinion request) =>
@@ -181,7 +181,7 @@ public sealed class OpinionService(
                 .AfterCommit(grains => grains.GetCachedGrain<IGatheringGrain>(gathering).Tick().Ignore());
         });
 
-    public static Refusal? CheckStands(RoundRanking ranking, string id) =>
+    public static Refusal? ValidateStanding(RoundRanking ranking, string id) =>
         ranking.Round.IsRunning ? RoundRefusals.Running
         : ranking.Stands(id) ? null
         : RoundRefusals.Gone;
@@ -196,7 +196,7 @@ public sealed class OpinionService(
     ) => Change(actor, gathering, id, request, what, (ranking, opinion, _) => Task.FromResult(decide(ranking, opinion)));
 
     private static Refusal? CheckMerge(RoundRanking ranking, string into, string[] ids) =>
-        CheckStands(ranking, into)
+        ValidateStanding(ranking, into)
         ?? (
             !ids.All(ranking.Stands) ? RoundRefusals.Gone
             : !ids.All(id => ranking.IsAhead(into, id)) ? RoundRefusals.MergeUp

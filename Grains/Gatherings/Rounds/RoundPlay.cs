@@ -15,15 +15,15 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
     private readonly OpinionDealer _dealer = new(secrets.Cards, random);
     private readonly OpinionRows _rows = new(gathering, round);
 
-    public RoundSecrets Box => secrets;
+    public RoundSecrets Secrets => secrets;
     public bool IsWriting { get; set; }
 
     /// <summary>Whether dealing pauses at half of a member's judgments, to keep the rest for later opinions.</summary>
-    public bool SavesJudgments { get; set; }
+    public bool ReservesJudgments { get; set; }
 
     /// <summary>How many people could write. Until the caller sets it, there are assumed to be enough.</summary>
     public int Writers { get; set; } = int.MaxValue;
-    public int Opinions => secrets.Cards.Count(static it => it.Text is not null);
+    public int OpinionCount => secrets.Cards.Count(static it => it.Text is not null);
 
     /// <summary>Applies one member's move, and answers with that member's view of the round.</summary>
     /// <param name="cannotWrite">The refusal to give if the member tries to write, such as for a muted member.</param>
@@ -180,7 +180,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
     private static void JoinAndAgree(RoundParticipant participant, OpinionCard card)
     {
         participant.Adopt(card, joins: true);
-        participant.Hold(participant.Dealt == card ? null : participant.Dealt);
+        participant.SetDealt(participant.Dealt == card ? null : participant.Dealt);
         if (participant.Last == card)
         {
             ChangeLast(participant, Stance.Agree);
@@ -227,8 +227,8 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
 
         if (card == participant.Dealt)
         {
-            participant.Hold(null);
-            participant.See(card);
+            participant.SetDealt(null);
+            participant.MarkSeen(card);
             card.Counts[(int)judge.Stance]++;
             (participant.Last, participant.LastStance) = (card, judge.Stance);
         }
@@ -256,8 +256,8 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
         }
 
         var judged = wantsMore ? 0 : participant.Seen.Length;
-        var holdsBack = IsWriting && SavesJudgments && judged >= RoundLimits.TargetJudgments / 2;
-        participant.Hold(
+        var holdsBack = IsWriting && ReservesJudgments && judged >= RoundLimits.TargetJudgments / 2;
+        participant.SetDealt(
             judged >= RoundLimits.TargetJudgments
                 ? null
                 : _dealer.PickUnread(participant, now) ?? (holdsBack ? null : _dealer.PickPromising(participant))

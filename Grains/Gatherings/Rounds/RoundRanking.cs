@@ -158,7 +158,7 @@ public sealed class RoundRanking
     }
 
     /// <summary>Before the result is published, members learn only whether it is hidden.</summary>
-    public FoundOpinion Found(OpinionRow opinion, bool isOfficer)
+    public FoundOpinion ToFoundOpinion(OpinionRow opinion, bool isOfficer)
     {
         if (!IsShownTo(isOfficer))
         {

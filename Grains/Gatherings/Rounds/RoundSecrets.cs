@@ -72,9 +72,9 @@ public sealed class RoundParticipant
 
     public bool MayJudge(OpinionCard card) => card.IsInPlay && card != Own && !HasSeen(card);
 
-    public void See(OpinionCard card) => _seen.Insert(~_seen.BinarySearch((ushort)card.Place), (ushort)card.Place);
+    public void MarkSeen(OpinionCard card) => _seen.Insert(~_seen.BinarySearch((ushort)card.Place), (ushort)card.Place);
 
-    public void Hold(OpinionCard? card)
+    public void SetDealt(OpinionCard? card)
     {
         Dealt?.Held -= 1;
         Dealt = card;
@@ -116,7 +116,7 @@ public sealed class RoundSecrets
     private readonly SortedDictionary<long, RoundParticipant> _participants = [];
 
     public IReadOnlyList<OpinionCard> Cards => _cards;
-    public IEnumerable<RoundParticipant> Players => _participants.Values;
+    public IEnumerable<RoundParticipant> Participants => _participants.Values;
 
     /// <summary>The number of those who took part.</summary>
     public int People { get; set; }
@@ -197,14 +197,14 @@ public sealed class RoundSecrets
         {
             var participant = secrets._participants[reader.ReadInt64()] = new RoundParticipant();
             var own = NextCard();
-            participant.Hold(NextCard());
+            participant.SetDealt(NextCard());
             participant.Last = NextCard();
             participant.LastStance = (Stance)reader.ReadByte();
             var hasJoined = reader.ReadBoolean();
             participant.Writes = reader.ReadByte();
             for (var seen = reader.ReadUInt16(); seen > 0; seen--)
             {
-                participant.See(NextCard()!);
+                participant.MarkSeen(NextCard()!);
             }
 
             participant.Adopt(own, hasJoined);

@@ -83,7 +83,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
     /// Returns the scopes in which the actor, their branch or their offices may have a gathering. The lists of the
     /// other scopes are empty, so the caller can skip their queries.
     /// </summary>
-    public async Task<GatheringScope[]> ScopesNear(Actor actor, CancellationToken cancellation)
+    public async Task<GatheringScope[]> GetPossibleScopes(Actor actor, CancellationToken cancellation)
     {
         var names = await database.Query<string>(
             $"""

@@ -72,9 +72,9 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
     /// Closes the microphones of members who may no longer speak, or whose device has gone. It runs after every turn,
     /// so that no command has to remember it.
     /// </summary>
-    public void Check(DateTimeOffset now)
+    public void CloseInvalid(DateTimeOffset now)
     {
-        State.Check(
+        State.RemoveInvalid(
             held => host.AuthorizeSpeaking(held.Owner) is null,
             held => now - held.HeardAt < VoiceLimits.MaxSilence && host.IsAt(held.Owner.Member, held.Node, held.Device)
         );

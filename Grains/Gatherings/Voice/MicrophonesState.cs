@@ -166,10 +166,10 @@ public sealed class MicrophonesState(long fence)
         }
     }
 
-    public void CloseWhere(Func<HeldMicrophone, bool> closes) => Check(held => !closes(held), static _ => true);
+    public void CloseWhere(Func<HeldMicrophone, bool> closes) => RemoveInvalid(held => !closes(held), static _ => true);
 
     /// <summary>Closes those that may not be heard. Those that are not connected go too, but can be resumed.</summary>
-    public void Check(Func<HeldMicrophone, bool> mayBeHeard, Func<HeldMicrophone, bool> isConnected)
+    public void RemoveInvalid(Func<HeldMicrophone, bool> mayBeHeard, Func<HeldMicrophone, bool> isConnected)
     {
         for (var i = _open.Count - 1; i >= 0; i--)
         {

@@ -69,7 +69,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     public bool IsScrutineer(string member) => Vote.Scrutineers.Any(one => one.Member == member);
 
     /// <summary>Whether the paper count has the member written in often enough to be elected.</summary>
-    public bool CountFavours(string member) =>
+    public bool IsElectedByWriteIn(string member) =>
         WrittenIn(Rolls.Entered?.Count).Any(line => line.Member == member && line.Ayes >= Vote.Needed);
 
     public bool HasVoted(string member) => Tally.HasVoted(member);
@@ -128,7 +128,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
             .. cast.WriteIns.Select(person => (Lines * Choices) + PlaceOf(person)),
         ];
 
-    public void Take(CastBallot cast, UnitOfWork work)
+    public void AddBallot(CastBallot cast, UnitOfWork work)
     {
         var places = PlacesOf(cast);
         if (IsSealed)
@@ -162,7 +162,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     /// The vote with its result, if it were closed now with this show of hands and these written opinions of absent
     /// members. This changes nothing.
     /// </summary>
-    public VoteRecord Counted(Marks hands, Marks written)
+    public VoteRecord CountResult(Marks hands, Marks written)
     {
         var paper = Rolls.Entered?.Count;
         var lines = paper?.Lines

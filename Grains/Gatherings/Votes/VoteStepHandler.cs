@@ -171,7 +171,7 @@ internal sealed class VoteStepHandler(
             return box.IsOpen ? VoteRefusals.Recounted : VoteRefusals.Over;
         }
 
-        if (box.CountFavours(actor.Member))
+        if (box.IsElectedByWriteIn(actor.Member))
         {
             return VoteRefusals.ScrutineerElected;
         }
@@ -205,7 +205,7 @@ internal sealed class VoteStepHandler(
             return VoteRefusals.Over;
         }
 
-        var counted = box.Counted(hands, room.Votes.OpinionsOn(box.Vote)?.Sum ?? Marks.None) with
+        var counted = box.CountResult(hands, room.Votes.OpinionsOn(box.Vote)?.Sum ?? Marks.None) with
         {
             Confirmed = confirmed,
         };

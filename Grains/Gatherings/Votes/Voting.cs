@@ -80,7 +80,7 @@ public sealed class Voting(Room room, UnitOfWork work)
         }
 
         box.Rolls.Came.Add(who.Member);
-        box.Take(cast, work);
+        box.AddBallot(cast, work);
         return null;
     }
 

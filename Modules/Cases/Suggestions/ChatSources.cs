@@ -8,7 +8,7 @@ internal sealed class ChatSources(HubDatabase database, ChatQueries chats, LogQu
     /// <summary>The message as it reads now; null if the member cannot see it.</summary>
     internal async Task<Entry?> Message(string member, string chat, long? at) =>
         at is { } seq
-        && await chats.Since(chat, member, default) is { } since
+        && await chats.GetJoinedAt(chat, member, default) is { } since
         && await messages.FindEntry(chat, seq) is { Kind: EntryKind.Message } message
         && message.At >= since
         && await messages.Edits(chat, seq) is (false, var edits)

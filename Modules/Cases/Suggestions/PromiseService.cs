@@ -48,7 +48,7 @@ internal sealed class PromiseService(
 
             var earlier = sheet.ReplyTo(id);
             var reply = await ReplyOf(actor, meeting.Info, request, earlier, now);
-            if ((OpinionService.CheckStands(sheet, id) ?? Check(request, reply, earlier, now)) is { } refusal)
+            if ((OpinionService.ValidateStanding(sheet, id) ?? Check(request, reply, earlier, now)) is { } refusal)
             {
                 return refusal;
             }

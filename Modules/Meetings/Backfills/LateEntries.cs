@@ -272,11 +272,11 @@ internal sealed class LateEntries(CommandRunner commands, HubDatabase database, 
                 OpensAt = request.HeldAt.Moment(),
                 ForYear = request.ForYear,
             }
-        ).ByKind();
+        ).WithOptionsOfKind();
 
     private static IEnumerable<RecordField> FieldsOf(EnterLate request) =>
         (request.Fields ?? [])
-            .Select(static it => RecordKeys.Cleaned(it?.Key, it?.Text))
+            .Select(static it => RecordKeys.CreateCleanField(it?.Key, it?.Text))
             .DistinctBy(static it => it.Key);
 
     private static Refusal? ValidateFields(EnterLate request)
@@ -389,7 +389,7 @@ internal sealed class LateEntries(CommandRunner commands, HubDatabase database, 
         HeadCount? counted
     )
     {
-        var draft = MinutesDraft.Write(room);
+        var draft = MinutesDraft.Create(room);
         if (counted is var (expected, came, excused))
         {
             draft = draft with

@@ -124,7 +124,7 @@ public sealed class OwnGatherings(
     public Task<NowView?> Read(Actor actor, CancellationToken cancellation) =>
         Reads.Together(async () =>
         {
-            var near = queries.ScopesNear(actor, cancellation);
+            var near = queries.GetPossibleScopes(actor, cancellation);
             var place = await access.OpenAsync(actor.Branch.Id, actor, cancellation);
             if (place is null && actor.Branch.Id != OutsideTree.NoBranch)
             {

@@ -14,15 +14,15 @@ internal sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisation
     public bool Owns(MediaPlace place) => place.Gathering is { } id && RoomId.IsChat(id);
 
     public async Task<Refusal?> AuthorizeUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
-        await chats.Since(place.Id, member, cancellation) is null ? CommonRefusals.NotFound
+        await chats.GetJoinedAt(place.Id, member, cancellation) is null ? CommonRefusals.NotFound
         : await log.IsMuted(place.Id, member, cancellation) ? PostRefusals.Muted
-        : await chats.Bytes(place.Id, cancellation) >= UploadLimits.MaxChat ? MediaRefusals.ChatFull
+        : await chats.GetUploadedBytes(place.Id, cancellation) >= UploadLimits.MaxChat ? MediaRefusals.ChatFull
         : null;
 
     public async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation)
     {
         var chat = row.Gathering!;
-        if (row.Owner != MediaStore.NoOwner && await chats.Since(chat, member, cancellation) is { } since)
+        if (row.Owner != MediaStore.NoOwner && await chats.GetJoinedAt(chat, member, cancellation) is { } since)
         {
             // Somebody who joined later sees what was sent since, all files, and what a notice shows.
             var isShown =

@@ -90,7 +90,7 @@ internal sealed class ChatRoutes : IRoutes
             return CommonRefusals.Invalid;
         }
 
-        if (await chats.Since(id, acting.Actor.Member, cancellation) is not { } since)
+        if (await chats.GetJoinedAt(id, acting.Actor.Member, cancellation) is not { } since)
         {
             return CommonRefusals.NotFound;
         }
@@ -108,7 +108,7 @@ internal sealed class ChatRoutes : IRoutes
         long? before = null,
         CancellationToken cancellation = default
     ) =>
-        await chats.Since(id, acting.Actor.Member, cancellation) is null
+        await chats.GetJoinedAt(id, acting.Actor.Member, cancellation) is null
             ? CommonRefusals.NotFound
             : new ChatFilesView(
                 await chats.Files(
@@ -119,7 +119,7 @@ internal sealed class ChatRoutes : IRoutes
                     MaxFiles,
                     cancellation
                 ),
-                await chats.Bytes(id, cancellation),
+                await chats.GetUploadedBytes(id, cancellation),
                 UploadLimits.MaxChat
             );
 
@@ -130,7 +130,7 @@ internal sealed class ChatRoutes : IRoutes
         ChatQueries chats,
         CancellationToken cancellation
     ) =>
-        await chats.Since(id, acting.Actor.Member, cancellation) is null ? CommonRefusals.NotFound
+        await chats.GetJoinedAt(id, acting.Actor.Member, cancellation) is null ? CommonRefusals.NotFound
         : !acting.Actor.Offices.Any(o => RoomId.OfChat(o.Node) == id && Rights.ModeratorRoles.Contains(o.Role))
             ? RightRefusals.OfficerOnly
         : new ChatFlagsView(await chats.Flags(id, cancellation));

@@ -48,7 +48,7 @@ internal sealed class ChatSearchRoutes : IRoutes
             return SearchRefusals.Long;
         }
 
-        if (await chats.Since(request.Chat, acting.Actor.Member, cancellation) is not { } since)
+        if (await chats.GetJoinedAt(request.Chat, acting.Actor.Member, cancellation) is not { } since)
         {
             return CommonRefusals.NotFound;
         }
@@ -78,7 +78,7 @@ internal sealed class ChatSearchRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await chats.Since(id, acting.Actor.Member, cancellation) is not { } since)
+        if (await chats.GetJoinedAt(id, acting.Actor.Member, cancellation) is not { } since)
         {
             return CommonRefusals.NotFound;
         }

@@ -30,7 +30,7 @@ internal sealed class SignInSheet(
 
     /// <summary>For those who read the roster, and the 党务干事 who prepares the meeting.</summary>
     public static Refusal? Validate(Entrance entrance) =>
-        RosterScope.Prepares(entrance.Gathering.Info, entrance.Actor)
+        RosterScope.IsPreparingClerk(entrance.Gathering.Info, entrance.Actor)
             ? null
             : RosterScope.AuthorizeRoster(entrance.Gathering.Info, entrance.Actor);
 

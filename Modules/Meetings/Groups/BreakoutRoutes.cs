@@ -102,7 +102,7 @@ internal sealed class BreakoutRoutes : IRoutes
                     new AnnounceToGroups(officer.Actor, request.ClientId ?? "", Shape.Short(request.Text))
                 )
             )
-                .Noted()
+                .RecordRepeat()
                 .Refusal
         );
 

@@ -160,7 +160,7 @@ internal sealed class GuestGroupRoutes : IRoutes
         Done(guest, actor => new CloseMicrophone(actor, number));
 
     private static async Task<Answer> Done(GuestInGroup? guest, Func<Actor, RoomCommand> command) =>
-        guest is null ? CommonRefusals.NotFound : Answers.Done((await guest.Submit(command)).Noted().Refusal);
+        guest is null ? CommonRefusals.NotFound : Answers.Done((await guest.Submit(command)).RecordRepeat().Refusal);
 
     // Counted by guest, because a whole hall may share one address.
     private static Refusal? AuthorizeOften(Actor? guest, HttpContext context, Throttle throttle) =>

@@ -41,7 +41,7 @@ public sealed class RecordEditing(
     /// <summary>Answers the field as it is stored.</summary>
     public async Task<(Refusal? Refusal, RecordField? Stored)> Edit(Actor actor, string id, EditRecord request)
     {
-        var (field, was) = (RecordKeys.Cleaned(request.Key, request.Text), request.Was ?? "");
+        var (field, was) = (RecordKeys.CreateCleanField(request.Key, request.Text), request.Was ?? "");
         var refusal = await Run(actor, request.RequestId, id, (meeting, now) =>
             field.Is(RecordKeys.Mark) ? marks.Edit(actor, meeting, field, was, now) : Write(actor, meeting, field, was)
         );

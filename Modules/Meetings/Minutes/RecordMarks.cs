@@ -41,7 +41,7 @@ public sealed class RecordMarks(
         ?? (
             !PlanRules.MayArrange(meeting.Info, actor) ? RightRefusals.OfficerOnly
             : RosterScope.AuthorizeRoster(meeting.Info, actor) is { } hidden
-            && !RosterScope.Prepares(meeting.Info, actor)
+            && !RosterScope.IsPreparingClerk(meeting.Info, actor)
                 ? hidden
             : meeting.Terms.State == GatheringState.Open ? RecordRefusals.MarksLive
             : null

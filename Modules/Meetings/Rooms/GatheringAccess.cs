@@ -250,7 +250,7 @@ public sealed class GatheringAccess(
         return
             (expected is not null && !hasLapsed)
             || actor.Member == summary.Terms.Proceedings.Recorder?.Member
-            || (!summary.Terms.HasRoster() && RosterScope.Prepares(summary.Info, actor))
+            || (!summary.Terms.HasRoster() && RosterScope.IsPreparingClerk(summary.Info, actor))
             || RosterScope.IsOpenTo(summary.Info.Type, summary.Info.NodePath, summary.Info.Summoner, actor)
             ? new Entrance(
                 summary,

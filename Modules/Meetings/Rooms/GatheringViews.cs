@@ -166,7 +166,7 @@ public sealed record EntryView(
             Replies = message.Replies > 0 ? message.Replies : null,
         };
 
-    /// <summary>The entry as it may be told (<see cref="Retractions.ApplyTo"/>, <see cref="Entry.For"/>).</summary>
+    /// <summary>The entry as it may be told (<see cref="Retractions.ApplyTo"/>, <see cref="Entry.RedactFor"/>).</summary>
     public static EntryView From(Entry entry) =>
         new(
             entry.Seq,

@@ -267,7 +267,7 @@ internal sealed class GuestRoutes : IRoutes
                     request.Question ? new AskQuestion(actor, id, text) : new Post(actor, id, text, null, null)
                 )
             )
-                .Noted()
+                .RecordRepeat()
                 .Refusal
         );
     }

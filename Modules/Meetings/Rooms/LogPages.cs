@@ -42,7 +42,7 @@ public sealed class LogPages(IGatheringStore store, TalkQueries talk) : IWebFeat
         };
 
         EntryView View(RoomMessage message) =>
-            message.Entry.For(reader.Member, reader.Officer, reader.From) is var known
+            message.Entry.RedactFor(reader.Member, reader.Officer, reader.From) is var known
             && known.Kind == EntryKind.Message
                 ? EntryView.Standing(message with { Entry = known })
                 : EntryView.From(known);

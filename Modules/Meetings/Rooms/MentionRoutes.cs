@@ -24,7 +24,7 @@ internal sealed class MentionRoutes : IRoutes
         CancellationToken cancellation
     )
     {
-        if (await chats.Since(id, acting.Actor.Member, cancellation) is not { } since)
+        if (await chats.GetJoinedAt(id, acting.Actor.Member, cancellation) is not { } since)
         {
             return CommonRefusals.NotFound;
         }

@@ -91,7 +91,7 @@ internal sealed partial class SummonRoutes : IRoutes
                 Subtree = subtree,
                 Activists = activists,
             }
-        ).ByKind();
+        ).WithOptionsOfKind();
         if (
             heldAt is { } past
             && !(backfill ? LateEntries.IsInReach(past, info.OpensAt) : LateEntries.IsRecent(past, info.OpensAt))
@@ -106,7 +106,7 @@ internal sealed partial class SummonRoutes : IRoutes
         // Posts are public.
         var isOfPosts = info.Type.SpansUnits() || info.Type.IsCommittee();
         showing.ReadAs(new NodeOnRecord(node!, acting).AsReader() with { HasOtherPurpose = isOfPosts });
-        var readsNames = RosterScope.AuthorizeRoster(info, caller) is null || RosterScope.Prepares(info, acting);
+        var readsNames = RosterScope.AuthorizeRoster(info, caller) is null || RosterScope.IsPreparingClerk(info, acting);
         return showing.WithAccessLog(readsNames ? preview : preview with { Names = [] }, id, $"{kind}");
     }
 
@@ -151,7 +151,7 @@ internal sealed partial class SummonRoutes : IRoutes
             return wrong.Refuse();
         }
 
-        (var noChair, plan) = await summoning.WithChair(acting, info, plan);
+        (var noChair, plan) = await summoning.ChooseChair(acting, info, plan);
         if (
             (noChair ?? YearlyMeetings.CheckYear(info, plan.Agenda) ?? await summoning.ValidateNoDuplicate(info)) is
             { } refused

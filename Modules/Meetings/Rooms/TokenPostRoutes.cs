@@ -32,7 +32,7 @@ internal sealed class TokenPostRoutes : IRoutes
         var actor = context.Features.Get<ApiToken>() is { Member: null } bot
             ? Bots.ActorOf(bot)
             : await Acting.BindAsync(context);
-        return await chats.Since(id, actor.Member, context.RequestAborted) is null
+        return await chats.GetJoinedAt(id, actor.Member, context.RequestAborted) is null
             ? CommonRefusals.NotFound
             : await Post(grains.GetGrain<IChatGrain>(id), actor, request);
     }
@@ -45,7 +45,7 @@ internal sealed class TokenPostRoutes : IRoutes
                 [new Post(actor, request.ClientId ?? "", Shape.Short(request.Text), null, null)]
             )
         )[0]
-            .Noted();
+            .RecordRepeat();
         return answer.Refusal ?? Answers.Ok(new Posted(answer.Seq));
     }
 }

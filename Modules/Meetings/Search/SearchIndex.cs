@@ -244,7 +244,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSou
                 var said =
                     entry.Kind == EntryKind.Edited
                         ? (await log.FindEntry(room, entry.Target!.Value, cancellation))?.ChangedBy(entry)
-                    : SearchUpdates.IsSearchable(entry.Kind) && !Reopening.Marks(entry) ? entry
+                    : SearchUpdates.IsSearchable(entry.Kind) && !Reopening.IsReopening(entry) ? entry
                     : null;
                 if (said is not null && !gathering.Trial)
                 {

@@ -209,7 +209,7 @@ internal sealed class VirtualRoutes : IRoutes
         );
         var rows =
             !queue ? await queries.ListInCounty(path, word, from, Page, cancellation)
-            : root ? await queries.Queue(word, from, Page, cancellation)
+            : root ? await queries.ListWithoutCounty(word, from, Page, cancellation)
             : [];
         return new SupervisedPageView(root, rows, rows.Count == Page ? rows[^1].Id : null);
     }
@@ -230,13 +230,13 @@ internal sealed class VirtualRoutes : IRoutes
         }
 
         var actor = acting.Actor;
-        var (leads, inCharge) = (row.Secretary == actor.Member, row.IsUnder(actor));
+        var (leads, inCharge) = (row.Secretary == actor.Member, row.IsSupervisedBy(actor));
         if (leads && clock.Now() - row.SeenAt >= VirtualBranchLimits.SeenEvery)
         {
             await grains.GetGrain<IVirtualBranchGrain>(id).RecordVisit(actor);
         }
 
-        var place = await queries.Place(id, actor.Member, cancellation);
+        var place = await queries.GetStatus(id, actor.Member, cancellation);
         var inside = place.Member || inCharge;
         string?[] shown = inside ? [row.Secretary, leads ? row.Heir : null, .. row.Election?.Candidates ?? []] : [];
         var names = await queries.Names([.. shown.OfType<string>()], cancellation);
@@ -338,7 +338,7 @@ internal sealed class VirtualRoutes : IRoutes
         var leads = row.Secretary == actor.Member;
         if (
             (
-                !leads && !row.IsUnder(actor) ? VirtualRefusals.LeaderOnly
+                !leads && !row.IsSupervisedBy(actor) ? VirtualRefusals.LeaderOnly
                 : q?.Length > Shape.MaxId || after?.Length > Shape.MaxId ? CommonRefusals.Invalid
                 : null
             ) is
@@ -387,7 +387,7 @@ internal sealed class VirtualRoutes : IRoutes
             return CommonRefusals.Invalid;
         }
 
-        var rows = await queries.Register(
+        var rows = await queries.ListPublic(
             kind,
             PlainText.Clean(q),
             Shape.Id(county) ? county : null,

@@ -120,7 +120,7 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     /// </summary>
     public async Task<SharedLesson[]?> SharedIn(Actor actor, string chat, CancellationToken cancellation = default)
     {
-        if (await chats.Since(chat, actor.Member, cancellation) is not { } since)
+        if (await chats.GetJoinedAt(chat, actor.Member, cancellation) is not { } since)
         {
             return null;
         }

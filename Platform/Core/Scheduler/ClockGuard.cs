@@ -61,7 +61,7 @@ public sealed partial class ClockGuard(
         await Read(cancellation) is { } trusted && (IsJump(trusted, now) || WasJustSet(trusted, now)) ? trusted : now;
 
     /// <summary>Returns why deletions are waiting for a confirmation, or null if they are not.</summary>
-    public async Task<Bilingual?> Doubt(DateTimeOffset now, CancellationToken cancellation = default) =>
+    public async Task<Bilingual?> DescribeDoubt(DateTimeOffset now, CancellationToken cancellation = default) =>
         await Read(cancellation) is { } trusted && IsJump(trusted, now) ? Describe(trusted, now) : null;
 
     /// <summary>Accepts the clock's time, so that deletions go on. Returns false if they were not waiting.</summary>
@@ -89,7 +89,7 @@ public sealed partial class ClockGuard(
     }
 
     public async Task<IEnumerable<Trouble>> Troubles(DateTimeOffset now, CancellationToken cancellation) =>
-        await Doubt(now, cancellation) is { } doubt
+        await DescribeDoubt(now, cancellation) is { } doubt
             ? [new Trouble("clock jump", doubt.Zh + Advice.Zh, $"{doubt.En} {Advice.En}", JobMonitor.Page)]
             : [];
 

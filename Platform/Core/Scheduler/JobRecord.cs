@@ -55,7 +55,7 @@ internal sealed record JobRecord(
     /// Merges in the record that was stored before a restart, so that the restart neither forgets the last success nor
     /// ends a series of failures.
     /// </summary>
-    public JobRecord After(JobRecord earlier)
+    public JobRecord MergeWithEarlier(JobRecord earlier)
     {
         if (SucceededAt is not null)
         {

@@ -55,7 +55,7 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
     }
 
     /// <summary>Merges in the record that the previous process stored.</summary>
-    public void Resume(JobRecord stored) => UpdateRecord(it => it.After(stored));
+    public void Resume(JobRecord stored) => UpdateRecord(it => it.MergeWithEarlier(stored));
 
     public string Log(Exception fault) => log.Fault(fault, $"The job {Job.Id}", LogLevel.Warning);
 

@@ -73,7 +73,7 @@ public sealed partial class HubConnections(
     /// Returns all connections and records that news is being sent. Later connections learn of that from
     /// <see cref="IsCalm"/>.
     /// </summary>
-    public ICollection<LiveConnection> ForNews()
+    public ICollection<LiveConnection> MarkNewsAndGetAll()
     {
         Volatile.Write(ref _newsAt, time.Milliseconds());
         return All;
@@ -169,7 +169,7 @@ public sealed partial class HubConnections(
             isFirstDevice = !live.IsProgram && ofMember.TrueForAll(static c => c.IsProgram);
             ofMember.Add(live);
             // Programs (API tokens) are counted apart, so that none pushes its owner's phone out. CutAt is 0 unless it is closing.
-            var openOfSameKind = ofMember.Where(c => c.CutAt == 0 && c.IsProgram == live.IsProgram);
+            var openOfSameKind = ofMember.Where(c => c.AbortAt == 0 && c.IsProgram == live.IsProgram);
             oldest = openOfSameKind.Count() > MaxConnections ? openOfSameKind.First() : null;
         }
 
@@ -223,7 +223,7 @@ public sealed partial class HubConnections(
     /// </summary>
     public void CloseWithBye(LiveConnection live, ByeCode code, long within = ByeMilliseconds, int? returnAfter = null)
     {
-        if (live.TryCutAt(time.Milliseconds() + within))
+        if (live.TryScheduleAbort(time.Milliseconds() + within))
         {
             _leaving[live] = true;
             live.Push(Events.Bye(code, returnAfter ?? ReconnectDelay.ReturnAfter(code)));
@@ -240,7 +240,7 @@ public sealed partial class HubConnections(
             {
                 _leaving.TryRemove(live, out _);
             }
-            else if (now >= live.CutAt)
+            else if (now >= live.AbortAt)
             {
                 live.Abort();
             }
@@ -256,7 +256,7 @@ public sealed partial class HubConnections(
     private void CloseStuck(long now)
     {
         _nextStuckScanAt = now + StuckMilliseconds;
-        foreach (var live in Each.Where(static live => live.CutAt == 0))
+        foreach (var live in Each.Where(static live => live.AbortAt == 0))
         {
             if (StuckMilliseconds - live.BusyFor(now) is > 0 and var left)
             {

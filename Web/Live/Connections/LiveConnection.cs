@@ -69,7 +69,7 @@ public sealed class LiveConnection
     public SeatMap Seats { get; } = new();
 
     /// <summary>When the connection will be aborted, in monotonic milliseconds, or 0 if that is not planned.</summary>
-    public long CutAt => Volatile.Read(ref _cutAt);
+    public long AbortAt => Volatile.Read(ref _cutAt);
 
     /// <summary>Whether the connection has ended or was aborted.</summary>
     public bool Gone { get; set; }
@@ -145,7 +145,7 @@ public sealed class LiveConnection
     public void MarkReadyAfterFlush(RelaySeat seat) => _outlet.MarkReadyAfterFlush(seat);
 
     /// <summary>Plans the abort, or returns false if one is planned already.</summary>
-    public bool TryCutAt(long at) => Interlocked.CompareExchange(ref _cutAt, at, 0) == 0;
+    public bool TryScheduleAbort(long at) => Interlocked.CompareExchange(ref _cutAt, at, 0) == 0;
 
     /// <summary>
     /// Ends the connection. It never throws, because it is called in loops over many connections and from write

@@ -81,7 +81,7 @@ internal sealed class FeedCache(Feed feed)
     /// Returns the bytes that these viewers still lack. If a new key frame for everybody would be clearly smaller, it
     /// requests one and returns 0.
     /// </summary>
-    public long Backlog(IEnumerable<uint?> seen, int viewers)
+    public long MeasureBacklogOrRequestKeyFrame(IEnumerable<uint?> seen, int viewers)
     {
         var frames = _frames;
         if (frames is not [var key, ..])

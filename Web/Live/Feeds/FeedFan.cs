@@ -172,7 +172,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         var seen = viewers
             .Where(it => it.IsReady(now) && it.Pass.IsValid(now))
             .Select(it => it.GetLastFrame(screen.Feed));
-        var backlog = TimeSpan.FromSeconds((double)screen.Backlog(seen, viewers.Length) / viewers.Length / _ratePerViewer);
+        var backlog = TimeSpan.FromSeconds((double)screen.MeasureBacklogOrRequestKeyFrame(seen, viewers.Length) / viewers.Length / _ratePerViewer);
         return backlog < MinBacklog ? TimeSpan.Zero : backlog;
     }
 

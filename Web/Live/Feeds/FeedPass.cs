@@ -43,5 +43,5 @@ public sealed class FeedPass(string gathering, string holder, Func<RelaySeat?> f
         return refusal;
     }
 
-    private static bool IsTaken(RelaySeat seat) => seat is { Left: false, Connection: { Gone: false, CutAt: 0 } };
+    private static bool IsTaken(RelaySeat seat) => seat is { Left: false, Connection: { Gone: false, AbortAt: 0 } };
 }

@@ -85,7 +85,7 @@ public sealed class GatewayListener(
         var invited = await running.Invited(news.Gathering.Info, connections.All.Select(static it => it.Member));
         var encoded = new Dictionary<Mine, ReadyMessage>();
         using var batch = SendBatch.Gather();
-        foreach (var connection in connections.ForNews())
+        foreach (var connection in connections.MarkNewsAndGetAll())
         {
             if (
                 NewsScope.Find(news.Gathering.Info, news.Gathering.Terms, connection.Actor, invited) is not { } mine

@@ -107,7 +107,7 @@ public sealed class GatewayNode(
             if (tick % TicksPerSecond == 0)
             {
                 Try("polls", polls.CheckHeartbeats);
-                if (relays.All.Sum(static relay => relay.Fan.Members) >= LiveSeats)
+                if (relays.All.Sum(static relay => relay.Fan.SeatCount) >= LiveSeats)
                 {
                     HeavyWork.NoteLiveRooms();
                 }

@@ -38,7 +38,7 @@ public sealed class SessionWatch(
     {
         var at = DateTimeOffset.FromUnixTimeMilliseconds(Volatile.Read(ref _confirmedAt));
         return Array.Exists(connections.GetAll(session.Member), it =>
-            it.Session == session.Id && it.CutAt == 0 && it.SessionGoodUntil > at && it.Actor.Offices is []
+            it.Session == session.Id && it.AbortAt == 0 && it.SessionGoodUntil > at && it.Actor.Offices is []
         )
             ? at
             : null;

@@ -59,7 +59,7 @@ public sealed class WebNodeFigures(
             .Select(relay => new RoomFigures(
                 relay.Room.Gathering,
                 options.Node,
-                relay.Fan.Members,
+                relay.Fan.SeatCount,
                 relay.Room.Head,
                 Math.Round(relay.Fan.Rate, 1)
             ))

@@ -91,7 +91,7 @@ public sealed class CommandBatcher(
     }
 
     /// <summary>Runs the action once the batch in flight is answered, or returns false if there is none.</summary>
-    public bool AfterAnswers(Action act)
+    public bool TryRunAfterAnswers(Action act)
     {
         lock (_gate)
         {

@@ -79,7 +79,7 @@ public sealed class FrameWriter(string gathering)
             writer.WriteNumberValue(counts.Excused);
             writer.WriteNumberValue(counts.Inside);
             writer.WriteEndArray();
-            BriefJson.Voting(writer, counts);
+            BriefJson.WriteVoting(writer, counts);
         }
 
         if (last > after)

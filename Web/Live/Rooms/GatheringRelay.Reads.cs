@@ -83,7 +83,7 @@ public sealed partial class GatheringRelay
         if (seat.WatchesRoster)
         {
             seat.WatchesRoster = false;
-            Room.Watch(false);
+            Room.WatchRoster(false);
         }
 
         Fan.Remove();
@@ -140,7 +140,7 @@ public sealed partial class GatheringRelay
     // far back or a read fails.
     private async Task<bool> LoadBackTo(long after)
     {
-        while (Room.Missing(after) is > 0 and var missing)
+        while (Room.CountMissingEntries(after) is > 0 and var missing)
         {
             if (missing > RelayRoom.MaxReach)
             {
@@ -154,7 +154,7 @@ public sealed partial class GatheringRelay
             }
 
             await reading;
-            if (Room.Missing(after) >= missing)
+            if (Room.CountMissingEntries(after) >= missing)
             {
                 return false;
             }

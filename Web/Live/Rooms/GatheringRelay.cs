@@ -71,7 +71,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 
     /// <summary>When the relay was last in use, in monotonic milliseconds.</summary>
     public long EmptySince { get; private set; }
-    public bool IsEmpty => Fan.Members == 0;
+    public bool IsEmpty => Fan.SeatCount == 0;
     public bool Ended => _stop.IsCancellationRequested;
 
     /// <summary>Subscribes to the grain and starts the loop. Returns false if no such room is live.</summary>
@@ -125,7 +125,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         Review.ReviewFormerRecorder();
         // In a large room, answer the poster before sending to everybody. Otherwise each step of the answer's way back
         // from the grain would wait behind a part of the send round.
-        var isSignalDeferred = Fan.Members > RelayFan.MaxPart && _batcher.AfterAnswers(SignalLoop);
+        var isSignalDeferred = Fan.SeatCount > RelayFan.MaxPart && _batcher.TryRunAfterAnswers(SignalLoop);
         if (!isSignalDeferred)
         {
             SignalLoop();

@@ -164,7 +164,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     }
 
     /// <summary>Records that an unfinished send round with sound has taken this long so far.</summary>
-    public void StillPlaying(long milliseconds)
+    public void RecordUnfinishedSoundRound(long milliseconds)
     {
         if (milliseconds >= LateMilliseconds)
         {

@@ -65,13 +65,13 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private int _nextSeat;
 
     /// <summary>The number of seats.</summary>
-    public int Members { get; private set; }
+    public int SeatCount { get; private set; }
 
     /// <summary>Entries a second, over the last seconds.</summary>
     public double Rate => _entryRate.PerSecond;
 
     /// <summary>The minimum milliseconds between frames with entries. Zero means that they are sent at once.</summary>
-    public long Interval => pace.Interval(Members, Rate);
+    public long Interval => pace.Interval(SeatCount, Rate);
 
     /// <summary>Adds a seat. It is sent frames from the first round in which it is ready.</summary>
     public void Add(RelaySeat seat)
@@ -79,7 +79,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         lock (_gate)
         {
             _joiningSeats.Add(seat);
-            Members++;
+            SeatCount++;
             _hasLateSeats = true;
         }
     }
@@ -89,7 +89,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     {
         lock (_gate)
         {
-            Members--;
+            SeatCount--;
         }
     }
 
@@ -178,7 +178,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         {
             if (_isSoundRound)
             {
-                pace.StillPlaying(time.Milliseconds() - _now);
+                pace.RecordUnfinishedSoundRound(time.Milliseconds() - _now);
             }
 
             return false;
@@ -268,9 +268,9 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
         var sent = 0;
         var behind = seat.Cursor < _sentHead;
-        if (behind && !seat.Probed && room.Age(seat.Cursor, _now) > BehindMilliseconds)
+        if (behind && !seat.WasSentCountsOnly && room.Age(seat.Cursor, _now) > BehindMilliseconds)
         {
-            seat.Probed = true;
+            seat.WasSentCountsOnly = true;
             _hasLateSeats = true;
             meter.Behind();
             return TryWriteFrame(seat, withEntries: false, merged: true) ? 1 : 0;
@@ -292,7 +292,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             }
         }
 
-        seat.Probed = false;
+        seat.WasSentCountsOnly = false;
         if (sent == 0 && (_heartbeatDue || seat.NeedsCounts))
         {
             return TryWriteFrame(seat, withEntries: true, merged: false) ? 1 : 0;
@@ -313,7 +313,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         {
             var entryLimit = merged ? RelayRoom.CatchUpEntries : RelayRoom.FrameEntries;
             var max = withEntries ? entryLimit : 0;
-            var encoded = room.Frame(seat.Cursor, max, merged ? RelayRoom.CatchUpBytes : RelayRoom.FrameBytes, counts);
+            var encoded = room.EncodeFrame(seat.Cursor, max, merged ? RelayRoom.CatchUpBytes : RelayRoom.FrameBytes, counts);
             if (encoded is null)
             {
                 return false;
@@ -328,7 +328,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         var needsPersonalFrame = seat.Cursor < seat.Reader.From || !frame.IsFor(seat.Reader);
         if (
             needsPersonalFrame
-            && room.Frame(seat.Cursor, (int)(frame.Last - seat.Cursor), int.MaxValue, counts, seat.Reader) is { } personal
+            && room.EncodeFrame(seat.Cursor, (int)(frame.Last - seat.Cursor), int.MaxValue, counts, seat.Reader) is { } personal
         )
         {
             frame = personal;
@@ -364,7 +364,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             return 0;
         }
 
-        (seat.Cursor, seat.Generation, seat.Probed, seat.NeedsCounts) = (snapshot.State.Head, generation, false, true);
+        (seat.Cursor, seat.Generation, seat.WasSentCountsOnly, seat.NeedsCounts) = (snapshot.State.Head, generation, false, true);
         meter.Resync();
         return 1;
     }

@@ -103,7 +103,7 @@ public sealed class RelayRing
         var predatesReader = seq <= reader.From || (slot.Entry.Repeats > 0 && slot.Entry.Repeats <= reader.From);
         return slot.Entry.IsPrivate || predatesReader
             ? EntryJson.Encode(
-                _retractions.ApplyTo(slot.Entry).For(reader.Member, reader.Officer, reader.From),
+                _retractions.ApplyTo(slot.Entry).RedactFor(reader.Member, reader.Officer, reader.From),
                 hidden: false
             )
             : slot.Json;
@@ -178,7 +178,7 @@ public sealed class RelayRing
 
     private Slot CreateSlot(Entry entry, long now, bool leftOut)
     {
-        var json = EntryJson.Encode(_retractions.ApplyTo(entry).For(reader: null, officer: false), hidden: false);
+        var json = EntryJson.Encode(_retractions.ApplyTo(entry).RedactFor(reader: null, officer: false), hidden: false);
         _bytes += json.Length;
         return new Slot(entry, json, now, leftOut);
     }

@@ -25,7 +25,7 @@ public sealed partial class RelayRoom
     private Counts? _snapshotCounts;
 
     /// <summary>How many older entries must be loaded for the ring to cover a position.</summary>
-    public long Missing(long after)
+    public long CountMissingEntries(long after)
     {
         lock (_gate)
         {
@@ -137,7 +137,7 @@ public sealed partial class RelayRoom
             [
                 .. state
                     .Messages.Where(m => m.Entry.Seq > from)
-                    .Select(m => m with { Entry = m.Entry.For(reader: null, officer: false, from) }),
+                    .Select(m => m with { Entry = m.Entry.RedactFor(reader: null, officer: false, from) }),
             ],
         };
         return SharedSnapshot.From(_info!, GetTerms(later), later, Counts);

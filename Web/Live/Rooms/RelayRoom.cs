@@ -200,7 +200,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     /// none to send. Returns null if the ring does not cover the position. With a <paramref name="reader"/>, the frame
     /// is personal and includes what others are not shown or may not know.
     /// </summary>
-    public EncodedFrame? Frame(long after, int entries, int bytes, bool counts, Reader? reader = null)
+    public EncodedFrame? EncodeFrame(long after, int entries, int bytes, bool counts, Reader? reader = null)
     {
         lock (_gate)
         {
@@ -241,7 +241,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     /// Adds or removes a watcher of the roster (the attendance list), and returns the version to watch from. Changes
     /// are kept only while somebody watches.
     /// </summary>
-    public long Watch(bool on)
+    public long WatchRoster(bool on)
     {
         lock (_gate)
         {

@@ -66,7 +66,7 @@ public sealed class RelaySeat(
     /// Whether the seat was more than <see cref="RelayFan.BehindMilliseconds"/> behind and has been sent only the
     /// counts.
     /// </summary>
-    public bool Probed { get; set; }
+    public bool WasSentCountsOnly { get; set; }
     public long RosterCursor { get; set; }
 
     /// <summary>Whether the answer to Join has been written, so that frames may follow.</summary>

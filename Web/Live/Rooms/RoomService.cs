@@ -202,7 +202,7 @@ public sealed class RoomService(
 
         if (seat.WatchesRoster != on)
         {
-            seat.RosterCursor = relay.Room.Watch(on);
+            seat.RosterCursor = relay.Room.WatchRoster(on);
             seat.WatchesRoster = on;
         }
 

@@ -115,7 +115,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
     private async Task<Refusal?> Enter(RelaySeat seat)
     {
         var device = seat.Connection;
-        if (seat.Left || device.Gone || device.CutAt != 0)
+        if (seat.Left || device.Gone || device.AbortAt != 0)
         {
             return null;
         }

@@ -18,7 +18,7 @@ public sealed class StudyWatch(HubDatabase database, Readership readers, HubConn
             var message = Events.Study(news);
             // Most members belong to the same few hundred organisations, so cache the answer for each.
             var concernsByOrganisation = new Dictionary<string, bool>(StringComparer.Ordinal);
-            foreach (var connection in connections.ForNews())
+            foreach (var connection in connections.MarkNewsAndGetAll())
             {
                 // A withdrawal goes to more people: anyone may be viewing a public item, and an officer any item of a
                 // lower organisation.

@@ -82,7 +82,7 @@ public sealed partial class RelayFan
 
         if (_isSoundRound && listener.Played < _partSoundHead)
         {
-            var listens = listener.IsReady && seat.Ready && connection.CutAt == 0;
+            var listens = listener.IsReady && seat.Ready && connection.AbortAt == 0;
             _unwritten = listens && SoundAfter(listener.Played) is { Bytes: > 0 } fresh ? (listener, fresh) : null;
             listener.Played = _partSoundHead;
         }

@@ -102,7 +102,7 @@ public sealed class VoiceService(
             return VoiceRefusals.Packets;
         }
 
-        if (voice.Microphone is not { } microphone || caller.CutAt != 0)
+        if (voice.Microphone is not { } microphone || caller.AbortAt != 0)
         {
             return VoiceRefusals.Closed;
         }

@@ -167,7 +167,7 @@ public sealed record Joined : IHandWrittenAnswer
         {
             writer.WriteStartObject();
             writer.WriteString("poll"u8, poll);
-            EntryJson.Numbers(writer, "choices"u8, choices);
+            EntryJson.WriteNumbers(writer, "choices"u8, choices);
             writer.WriteEndObject();
         }
 
@@ -182,8 +182,8 @@ public sealed record Joined : IHandWrittenAnswer
         }
 
         writer.WriteEndArray();
-        EntryJson.Numbers(writer, "called"u8, You.Called is [] ? null : You.Called);
-        EntryJson.Numbers(writer, "denied"u8, You.Denied);
+        EntryJson.WriteNumbers(writer, "called"u8, You.Called is [] ? null : You.Called);
+        EntryJson.WriteNumbers(writer, "denied"u8, You.Denied);
         writer.WriteBoolean("accepted"u8, You.Accepted);
         writer.WriteStartArray("appealed"u8);
         foreach (var seq in You.Appealed)

@@ -62,7 +62,7 @@ public static class BriefJson
             }
 
             writer.WriteBoolean("officer"u8, mine.Officer);
-            EntryJson.Numbers(writer, "appealed"u8, mine.Appealed);
+            EntryJson.WriteNumbers(writer, "appealed"u8, mine.Appealed);
             writer.WriteEndObject();
         }
 
@@ -80,12 +80,12 @@ public static class BriefJson
         writer.WriteNumber("inside"u8, counts.Inside);
         writer.WriteNumber("eligible"u8, counts.Eligible);
         writer.WriteNumber("eligibleInside"u8, counts.EligibleInside);
-        Voting(writer, counts);
+        WriteVoting(writer, counts);
         writer.WriteEndObject();
     }
 
     /// <summary>Writes the property <c>voting</c>, if the meeting votes.</summary>
-    public static void Voting(Utf8JsonWriter writer, Counts counts)
+    public static void WriteVoting(Utf8JsonWriter writer, Counts counts)
     {
         if (counts.Voting is { } voting)
         {

@@ -58,7 +58,7 @@ public static class EntryJson
         writer.WriteStartObject();
         WriteFields(writer, poll.Opened, hidden: false);
         writer.WriteNumber("ballots"u8, poll.Ballots);
-        Numbers(writer, "counts"u8, poll.Counts);
+        WriteNumbers(writer, "counts"u8, poll.Counts);
         writer.WriteBoolean("closed"u8, poll.Closed);
         writer.WriteEndObject();
     }
@@ -183,7 +183,7 @@ public static class EntryJson
             JsonSerializer.Serialize(writer, vote, ApiJson.Options);
         }
 
-        Numbers(writer, "c"u8, entry.Tally);
+        WriteNumbers(writer, "c"u8, entry.Tally);
     }
 
     private static void WritePollForm(Utf8JsonWriter writer, PollForm form)
@@ -209,7 +209,7 @@ public static class EntryJson
         writer.WriteEndObject();
     }
 
-    internal static void Numbers<T>(Utf8JsonWriter writer, ReadOnlySpan<byte> name, T[]? numbers)
+    internal static void WriteNumbers<T>(Utf8JsonWriter writer, ReadOnlySpan<byte> name, T[]? numbers)
         where T : IBinaryInteger<T>
     {
         if (numbers is null)
