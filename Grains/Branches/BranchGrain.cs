@@ -41,9 +41,9 @@ internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
         }
 
         if (connected.Length + disconnected.Length > 0)
-{
-_cachedCount = null;
-}
+        {
+            _cachedCount = null;
+        }
 
         return Task.FromResult(members.Count == total);
     }
@@ -63,9 +63,9 @@ _cachedCount = null;
         // Only a sole, new watcher is sure to get the count from this call. Otherwise the next tick must still push a
         // change: the other watchers have not seen it, and a node that renews its lease ignores the result.
         if (isFirstWatcher)
-{
-_lastPushedCount = live.Online;
-}
+        {
+            _lastPushedCount = live.Online;
+        }
 
         return Task.FromResult(live);
     }

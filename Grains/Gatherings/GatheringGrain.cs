@@ -392,7 +392,9 @@ internal sealed class GatheringGrain(
             return null;
         }
 
-        return room.Info.OpensAt <= Now ? await Open() : await Turn.Change(static (_, work) => work.News.Add(("planned", null)));
+        return room.Info.OpensAt <= Now
+            ? await Open()
+            : await Turn.Change(static (_, work) => work.News.Add(("planned", null)));
     }
 
     private Task<Refusal?> Open(Actor? startedBy = null) =>

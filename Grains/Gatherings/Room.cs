@@ -144,7 +144,10 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public bool IsVisibleTo(Actor actor) =>
         MayEnterUnlisted(actor)
         || (Attendance.Find(actor.Member)?.Line is not null && !(IsOpen && HasLapsed(actor)))
-        || (!Terms.HasRoster() && (RosterScope.Covers(Info, actor) is not null || RosterScope.IsPreparingClerk(Info, actor)));
+        || (
+            !Terms.HasRoster()
+            && (RosterScope.Covers(Info, actor) is not null || RosterScope.IsPreparingClerk(Info, actor))
+        );
 
     /// <summary>Whether the actor needs no roster line: an officer, an instructor or the minute-taker.</summary>
     public bool MayEnterUnlisted(Actor actor) =>
@@ -248,7 +251,8 @@ public sealed class Room : IConversationHost, ISteeredRoom
     }
 
     /// <summary>Refuses with the reason, or with "not found" if the actor may not know of the meeting.</summary>
-    private RoomAnswer RefuseOrHide(Actor actor, Refusal reason) => Refuse(IsVisibleTo(actor) ? reason : CommonRefusals.NotFound);
+    private RoomAnswer RefuseOrHide(Actor actor, Refusal reason) =>
+        Refuse(IsVisibleTo(actor) ? reason : CommonRefusals.NotFound);
 
     // An account that was reset and whose owner is not yet confirmed cannot vote or take part in a criticism meeting
     // (生活会). It can still reply to the invitation, ask to be excused, and leave.

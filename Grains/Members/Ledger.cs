@@ -39,7 +39,9 @@ internal sealed class Ledger(
             && _today is { } today
             && _days.ContainsKey(today)
             && award.Source.Contains(today.Text(), StringComparison.Ordinal);
-        var stored = isCacheEnough ? [] : await store.BySource(member, award.Rule, award.Source, CancellationToken.None);
+        var stored = isCacheEnough
+            ? []
+            : await store.BySource(member, award.Rule, award.Source, CancellationToken.None);
         return [.. stored, .. CachedEntries.Where(e => e.Seq > 0 && e.Rule == award.Rule && e.Source == award.Source)];
     }
 
@@ -99,7 +101,8 @@ internal sealed class Ledger(
     {
         var group = Caps.GroupOf(award.Source);
         var stored = await store.CountInGroup(member, award.Rule, group, CancellationToken.None);
-        var uncommitted = CachedEntries.Where(e => e.Seq > _committedHead && e.Rule == award.Rule && Caps.GroupOf(e.Source) == group)
+        var uncommitted = CachedEntries
+            .Where(e => e.Seq > _committedHead && e.Rule == award.Rule && Caps.GroupOf(e.Source) == group)
             .Sum(e => e.Reversal ? -1 : 1);
         return stored + uncommitted;
     }

@@ -110,4 +110,11 @@ internal sealed record VirtualTurnout(SecretTally? Tally, string[] Waiting);
 /// Whether the member may vote: only those who had joined when the running election began.
 /// </param>
 [method: ExplicitConstructor]
-public sealed record VirtualMemberStatus(bool Member, bool Requested, int Memberships, long Rules, long Pledge, bool Elector);
+public sealed record VirtualMemberStatus(
+    bool Member,
+    bool Requested,
+    int Memberships,
+    long Rules,
+    long Pledge,
+    bool Elector
+);

@@ -164,7 +164,11 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             """;
 
     /// <summary>Returns the member's relation to the virtual branch or life group.</summary>
-    public async Task<VirtualMemberStatus> GetStatus(string node, string member, CancellationToken cancellation = default) =>
+    public async Task<VirtualMemberStatus> GetStatus(
+        string node,
+        string member,
+        CancellationToken cancellation = default
+    ) =>
         (
             await database.First<VirtualMemberStatus>(
                 $"""

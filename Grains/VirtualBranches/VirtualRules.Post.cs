@@ -54,8 +54,11 @@ internal sealed partial class VirtualRules
     public Changes Vote(Actor actor, string request, string candidate, VirtualTurnout turnout)
     {
         var election = row.Election!;
-        var refusal = turnout.Tally?.HasVoted(actor.Member) == true ? VirtualRefusals.Voted : !election.Candidates.Contains(candidate) ? VirtualRefusals.Candidate : actor.CheckOwner();
-if (refusal is not null)
+        var refusal =
+            turnout.Tally?.HasVoted(actor.Member) == true ? VirtualRefusals.Voted
+            : !election.Candidates.Contains(candidate) ? VirtualRefusals.Candidate
+            : actor.CheckOwner();
+        if (refusal is not null)
         {
             return refusal;
         }

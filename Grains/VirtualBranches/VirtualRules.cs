@@ -66,7 +66,13 @@ internal sealed partial class VirtualRules(
             : Succeed(actor, "requested", VirtualActions.Ask)
                 .Save(row, row)
                 .Request(row.Node, actor.Member, now)
-                .Then(new FlowNotice(Flow.VirtualJoin, FlowEvent.Asked, row.Name, Page).Send([row.Secretary], actor.Member, now));
+                .Then(
+                    new FlowNotice(Flow.VirtualJoin, FlowEvent.Asked, row.Name, Page).Send(
+                        [row.Secretary],
+                        actor.Member,
+                        now
+                    )
+                );
         return changes.Sign(row, actor.Member, SignedText.Rules, join.Rules, now);
     }
 
@@ -159,7 +165,8 @@ internal sealed partial class VirtualRules(
     private Changes Move(Actor actor, MoveCounty move)
     {
         var reason = Texts.Read(() => move.Reason, required: !IsLeader(actor));
-        return !row.IsSupervisedBy(actor) && !(IsLeader(actor) && row.Kind == NodeKind.Virtual) ? VirtualRefusals.LeaderOnly
+        return !row.IsSupervisedBy(actor) && !(IsLeader(actor) && row.Kind == NodeKind.Virtual)
+                ? VirtualRefusals.LeaderOnly
             : reason is null ? VirtualRefusals.Reason
             : move.County == row.County ? new Changes().Answer("moved")
             : Succeed(actor, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")

@@ -45,7 +45,10 @@ public sealed class HubGuard(HubConnections connections, LiveMeter meter, ILogge
 
     private void CountErrorAgainstBudget(HubInvocationContext invocationContext)
     {
-        if (connections.Find(invocationContext.Context.ConnectionId) is { } connection && connection.Errors.CountError())
+        if (
+            connections.Find(invocationContext.Context.ConnectionId) is { } connection
+            && connection.Errors.CountError()
+        )
         {
             connections.CloseWithBye(connection, ByeCode.TooManyErrors);
         }

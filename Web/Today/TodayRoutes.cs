@@ -46,7 +46,9 @@ public sealed class TodayRoutes : IRoutes
                     : Task.FromResult(StudyWeek.None(parts.Today));
                 var ownChats = chats.Read(acting.Actor.Member, cancellation);
                 var ownCensuses = censuses.Own(acting.Actor.Member, cancellation);
-                return await now is { } found ? new TodayView(found, await week, await ownChats, await ownCensuses) : null;
+                return await now is { } found
+                    ? new TodayView(found, await week, await ownChats, await ownCensuses)
+                    : null;
             })
         );
     }

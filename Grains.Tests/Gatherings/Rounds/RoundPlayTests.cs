@@ -114,7 +114,10 @@ public sealed class RoundPlayTests
 
         Assert.Equal(ids.Distinct(), JudgeAll(20));
         Assert.Empty(JudgeAll(10));
-        Assert.Equal((1, 10, 11), (_play.OpinionCount, _play.Secrets.Find(ids[0])!.Joined, _play.Secrets.Find(ids[0])!.Support));
+        Assert.Equal(
+            (1, 10, 11),
+            (_play.OpinionCount, _play.Secrets.Find(ids[0])!.Joined, _play.Secrets.Find(ids[0])!.Support)
+        );
     }
 
     [Fact]

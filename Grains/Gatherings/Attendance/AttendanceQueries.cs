@@ -111,7 +111,8 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
                     MeetingMark? originalMark = corrected.TryGetValue(line.Member, out var first) ? first : null;
                     // A correction counts the member as present from the opening, so the real arrival time is unknown.
                     var isArrivalTimeKnown =
-                        !isFolded && (stay.FirstIn != opened || (originalMark is null && !markedByHand.Contains(line.Member)));
+                        !isFolded
+                        && (stay.FirstIn != opened || (originalMark is null && !markedByHand.Contains(line.Member)));
                     return new RosterStatus(
                         new RosterLine(
                             line.Member,

@@ -256,7 +256,9 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     /// <summary>Records that a member was reminded to come. Null stands for everybody who is absent.</summary>
     public void Remind(string? member, DateTimeOffset at)
     {
-        IEnumerable<Attendee> reminded = member is null ? _people.Values.Where(static w => w.Presence == Presence.Absent) : [_people[member]];
+        IEnumerable<Attendee> reminded = member is null
+            ? _people.Values.Where(static w => w.Presence == Presence.Absent)
+            : [_people[member]];
         foreach (var who in reminded)
         {
             if (who.RemindedAt is null || who.RemindedAt <= at)

@@ -73,7 +73,8 @@ public sealed class RollCall(Room room)
 
         var isRecorder = enter.Actor.Member == room.Proceedings.Recorder?.Member;
         var needsNoLine = room.MayEnterUnlisted(enter.Actor);
-        var who = room.Attendance.Find(enter.Actor.Member) ?? (needsNoLine ? room.Attendance.AddObserver(enter.Actor) : null);
+        var who = room.Attendance.Find(enter.Actor.Member)
+            ?? (needsNoLine ? room.Attendance.AddObserver(enter.Actor) : null);
         if (who is null || (!needsNoLine && (who.Line is null || room.HasLapsed(enter.Actor))))
         {
             return RefuseUnlisted(enter.Actor);
@@ -84,14 +85,18 @@ public sealed class RollCall(Room room)
             return Refuse(unsigned);
         }
 
-        var isResponsible = enter.Actor.Member == room.Info.Summoner || RosterScope.KeepsAttendance(room.Info, enter.Actor);
+        var isResponsible =
+            enter.Actor.Member == room.Info.Summoner || RosterScope.KeepsAttendance(room.Info, enter.Actor);
         if (who.Line is null && !isResponsible && !isRecorder)
         {
             room.Chairing.SitIn(enter.Actor, work);
         }
 
-        var countsAsAttending = !enter.IsProgram && (isResponsible || !enter.Watching || room.Info.Type.IsLifeMeeting());
-        if (countsAsAttending && room.Attendance.Enter(who, work.Node, enter.Device, work.At, enter.Session) is { } mark)
+        var countsAsAttending =
+            !enter.IsProgram && (isResponsible || !enter.Watching || room.Info.Type.IsLifeMeeting());
+        if (
+            countsAsAttending && room.Attendance.Enter(who, work.Node, enter.Device, work.At, enter.Session) is { } mark
+        )
         {
             work.Add(mark);
         }

@@ -85,7 +85,9 @@ internal sealed class ChatGrain(
                     return moderation.JudgeAppeal(new DecideAppeal(actor, seq, stands, reason), work).Refusal;
                 }
 
-                var answer = stands ? moderation.Dismiss(new DismissFlags(actor, seq), work) : moderation.Hide(new Hide(actor, seq, reason), work);
+                var answer = stands
+                    ? moderation.Dismiss(new DismissFlags(actor, seq), work)
+                    : moderation.Hide(new Hide(actor, seq, reason), work);
                 return answer.Refusal;
             }
         );

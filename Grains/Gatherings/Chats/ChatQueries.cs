@@ -122,7 +122,12 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         var notices = await messages.Entries(onTop, cancellation);
         var retractions = await messages.LoadRetractions(chat.Id, notices, cancellation);
         // No entry comes after long.MaxValue, so this reads only the reactions to the notices.
-        var reactions = await Reactions(chat.Id, after: long.MaxValue, [.. notices.Select(static n => n.Seq)], cancellation);
+        var reactions = await Reactions(
+            chat.Id,
+            after: long.MaxValue,
+            [.. notices.Select(static n => n.Seq)],
+            cancellation
+        );
         return (
             state with
             {

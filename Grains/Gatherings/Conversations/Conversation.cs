@@ -77,7 +77,12 @@ public sealed class Conversation : IModeratedThread
         };
 
         // The rate limit comes last, so that a refused post does not count against it.
-        refusal ??= Posting.SpendRateLimit(post.Actor.Member, _log.Projection.SlowSeconds, _host.IsOfficer(post.Actor), work.At);
+        refusal ??= Posting.SpendRateLimit(
+            post.Actor.Member,
+            _log.Projection.SlowSeconds,
+            _host.IsOfficer(post.Actor),
+            work.At
+        );
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = post.ClientId };

@@ -42,7 +42,8 @@ public sealed class Moderation(IModeratedThread thread)
         var refusal = flag switch
         {
             _ when PlainText.CodePoints(reason) is 0 or > RoomLimits.ReasonCodePoints => ModerationRefusals.FlagReason,
-            _ when author is null || thread.Posting.IsHidden(flag.Seq) || author == flag.Actor.Member => ModerationRefusals.FlagTarget,
+            _ when author is null || thread.Posting.IsHidden(flag.Seq) || author == flag.Actor.Member =>
+                ModerationRefusals.FlagTarget,
             _ when Flags.FlagsBy(flag.Actor.Member) >= RoomLimits.MaxFlags => ModerationRefusals.FlagTooMany,
             _ => null,
         };
@@ -90,8 +91,10 @@ public sealed class Moderation(IModeratedThread thread)
         var upholdsReport = IsRemovedUnderReport(hide.Seq) && thread.Posting.AuthorOf(hide.Seq) != hide.Actor.Member;
         var refusal = hide switch
         {
-            _ when reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints => ModerationRefusals.HideReason,
-            _ when thread.Posting.AuthorOf(hide.Seq) is null || (thread.Posting.IsHidden(hide.Seq) && !upholdsReport) => ModerationRefusals.HideTarget,
+            _ when reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints =>
+                ModerationRefusals.HideReason,
+            _ when thread.Posting.AuthorOf(hide.Seq) is null || (thread.Posting.IsHidden(hide.Seq) && !upholdsReport) =>
+                ModerationRefusals.HideTarget,
             _ when thread.Posting.IsRestored(hide.Seq) => ModerationRefusals.HideRestored,
             _ => null,
         };
@@ -233,7 +236,15 @@ public sealed class Moderation(IModeratedThread thread)
             return new RoomAnswer(refusal);
         }
 
-        SaveAppeal(work, appeal with { Restored = decide.Restore, DecidedBy = decide.Actor.Member, DecidedAt = work.At });
+        SaveAppeal(
+            work,
+            appeal with
+            {
+                Restored = decide.Restore,
+                DecidedBy = decide.Actor.Member,
+                DecidedAt = work.At,
+            }
+        );
         work.MembersToNotify.Add(appeal.Member);
         if (decide.Restore && thread.EarnedBy(decide.Seq) is { } earned)
         {

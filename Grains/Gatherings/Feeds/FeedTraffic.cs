@@ -52,7 +52,10 @@ internal sealed class FeedTraffic(
             .CountBy(static node => node)
             .Select(static it => it.Value);
         // Guests have no connection, and may ask any node.
-        return new FeedCrowd(viewers.Length, perNode.DefaultIfEmpty().Max() + viewers.Count(static it => !it.Connected));
+        return new FeedCrowd(
+            viewers.Length,
+            perNode.DefaultIfEmpty().Max() + viewers.Count(static it => !it.Connected)
+        );
     }
 
     public async Task<FeedAnswer> SendFrame(string member, int feed, byte[] frame)

@@ -152,7 +152,8 @@ public sealed class Feeds(Room room)
         }
 
         _wasRecording = room.Recording.IsRecording;
-        var screenWithSound = State.Screen is { WithSound: true } && room.Proceedings.Voice is not null ? State.Screen : null;
+        var screenWithSound =
+            State.Screen is { WithSound: true } && room.Proceedings.Voice is not null ? State.Screen : null;
         room.Stage.Microphones.State.FollowScreen(screenWithSound?.Owner);
     }
 

@@ -53,9 +53,9 @@ public sealed class FeedsState(long fence)
         foreach (var feed in _open)
         {
             if (feed.Owner.Member == owner.Member)
-{
-feed.Owner = owner;
-}
+            {
+                feed.Owner = owner;
+            }
         }
     }
 

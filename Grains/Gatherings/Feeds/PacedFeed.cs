@@ -76,7 +76,8 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
     public void RequestKeyFrameIfDue(DateTimeOffset now)
     {
         var age = now - _lastKey.At;
-        NeedsKeyFrame |= _afterKey.Frames > 0 && age >= RecordedKeyEvery && age >= _lastKey.DeliveryTime * DeliveriesBetweenKeys;
+        NeedsKeyFrame |=
+            _afterKey.Frames > 0 && age >= RecordedKeyEvery && age >= _lastKey.DeliveryTime * DeliveriesBetweenKeys;
     }
 
     /// <summary>
@@ -121,7 +122,8 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
         _lastNumber = frame.Number;
         _afterKey = frame.IsKey ? default : (_afterKey.Bytes + frame.Length, _afterKey.Frames + 1);
         NeedsKeyFrame =
-            !frame.IsKey && (NeedsKeyFrame || _afterKey.Bytes > MaxBytesAfterKey || _afterKey.Frames > MaxFramesAfterKey);
+            !frame.IsKey
+            && (NeedsKeyFrame || _afterKey.Bytes > MaxBytesAfterKey || _afterKey.Frames > MaxFramesAfterKey);
         DeliveryTime = TimeSpan.FromSeconds((double)frame.Length / rate);
         IsSlowed = DeliveryTime > interval;
         _lastKey = frame.IsKey ? (now, DeliveryTime) : _lastKey;

@@ -96,7 +96,9 @@ public sealed class Leading(Room room)
     public RoomAnswer DecideSummonAgain(SummonAgain again, UnitOfWork work)
     {
         // Skip members who were reminded individually a moment ago.
-        var absent = room.Attendance.People.Where(static who => who is { Expected: true, Presence: Presence.Absent }).ToList();
+        var absent = room
+            .Attendance.People.Where(static who => who is { Expected: true, Presence: Presence.Absent })
+            .ToList();
         string[] toRemind = [.. absent.Where(who => !IsReminded(who, work.At)).Select(static who => who.Member)];
         var wereAllJustReminded = absent.Count > 0 && toRemind.Length == 0;
         if (work.At - _lastSummonedAgainAt < RoomLimits.SummonAgainEvery || wereAllJustReminded)

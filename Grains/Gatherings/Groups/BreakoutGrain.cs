@@ -67,7 +67,10 @@ internal sealed class BreakoutGrain(
     {
         await EnsureLoaded();
         // A latecomer may arrive before the gathering's grain has told this grain to refresh.
-        if (OpenRoom is { } room && Array.Exists(commands, it => MayPrecedeRefresh(it) && !room.IsSeated(it.Actor.Member)))
+        if (
+            OpenRoom is { } room
+            && Array.Exists(commands, it => MayPrecedeRefresh(it) && !room.IsSeated(it.Actor.Member))
+        )
         {
             await Refresh();
         }

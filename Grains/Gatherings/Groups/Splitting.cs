@@ -115,7 +115,7 @@ public sealed class Splitting(Room room)
         if (Groups.GroupOf(who.Member) is not { } group)
         {
             group = Groups.GroupForLatecomer(who.Member);
-Seat(group, SeatOf(who), work);
+            Seat(group, SeatOf(who), work);
         }
 
         return Done with

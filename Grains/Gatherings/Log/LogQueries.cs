@@ -126,7 +126,10 @@ public sealed class LogQueries(HubDatabase database) : IFeature
     )
     {
         var retractions = new Retractions();
-        long[] seqsAndTargets = [.. page.Select(static e => e.Seq).Concat(page.Select(static e => e.Target).OfType<long>()).Distinct()];
+        long[] seqsAndTargets =
+        [
+            .. page.Select(static e => e.Seq).Concat(page.Select(static e => e.Target).OfType<long>()).Distinct(),
+        ];
         foreach (var entry in await GetAlterations(gathering, seqsAndTargets, cancellation))
         {
             retractions.Note(entry);

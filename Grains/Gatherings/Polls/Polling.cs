@@ -234,7 +234,9 @@ public sealed class Polling(Room room)
             // everybody chose the same option, the list of earners would reveal their choice, so everybody who could
             // have answered earns the point.
             var unanimous = tally is not null && tally.Contains(poll.Turnout);
-            var earners = room.Attendance.People.Where(who => poll.Secret.HasVoted(who.Member) || (unanimous && CouldAnswer(who, poll)));
+            var earners = room.Attendance.People.Where(who =>
+                poll.Secret.HasVoted(who.Member) || (unanimous && CouldAnswer(who, poll))
+            );
             foreach (var who in earners)
             {
                 RewardAnswer(work, poll, who.Member);

@@ -32,7 +32,12 @@ public sealed class QuestionTime(Room room)
             _ when room.Log.Projection.Questions.Open >= RoomLimits.MaxQuestions => FloorRefusals.QuestionTooMany,
             _ => room.Steering.AuthorizeWrite(ask.Actor),
         };
-        refusal ??= room.Conversation.Posting.SpendRateLimit(ask.Actor.Member, room.Log.Projection.SlowSeconds, room.IsOfficer(ask.Actor), work.At);
+        refusal ??= room.Conversation.Posting.SpendRateLimit(
+            ask.Actor.Member,
+            room.Log.Projection.SlowSeconds,
+            room.IsOfficer(ask.Actor),
+            work.At
+        );
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = ask.ClientId };

@@ -77,8 +77,10 @@ public sealed class RecordingRules(Room room)
     public Proceedings AtItem(int item)
     {
         var next = room.Proceedings with { Current = item };
-        var isUnrecorded = next is { Recording: not (RecordingState.On or RecordingState.Barred), RecordingPaused: null };
-return isUnrecorded ? next : next.IsAtItemAboutPerson() ? next with { Recording = RecordingState.Barred, RecordingPaused = null }
+        var isUnrecorded =
+            next is { Recording: not (RecordingState.On or RecordingState.Barred), RecordingPaused: null };
+        return isUnrecorded ? next
+            : next.IsAtItemAboutPerson() ? next with { Recording = RecordingState.Barred, RecordingPaused = null }
             : next.Recording == RecordingState.On && room.Info.Type == GatheringType.Lesson ? next
             : next with { Recording = RecordingState.Off, RecordingPaused = true };
     }

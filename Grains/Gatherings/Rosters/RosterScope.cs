@@ -147,7 +147,8 @@ public static class RosterScope
         {
             _ when RoomId.IsChat(info.Id) => CommonRefusals.NotFound,
             _ when !IsOfficer(info, actor) => RightRefusals.OfficerOnly,
-            _ when OutsideTree.IsOutside(info.NodePath) && Rights.AuthorizeOfficer(actor, info.NodePath) is not null => VirtualRefusals.LeaderOnly,
+            _ when OutsideTree.IsOutside(info.NodePath) && Rights.AuthorizeOfficer(actor, info.NodePath) is not null =>
+                VirtualRefusals.LeaderOnly,
             _ => null,
         };
 

@@ -193,7 +193,8 @@ public sealed class OpinionService(
         string? request,
         string what,
         Func<RoundRanking, OpinionRow, Changes> decide
-    ) => Change(actor, gathering, id, request, what, (ranking, opinion, _) => Task.FromResult(decide(ranking, opinion)));
+    ) =>
+        Change(actor, gathering, id, request, what, (ranking, opinion, _) => Task.FromResult(decide(ranking, opinion)));
 
     private static Refusal? CheckMerge(RoundRanking ranking, string into, string[] ids) =>
         ValidateStanding(ranking, into)

@@ -79,7 +79,9 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
     {
         var unsigned = secrets.Cards.Count(static it => it is { Text: not null, Author: null });
         foreach (
-            var card in secrets.Cards.Where(static it => it.IsWaiting).OrderBy(static it => it.Id, StringComparer.Ordinal)
+            var card in secrets
+                .Cards.Where(static it => it.IsWaiting)
+                .OrderBy(static it => it.Id, StringComparer.Ordinal)
         )
         {
             card.Author = unsigned is > 0 and < RoundLimits.MinPossibleAuthors ? null : card.Author;
@@ -112,7 +114,9 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
             // This is a retry. The answer shows what is stored, even if the opinion has been withdrawn since. It is a
             // conflict only if the key is that of another author, who still has the opinion.
             var isStillItsAuthors = known.Text is not null && known.Owners > known.Joined;
-            return !isStillItsAuthors || (known == participant.Own && !participant.HasJoined) ? null : CommonRefusals.Conflict;
+            return !isStillItsAuthors || (known == participant.Own && !participant.HasJoined)
+                ? null
+                : CommonRefusals.Conflict;
         }
 
         var text = PlainText.Clean(give.Text);

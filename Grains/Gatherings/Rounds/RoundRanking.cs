@@ -58,6 +58,7 @@ public sealed class RoundRanking
     private const int EnoughJudgments = 30;
 
     private readonly IReadOnlyDictionary<string, OpinionReply> _replies;
+
     // The ranks index all opinions, from 0. The positions number the standing ones (neither hidden nor merged) from 1,
     // and the places are what readers see, in which equal opinions share a number.
     private readonly OpinionRow[] _ordered;

@@ -49,7 +49,9 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
         ];
 
     public async Task<FoundOpinion?> Find(string gathering, string opinion, bool isOfficer) =>
-        await FindRankingWith(gathering, opinion) is { } ranking ? ranking.ToFoundOpinion(ranking.Find(opinion)!, isOfficer) : null;
+        await FindRankingWith(gathering, opinion) is { } ranking
+            ? ranking.ToFoundOpinion(ranking.Find(opinion)!, isOfficer)
+            : null;
 
     /// <summary>
     /// Similar opinions that the chair could merge, for one page of the leading list. Opinions without any are left

@@ -123,7 +123,8 @@ public sealed class RoundSecrets
 
     public OpinionCard? Find(string id) => _byId.GetValueOrDefault(id);
 
-    public RoundParticipant? FindParticipant(string member) => _participants.GetValueOrDefault(SecretTally.NumberOf(member));
+    public RoundParticipant? FindParticipant(string member) =>
+        _participants.GetValueOrDefault(SecretTally.NumberOf(member));
 
     public void SetParticipant(string member, RoundParticipant participant) =>
         _participants[SecretTally.NumberOf(member)] = participant;

@@ -101,7 +101,9 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         await database.WriteAsync(
             async (_, transaction) =>
             {
-                var updated = await transaction.Execute($"update gathering set frozen = 1 where id = {info.Id} and frozen = 0");
+                var updated = await transaction.Execute(
+                    $"update gathering set frozen = 1 where id = {info.Id} and frozen = 0"
+                );
                 var wasAlreadyFrozen = updated == 0;
                 if (wasAlreadyFrozen)
                 {

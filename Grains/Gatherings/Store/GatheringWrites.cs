@@ -154,14 +154,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
 
     public override void Write(RowWriter writer)
     {
-        writer
-            .Rows(AdvanceHead)
-            .Bind(Gathering)
-            .Bind(Fence)
-            .Bind(Head)
-            .Bind(Head + Entries.Count)
-            .Bind(At)
-            .Add();
+        writer.Rows(AdvanceHead).Bind(Gathering).Bind(Fence).Bind(Head).Bind(Head + Entries.Count).Bind(At).Add();
         var messages = writer.Rows(InsertMessage);
         foreach (var entry in Entries)
         {

@@ -222,7 +222,9 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     private async Task ReadAppealedMessages(Room room, RoomCommand[] commands)
     {
         room.Conversation.Moderation.HiddenMessages.Clear();
-        var restorations = commands.OfType<DecideAppeal>().Where(d => d.Restore && d.Seq > 0 && d.Seq <= room.Log.Head && room.IsOfficer(d.Actor));
+        var restorations = commands
+            .OfType<DecideAppeal>()
+            .Where(d => d.Restore && d.Seq > 0 && d.Seq <= room.Log.Head && room.IsOfficer(d.Actor));
         foreach (var decide in restorations)
         {
             if (await ReadEntry(decide.Seq) is { } message)

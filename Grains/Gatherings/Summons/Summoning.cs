@@ -190,7 +190,11 @@ public sealed class Summoning(
     /// Chooses the chair when a Party clerk (党务干事), who cannot chair, sets up a meeting. The clerk takes the
     /// minutes.
     /// </summary>
-    public async Task<(Refusal? Refusal, Proceedings Plan)> ChooseChair(Actor actor, GatheringInfo info, Proceedings plan)
+    public async Task<(Refusal? Refusal, Proceedings Plan)> ChooseChair(
+        Actor actor,
+        GatheringInfo info,
+        Proceedings plan
+    )
     {
         if (RosterScope.MayChair(info, actor) || !RosterScope.IsPreparingClerk(info, actor))
         {

@@ -25,7 +25,8 @@ internal static class SummonsRules
         return request switch
         {
             _ when request.Id != id || !RoomId.IsWellFormed(id, RoomKind.Meeting) => GatheringRefusals.Id,
-            _ when PlainText.CodePoints(request.Topic) is 0 or > RoomLimits.TopicCodePoints => GatheringRefusals.TopicMissing,
+            _ when PlainText.CodePoints(request.Topic) is 0 or > RoomLimits.TopicCodePoints =>
+                GatheringRefusals.TopicMissing,
             _ when startsVotingMeetingNow && !Rights.Chairs(actor, request.NodePath) => AgendaRefusals.ClerkPlans,
             _ when length < MinLength || length > request.Type.MaxLength() => GatheringRefusals.LengthOutOfRange,
             _ when !isRepeat && request.OpensAt < now - OpensAtSlack => GatheringRefusals.OpensAtPast,

@@ -57,7 +57,8 @@ public sealed record Byline(
             return null;
         }
 
-        var isFromInvitedUnit = meeting.Type.SpansUnits() || author.Path.StartsWith(meeting.NodePath, StringComparison.Ordinal);
+        var isFromInvitedUnit =
+            meeting.Type.SpansUnits() || author.Path.StartsWith(meeting.NodePath, StringComparison.Ordinal);
         if (!isFromInvitedUnit)
         {
             return null;

@@ -267,7 +267,7 @@ internal sealed class VoteStepHandler(
     private static VoteAnswer AddWrittenOpinion(Room room, UnitOfWork work, Actor actor, SendOpinion opinion)
     {
         var isBeforeMeeting = room.Info.IsAhead(room.Terms, work.At);
-if ((isBeforeMeeting ? room.VoteAccess.AuthorizeVoter(actor) : VoteRefusals.OpinionLate) is { } refusal)
+        if ((isBeforeMeeting ? room.VoteAccess.AuthorizeVoter(actor) : VoteRefusals.OpinionLate) is { } refusal)
         {
             return refusal;
         }

@@ -68,7 +68,8 @@ public sealed class VotesState(AttendanceState attendance)
             Open?.Ballots ?? 0
         );
 
-        static void SetMembership(HashSet<string> set, Attendee who, bool belongs) => _ = belongs ? set.Add(who.Member) : set.Remove(who.Member);
+        static void SetMembership(HashSet<string> set, Attendee who, bool belongs) =>
+            _ = belongs ? set.Add(who.Member) : set.Remove(who.Member);
     }
 
     /// <summary>Why the member can't vote in the open vote or, if none is open, in this meeting.</summary>

@@ -18,7 +18,11 @@ internal sealed class Safekeeping(
 ) : IFeature, IWorklistSource
 {
     public async Task<SafekeepingView> Read(DateTimeOffset now, CancellationToken cancellation) =>
-        new(await keys.IsSaved(cancellation), await guard.DescribeDoubt(now, cancellation), await deletions.Read(cancellation));
+        new(
+            await keys.IsSaved(cancellation),
+            await guard.DescribeDoubt(now, cancellation),
+            await deletions.Read(cancellation)
+        );
 
     /// <summary>The key opens every private text in a backup, so an account that an officer may have in hand does not get it.</summary>
     public async Task<Refusal?> AuthorizeForKey(Actor actor) =>

@@ -13,7 +13,9 @@ internal sealed class JobRoutes : IRoutes
         system.MapLazyGet(
             "/jobs",
             static async (JobMonitor monitor, ClockGuard guard, TimeProvider clock, CancellationToken cancellation) =>
-                Answers.Ok(new JobsView(await monitor.Read(cancellation), await guard.DescribeDoubt(clock.Now(), cancellation)))
+                Answers.Ok(
+                    new JobsView(await monitor.Read(cancellation), await guard.DescribeDoubt(clock.Now(), cancellation))
+                )
         );
         system.MapLazyPost("/jobs/confirm-clock", static async (Operating caller, ClockGuard guard) =>
         {

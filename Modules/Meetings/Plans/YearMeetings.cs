@@ -37,7 +37,13 @@ public sealed class YearMeetings(HubDatabase database, Summoning summoning, Plan
         foreach (var alike in drafts.OrderBy(static it => it.OpensAt).GroupBy(static it => (it.Host, it.Type)))
         {
             var (host, type) = alike.Key;
-            var blank = (summoning.BuildInfo(actor, host, type) with { Subtree = true, SummonedAt = now }).WithOptionsOfKind();
+            var blank = (
+                summoning.BuildInfo(actor, host, type) with
+                {
+                    Subtree = true,
+                    SummonedAt = now,
+                }
+            ).WithOptionsOfKind();
             var (noChair, roles) = await summoning.ChooseChair(actor, blank, Proceedings.None);
             if ((await summoning.Validate(actor, host, type) ?? noChair) is { } refusal)
             {

@@ -81,7 +81,10 @@ internal sealed class ProceedingsRoutes : IRoutes
         ILiveRooms rooms
     )
     {
-        if (entrance is null || !(entrance.Officer || RosterScope.IsPreparingClerk(entrance.Gathering.Info, entrance.Actor)))
+        if (
+            entrance is null
+            || !(entrance.Officer || RosterScope.IsPreparingClerk(entrance.Gathering.Info, entrance.Actor))
+        )
         {
             return NoOfficer(entrance);
         }

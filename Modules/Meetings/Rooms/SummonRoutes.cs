@@ -106,7 +106,8 @@ internal sealed partial class SummonRoutes : IRoutes
         // Posts are public.
         var isOfPosts = info.Type.SpansUnits() || info.Type.IsCommittee();
         showing.ReadAs(new NodeOnRecord(node!, acting).AsReader() with { HasOtherPurpose = isOfPosts });
-        var readsNames = RosterScope.AuthorizeRoster(info, caller) is null || RosterScope.IsPreparingClerk(info, acting);
+        var readsNames =
+            RosterScope.AuthorizeRoster(info, caller) is null || RosterScope.IsPreparingClerk(info, acting);
         return showing.WithAccessLog(readsNames ? preview : preview with { Names = [] }, id, $"{kind}");
     }
 

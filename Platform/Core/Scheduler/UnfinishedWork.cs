@@ -40,9 +40,7 @@ public sealed class UnfinishedWork(
         // Wait for an earlier attempt with this id, because it deletes the row when it ends.
         await WhenFinished(id);
         var newMedia = new NewMedia(Owner, null, MediaPurpose.Input, null, "application/octet-stream", 0, 0);
-        var file = input is { Length: > 0 }
-            ? await media.SaveAsync(newMedia with { Max = input.Length }, input)
-            : null;
+        var file = input is { Length: > 0 } ? await media.SaveAsync(newMedia with { Max = input.Length }, input) : null;
         await database.Execute(
             $"""
             insert into unfinished_work (id, job, media, attempts, alive_at)

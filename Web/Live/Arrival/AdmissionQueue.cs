@@ -216,7 +216,10 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
     private bool TrySpendPageToken()
     {
         var (now, rate) = (time.GetTimestamp(), ShareOfSockets * options.HandshakesPerCore * cores);
-        _pageTokensSpent = Math.Max(0, _pageTokensSpent - (rate * time.GetElapsedTime(_tokensRefilledAt, now).TotalSeconds));
+        _pageTokensSpent = Math.Max(
+            0,
+            _pageTokensSpent - (rate * time.GetElapsedTime(_tokensRefilledAt, now).TotalSeconds)
+        );
         _tokensRefilledAt = now;
         if (rate == 0)
         {

@@ -58,7 +58,11 @@ internal sealed class FeedCache(Feed feed)
             return;
         }
 
-        if (frames is [.., { Through: < MaxBytes } last] && frames.Length < MaxFrames && last.Number + 1 == header.Number)
+        if (
+            frames is [.., { Through: < MaxBytes } last]
+            && frames.Length < MaxFrames
+            && last.Number + 1 == header.Number
+        )
         {
             var cached = new CachedFrame(header.Number, ReadyMessage.FromBytes(frame), last.Through + frame.Length);
             _frames = [.. frames, cached];

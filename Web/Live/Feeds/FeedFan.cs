@@ -172,7 +172,9 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         var seen = viewers
             .Where(it => it.IsReady(now) && it.Pass.IsValid(now))
             .Select(it => it.GetLastFrame(screen.Feed));
-        var backlog = TimeSpan.FromSeconds((double)screen.MeasureBacklogOrRequestKeyFrame(seen, viewers.Length) / viewers.Length / _ratePerViewer);
+        var backlog = TimeSpan.FromSeconds(
+            (double)screen.MeasureBacklogOrRequestKeyFrame(seen, viewers.Length) / viewers.Length / _ratePerViewer
+        );
         return backlog < MinBacklog ? TimeSpan.Zero : backlog;
     }
 
@@ -274,7 +276,10 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
         var frames = feed.Frames;
         var seen = viewer.GetLastFrame(feed.Feed);
         var next = FeedCache.Next(frames, seen);
-        if (next == frames.Length || feed.ShouldAwaitKeyFrame(frames, next, isNewcomer: seen is null, _ratePerViewer, now))
+        if (
+            next == frames.Length
+            || feed.ShouldAwaitKeyFrame(frames, next, isNewcomer: seen is null, _ratePerViewer, now)
+        )
         {
             if (seen is null && next < frames.Length && _awaitingKey.Count < MaxAwaitingKey)
             {

@@ -106,7 +106,9 @@ internal sealed class FeedRelay(
     {
         var (now, wanted) = (time.Milliseconds(), Fan.WantedKeys);
         _requestedKeyFrames = [.. _requestedKeyFrames.Intersect(wanted)];
-        if (_leasing.IsCompleted && (now - _leasedAt >= LeaseMilliseconds || wanted.Length > _requestedKeyFrames.Length))
+        if (
+            _leasing.IsCompleted && (now - _leasedAt >= LeaseMilliseconds || wanted.Length > _requestedKeyFrames.Length)
+        )
         {
             (_leasedAt, _requestedKeyFrames) = (now, wanted);
             _leasing = LeaseAsync(observer);

@@ -126,7 +126,12 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
             branch.Moved = null;
             return grains
                 .Branch(node)
-                .ReportChanges(options.Node, [.. changedByIsOnline[true]], [.. changedByIsOnline[false]], branch.Online.Count);
+                .ReportChanges(
+                    options.Node,
+                    [.. changedByIsOnline[true]],
+                    [.. changedByIsOnline[false]],
+                    branch.Online.Count
+                );
         }
     }
 

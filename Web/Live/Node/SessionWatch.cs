@@ -81,7 +81,10 @@ public sealed class SessionWatch(
             // Without a reliable list, every session may have ended.
             bool MayHaveEnded(LiveConnection connection) => listed is null || listed.Contains(connection.Session);
 
-            LiveConnection[] toVerify = [.. connections.Each.Where(it => it.SessionGoodUntil <= at || MayHaveEnded(it))];
+            LiveConnection[] toVerify =
+            [
+                .. connections.Each.Where(it => it.SessionGoodUntil <= at || MayHaveEnded(it)),
+            ];
             if (Array.FindAll(toVerify, MayHaveEnded) is [_, ..] suspects)
             {
                 sessions.Forget(suspects.Select(static it => it.Session));

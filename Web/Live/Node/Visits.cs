@@ -84,7 +84,8 @@ public sealed class Visits(
         }
 
         bool MustWaitForRush() =>
-            Stopwatch.GetElapsedTime(Volatile.Read(ref _rushAt)) < RushSpan && Stopwatch.GetElapsedTime(arrivedAt) < MaxWait;
+            Stopwatch.GetElapsedTime(Volatile.Read(ref _rushAt)) < RushSpan
+            && Stopwatch.GetElapsedTime(arrivedAt) < MaxWait;
 
         bool MustWaitForCrowd() => pace is { IsRush: true } && Stopwatch.GetElapsedTime(arrivedAt) < MaxWaitInCrowd;
     }

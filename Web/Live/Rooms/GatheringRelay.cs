@@ -173,7 +173,8 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 
         var now = _services.Time.Milliseconds();
         var isRenewalDue = now - Volatile.Read(ref _renewedAt) >= (long)RenewEvery.TotalMilliseconds;
-        var isGrainSilent = now - Math.Max(Volatile.Read(ref _heardAt), Volatile.Read(ref _renewedAt)) >= SilenceMilliseconds;
+        var isGrainSilent =
+            now - Math.Max(Volatile.Read(ref _heardAt), Volatile.Read(ref _renewedAt)) >= SilenceMilliseconds;
         if ((isRenewalDue || isGrainSilent) && !Room.IsClosed)
         {
             Renew();

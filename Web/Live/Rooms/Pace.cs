@@ -115,10 +115,16 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     public long Interval(int members, double rate)
     {
         // One room is sent by one thread, however many cores the node has.
-        var waitFraction = Math.Max(Volatile.Read(ref _waitFraction), FractionBetween(members * rate * SecondsPerSend, SendingEasy, SendingFull));
+        var waitFraction = Math.Max(
+            Volatile.Read(ref _waitFraction),
+            FractionBetween(members * rate * SecondsPerSend, SendingEasy, SendingFull)
+        );
         var longest = MaxInterval(members);
         var shareForFrames = Math.Max(MinBriskFrames, BriskShare - (rate * EntrySeconds));
-        var brisk = Math.Min(longest, Math.Max(MinBriskMilliseconds, members * SecondsPerSend / shareForFrames * 1_000));
+        var brisk = Math.Min(
+            longest,
+            Math.Max(MinBriskMilliseconds, members * SecondsPerSend / shareForFrames * 1_000)
+        );
         return (long)Math.Round(waitFraction * double.Lerp(brisk, longest, Volatile.Read(ref _strain)));
     }
 
@@ -141,7 +147,8 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// <summary>Milliseconds of sound in one frame for a room with so many connections.</summary>
     public long SoundInterval(int members) =>
         Math.Max(
-            ShortestSound(members) + (long)Math.Round(Volatile.Read(ref _soundStretchFraction) * SoundStretchMilliseconds),
+            ShortestSound(members)
+                + (long)Math.Round(Volatile.Read(ref _soundStretchFraction) * SoundStretchMilliseconds),
             _isRush && members > SmallRoom ? RushSoundMilliseconds : 0
         );
 

@@ -119,7 +119,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         _countsDue = _sentCountsVersion != _round.CountsVersion && _now - _countsSentAt >= CountsMilliseconds;
         _heartbeatDue = _now - _lastHeartbeatAt >= HeartbeatInterval;
         var hasNews = _round.Head != _sentHead || IsVoiceDue;
-        var due = _countsDue || _heartbeatDue || (hasNews && _now >= _nextRoundAt) || (_hasLateSeats && _now >= _lateRoundAt);
+        var due =
+            _countsDue || _heartbeatDue || (hasNews && _now >= _nextRoundAt) || (_hasLateSeats && _now >= _lateRoundAt);
         if (due)
         {
             BeginRound();
@@ -313,7 +314,12 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         {
             var entryLimit = merged ? RelayRoom.CatchUpEntries : RelayRoom.FrameEntries;
             var max = withEntries ? entryLimit : 0;
-            var encoded = room.EncodeFrame(seat.Cursor, max, merged ? RelayRoom.CatchUpBytes : RelayRoom.FrameBytes, counts);
+            var encoded = room.EncodeFrame(
+                seat.Cursor,
+                max,
+                merged ? RelayRoom.CatchUpBytes : RelayRoom.FrameBytes,
+                counts
+            );
             if (encoded is null)
             {
                 return false;
@@ -328,7 +334,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         var needsPersonalFrame = seat.Cursor < seat.Reader.From || !frame.IsFor(seat.Reader);
         if (
             needsPersonalFrame
-            && room.EncodeFrame(seat.Cursor, (int)(frame.Last - seat.Cursor), int.MaxValue, counts, seat.Reader) is { } personal
+            && room.EncodeFrame(seat.Cursor, (int)(frame.Last - seat.Cursor), int.MaxValue, counts, seat.Reader)
+                is { } personal
         )
         {
             frame = personal;
@@ -364,7 +371,12 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             return 0;
         }
 
-        (seat.Cursor, seat.Generation, seat.WasSentCountsOnly, seat.NeedsCounts) = (snapshot.State.Head, generation, false, true);
+        (seat.Cursor, seat.Generation, seat.WasSentCountsOnly, seat.NeedsCounts) = (
+            snapshot.State.Head,
+            generation,
+            false,
+            true
+        );
         meter.Resync();
         return 1;
     }

@@ -92,7 +92,11 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         lock (_gate)
         {
             (Incarnation, _info) = (snapshot.Incarnation, snapshot.Info);
-            if (_projection is null || snapshot.Epoch != Epoch || snapshot.State.Head - _ring.Head > RelayRing.MaxEntries)
+            if (
+                _projection is null
+                || snapshot.Epoch != Epoch
+                || snapshot.State.Head - _ring.Head > RelayRing.MaxEntries
+            )
             {
                 Generation++;
                 Epoch = snapshot.Epoch;

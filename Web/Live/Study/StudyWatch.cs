@@ -23,7 +23,8 @@ public sealed class StudyWatch(HubDatabase database, Readership readers, HubConn
                 // A withdrawal goes to more people: anyone may be viewing a public item, and an officer any item of a
                 // lower organisation.
                 var getsWithdrawal =
-                    news.IsGone && (news.Item.Open || StudyRules.AuthorizeOversee(connection.Actor, news.Item.Path) is null);
+                    news.IsGone
+                    && (news.Item.Open || StudyRules.AuthorizeOversee(connection.Actor, news.Item.Path) is null);
                 if (getsWithdrawal || await Concerns(connection.Actor) || await readers.Follows(connection.Actor, news))
                 {
                     connection.Push(message);
