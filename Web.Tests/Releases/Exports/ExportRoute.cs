@@ -1,6 +1,7 @@
 using System.Reflection;
 using Microsoft.AspNetCore.Routing;
 using Platform.Http;
+using Web.Hosting;
 
 namespace Web.Tests.Releases;
 
@@ -33,6 +34,6 @@ internal sealed record ExportRoute(string Row, MethodInfo Handler)
 
     private static bool Writes(MethodInfo handler) =>
         CompiledCode
-            .ReachedFrom(handler, static it => it.Module == typeof(Download).Module)
+            .ReachedFrom(handler, static it => WebHosting.Assemblies.Contains(it.Module.Assembly))
             .Any(static it => it is ConstructorInfo made && Writers.Contains(made.DeclaringType));
 }

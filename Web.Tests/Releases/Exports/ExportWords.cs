@@ -2,6 +2,7 @@ using System.Reflection;
 using Modules.Supervision;
 using Platform.Core;
 using Platform.Http;
+using Web.Hosting;
 
 namespace Web.Tests.Releases;
 
@@ -58,7 +59,7 @@ internal static class ExportWords
 
     // Refusals are in no file, and fonts are no words.
     private static bool MayGiveWords(MemberInfo member) =>
-        member.Module.Name is "Web.dll" or "Grains.dll"
+        WebHosting.Assemblies.Contains(member.Module.Assembly)
         && member.DeclaringType!.Name is not (nameof(Answers) or nameof(CellStyles) or nameof(WordStyles))
         && ((member as FieldInfo)?.FieldType ?? (member as MethodInfo)?.ReturnType) is var gives
         && gives != typeof(Refusal)
